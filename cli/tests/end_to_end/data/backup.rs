@@ -63,7 +63,7 @@ impl TempFolder {
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_prost"));
+        let mut command = Command::new(crate::support::shop::current_binary());
         if let Ok(newer) = std::env::var("RESTORE_POSTGRES_BIN") {
             command.env("PATH", format!("{newer}:{}", std::env::var("PATH").unwrap_or_default()));
         }

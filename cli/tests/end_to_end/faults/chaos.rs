@@ -105,9 +105,9 @@ async fn storm(transport: Transport) {
     let recovering = Instant::now();
     // Interrupted orders must finish in time, even while shoppers place new ones.
     let (promised, ()) = tokio::join!(load.finish(), oracle::interrupted_orders_end(&injector.shop, limit));
-    app.agrees_with(&injector.shop.database.owner().await, limit).await;
     oracle::holds_after_faults(&injector.shop, &injector.poison, limit).await;
     report.recovered(recovering.elapsed(), limit);
+    app.agrees_with(&injector.shop.database.owner().await, limit).await;
     promises::are_kept(&injector.shop, &promised).await;
     report.print(&injector.shop, &promised).await;
 }

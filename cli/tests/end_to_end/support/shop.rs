@@ -215,9 +215,7 @@ impl Shop {
 
     /// A command of the binary, with the shop's environment.
     pub fn command(&self, arguments: &[&str]) -> Command {
-        // A long storm may use the optimised build.
-        let optimised = std::env::var("CHAOS_BINARY").ok();
-        let mut command = self.program(optimised.as_deref().unwrap_or(env!("CARGO_BIN_EXE_prost")));
+        let mut command = self.program(&current_binary());
         command.args(arguments);
         command
     }
@@ -374,4 +372,9 @@ pub async fn is_ready(service: &str, url: &str) {
         }
     })
     .await;
+}
+
+/// Returns the binary under test. A long storm may use the optimised build.
+pub fn current_binary() -> String {
+    std::env::var("CHAOS_BINARY").unwrap_or_else(|_| env!("CARGO_BIN_EXE_prost").to_owned())
 }

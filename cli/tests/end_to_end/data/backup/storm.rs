@@ -67,8 +67,9 @@ async fn storm(transport: &str) {
         up(&continuous).await;
     }
     let (app, promised) = (load.app.clone(), load.finish().await);
+    assert_settled(&folder).await;
     app.agrees_with(&connect(&database).await, SOON).await;
-    folder.assert_consistent().await;
+    assert!(app.held() > 0, "nobody paid through the app");
     recoverable(&admin).await;
     kill_shop(&folder);
     postgres(&folder).kill().expect("kill PostgreSQL");
@@ -77,27 +78,35 @@ async fn storm(transport: &str) {
     succeeded(&folder.prost(&["restore", &backups]));
     let owner = connect(&up(&[]).await).await;
     assert_eq!(promises::broken(&owner, &promised).await, [""; 0]);
+    assert_settled(&folder).await;
     app.agrees_with(&owner, SOON).await;
-    folder.assert_consistent().await;
 
     // A restore over the shop would keep its later counters and gift cards, which the oracle cannot explain.
     succeeded(&folder.prost(&["reset", "--yes"]));
     succeeded(&folder.prost(&["restore", &backups, "--at", &middle.to_rfc3339()]));
     let database = up(&[]).await;
     let (owner, pages) = (connect(&database).await, Pages::at(String::new(), database));
-    // The shoppers of the interrupted orders are gone.
+    // The shoppers at payment pages are gone. All other interrupted orders must end without help.
     eventually(SOON, || async {
-        let open = "SELECT id FROM orders.orders WHERE status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
+        let open = "SELECT id, orders.has_payment_page(payment_method) IS TRUE FROM orders.orders
+                    WHERE status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
         let open = owner.query(open, &[]).await.expect("list the open orders");
-        for order in &open {
+        for order in open.iter().filter(|order| order.get(1)) {
             pages.expire(order.get(0)).await;
         }
         if open.is_empty() { Ok(()) } else { Err(format!("{} orders are open", open.len())) }
     })
     .await;
-    folder.assert_consistent().await;
+    assert_settled(&folder).await;
     let (all, half) = (promised.len(), oracle::count(&owner, ORDERS).await);
+    assert!((half as usize).abs_diff(all / 2) <= ORDERS_PER_FAULT, "{half} of {all} orders at the middle");
     println!(
         "Continuous backup over {transport}, {FAULTS} faults: {all} of {all} orders restored, and {half} to the middle"
     );
+}
+
+/// Waits until the oracle holds, and checks that there is no dead letter.
+async fn assert_settled(folder: &TempFolder) {
+    folder.assert_consistent().await;
+    assert_eq!(succeeded(&folder.prost(&["dlq", "list"])), "No dead letters.\n");
 }

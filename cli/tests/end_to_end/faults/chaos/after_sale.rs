@@ -6,7 +6,7 @@ use rand::seq::IndexedRandom;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::load::retry_until_response;
+use super::load::{TIMEOUT, retry_until_response};
 use crate::support::Client;
 use crate::support::after_sale::one_unit;
 use crate::support::promises::{Promise, Reported};
@@ -70,6 +70,7 @@ pub async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value,
     let mutation = format!("{}{}", name[..1].to_lowercase(), &name[1..]);
     let query =
         format!("mutation($input: {name}Input!) {{ {mutation}(input: $input) {{ {fields} userErrors {{ code }} }} }}");
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
     loop {
         input["idempotencyKey"] = Uuid::new_v4().to_string().into();
         let payload = send(client, &query, json!({"input": input}), random).await[mutation.as_str()].take();
@@ -77,6 +78,7 @@ pub async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value,
         {
             return payload;
         }
+        assert!(tokio::time::Instant::now() < deadline, "the app stays unavailable: {payload}");
         tokio::time::sleep(std::time::Duration::from_millis(300)).await;
     }
 }

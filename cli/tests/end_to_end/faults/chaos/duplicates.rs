@@ -39,8 +39,8 @@ async fn duplicates(transport: Transport, default_orders: usize) {
         faults::send_duplicates(&shop, 1, random.random_range(0..100)).await;
     }
     let (app, promised) = (load.app.clone(), load.finish().await);
-    app.agrees_with(&shop.database.owner().await, RECOVERY).await;
     oracle::holds(&shop, 0, RECOVERY).await;
+    app.agrees_with(&shop.database.owner().await, RECOVERY).await;
     promises::are_kept(&shop, &promised).await;
     assert!(promised.iter().any(|promise| promise.reported == Reported::Confirmed), "no shopper saw a confirmation");
     let owner = shop.database.owner().await;

@@ -26,7 +26,7 @@ const PRODUCTS: usize = 6;
 /// Number of concurrent shoppers.
 const SHOPPERS: usize = 24;
 /// How long a shopper retries. The database may be down for two minutes, and a slow machine needs time to recover.
-const TIMEOUT: Duration = Duration::from_secs(600);
+pub const TIMEOUT: Duration = Duration::from_secs(600);
 /// Longer than any response of a healthy shop. A half-open connection never responds.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 /// Every nth order gets a short subscription, which sees the outcome if no fault interferes.

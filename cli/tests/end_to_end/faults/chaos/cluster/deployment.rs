@@ -12,7 +12,7 @@ use nix::unistd::Pid;
 use testkit::{PrivatePostgres, connect, eventually, reserve_ports};
 use tokio::process::{Child, Command};
 
-use crate::support::shop::{JWT_SECRET, SERVICES, is_ready};
+use crate::support::shop::{JWT_SECRET, SERVICES, current_binary, is_ready};
 use crate::support::{Client, oracle};
 
 /// Database of the five services and of the PostgreSQL transport.
@@ -29,11 +29,6 @@ pub struct Deployment {
     pub binary: String,
     environment: BTreeMap<String, String>,
     processes: BTreeMap<String, Child>,
-}
-
-/// Returns the binary under test.
-pub fn current_binary() -> String {
-    env::var("CHAOS_BINARY").unwrap_or_else(|_| env!("CARGO_BIN_EXE_prost").to_owned())
 }
 
 /// Creates an empty database, and returns its owner's URL.

@@ -13,9 +13,9 @@ use tokio::net::UnixStream;
 use tokio::process::{Child, Command};
 use uuid::Uuid;
 
-use super::deployment::{Deployment, current_binary};
+use super::deployment::Deployment;
 use super::load::Load;
-use crate::support::shop::is_ready;
+use crate::support::shop::{current_binary, is_ready};
 
 /// The documented order: analytics first, the gateway last.
 const ORDER: [&str; 7] = ["analytics", "users", "products", "payments", "cart", "orders", "gateway"];
