@@ -104,7 +104,10 @@ impl Access {
             Self::Public | Self::OwnCredentials => {
                 vec![(StatusCode::UNAUTHORIZED, "a bearer token is sent that is invalid or expired")]
             }
-            Self::SignedIn => vec![unauthenticated, (StatusCode::FORBIDDEN, "an API key may not do this")],
+            Self::SignedIn => vec![
+                unauthenticated,
+                (StatusCode::FORBIDDEN, "the caller is an API key that is not allowed to do this"),
+            ],
             Self::Staff(_) => vec![unauthenticated],
             Self::Admin => vec![unauthenticated, (StatusCode::FORBIDDEN, "the caller is not an admin")],
         }
