@@ -4,14 +4,18 @@
 //! They only deserialise. Values are validated with [`crate::validate`] in the service, which clients in the same
 //! process call too.
 
+use std::fmt;
+use std::marker::PhantomData;
+
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use serde::Serialize;
-use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
+use serde::{Deserializer, Serialize};
 use serde_json::error::Category;
 
 use crate::error::{Error, FieldError};
@@ -142,6 +146,25 @@ pub(crate) fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
         (Category::Data, Err(error)) => malformed(error), // wrong in the end, and not even JSON after it
         (Category::Syntax | Category::Eof | Category::Io, _) => malformed(error),
     })
+}
+
+/// For `deserialize_with`: reads a struct only from an object. Serde also takes a list, and fills it up with defaults.
+pub fn object<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> Result<T, D::Error> {
+    struct Object<T>(PhantomData<T>);
+
+    impl<'de, T: DeserializeOwned> Visitor<'de> for Object<T> {
+        type Value = T;
+
+        fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+            formatter.write_str("an object")
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<T, A::Error> {
+            T::deserialize(MapAccessDeserializer::new(fields))
+        }
+    }
+
+    deserializer.deserialize_map(Object(PhantomData))
 }
 
 /// Parses again with path tracking, which is slower, to find the invalid field.

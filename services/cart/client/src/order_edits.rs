@@ -20,6 +20,7 @@ use crate::taxes::Place;
 #[garde(allow_unvalidated)]
 pub struct EditTerms {
     /// The order's market, customer group and percentage discounts.
+    #[serde(deserialize_with = "service::extract::object")]
     #[garde(dive)]
     pub context: PricingContext,
     /// True if the order did not record the eligible products of its discounts, so that today's apply.
@@ -167,4 +168,18 @@ pub trait EditPricesApi: Send + Sync {
     /// Prices variants in the context of an order (ADMIN role). Stores nothing. For the orders service only.
     #[post("/edit-prices", admin, ignores_key, idempotent, errors(409))]
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error>;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_context_must_be_an_object() {
+        let read = |context| serde_json::from_str::<EditTerms>(&format!(r#"{{"context": {context}, "variants": []}}"#));
+        assert!(read(r#"{"home_vat": true}"#).unwrap().context.home_vat);
+        for list in ["[]", "[[]]"] {
+            assert!(read(list).unwrap_err().to_string().contains("expected an object"));
+        }
+    }
 }
