@@ -81,7 +81,7 @@ async fn work(settings: &Settings, options: &Options, progress: &Progress) -> Re
     Ok(match options.direction {
         Direction::Up => {
             progress.step("migrating up");
-            (wire::migrate_up(settings, service).await?, wire::isolation_given_up(settings).await?)
+            (wire::migrate_up_reporting(settings, service, progress).await?, wire::isolation_given_up(settings).await?)
         }
         Direction::Down { to, allow_data_loss } => {
             progress.step("migrating down");

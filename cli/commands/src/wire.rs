@@ -28,7 +28,8 @@ pub use names::{is_shared, isolation_given_up, login, names, serves_another_shop
 pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use owner::{connect, ensure_database};
 pub use schemas::{
-    ShopDatabase, check_schemas, databases, declared_tables, migrate_down, migrate_status, migrate_up, migrations,
+    ShopDatabase, check_schemas, databases, declared_tables, migrate_down, migrate_status, migrate_up,
+    migrate_up_reporting, migrations,
 };
 pub use secrets::vaults;
 pub use seed::{is_past_demo, seed};

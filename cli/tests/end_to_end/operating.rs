@@ -6,6 +6,7 @@ mod deploy;
 mod doctor;
 mod encrypted;
 mod lifecycle;
+mod migrating;
 mod observability;
 mod operations;
 mod problems;

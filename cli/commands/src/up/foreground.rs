@@ -213,7 +213,7 @@ async fn prepare(plan: &Plan, private: &[Arc<dyn Server>], progress: &Progress) 
     }
     Box::pin(before_upgrade::take(&plan.folder, &settings, progress)).await?;
     progress.step("migrating the databases");
-    let applied = wire::migrate_up(&settings, None).await?;
+    let applied = wire::migrate_up_reporting(&settings, None, progress).await?;
     if !applied.is_empty() {
         progress.step(format!("{} migrations applied", applied.len()));
     }

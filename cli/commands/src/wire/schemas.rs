@@ -1,10 +1,13 @@
 //! Migrations and schema checks for all services, across their databases.
 
+use std::time::{Duration, Instant};
+
 use database::Database;
 use database::lifecycle::{FOUNDATION_TABLES, Table};
 use database::migrate::{self, DataLoss, Migrations, Roles, Step, Target};
 use database::startup::{self, StartupError};
 use messaging::{Declares, Transport};
+use servers::Progress;
 use tokio_postgres::Client;
 use tokio_postgres::config::SslMode;
 use tokio_postgres::error::SqlState;
@@ -14,6 +17,9 @@ use super::names;
 use super::owner::{connect, ensure_database};
 use super::settings::{Messages, Settings, same_database, same_server, variable, with_database_name};
 use crate::service_name::ServiceName;
+
+/// Time between two reports of a long migration.
+const REPORT_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Result of checking a service's schema.
 pub struct SchemaCheck {
@@ -66,6 +72,29 @@ pub fn declared_tables() -> Vec<(&'static str, Table)> {
         all.extend(tables.into_iter().map(|table| (service.as_str(), table)));
     }
     all
+}
+
+/// Like [`migrate_up`], and reports how many migrations are left while it takes long.
+pub async fn migrate_up_reporting(
+    settings: &Settings,
+    service: Option<ServiceName>,
+    progress: &Progress,
+) -> Result<Vec<Step>, Error> {
+    let begun = Instant::now();
+    let report = async {
+        loop {
+            tokio::time::sleep(REPORT_INTERVAL).await;
+            // The migration itself reports a failing database.
+            if let Ok(steps) = migrate_status(settings, service).await {
+                let left = steps.iter().filter(|step| step.applied_at.is_none()).count();
+                progress.step(format!("migrations left after {} s: {left}", begun.elapsed().as_secs()));
+            }
+        }
+    };
+    tokio::select! {
+        applied = Box::pin(migrate_up(settings, service)) => applied,
+        never = Box::pin(report) => never,
+    }
 }
 
 /// Applies pending migrations for one service or all. Also enables the services' logins and declares the broker's

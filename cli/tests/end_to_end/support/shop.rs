@@ -101,10 +101,15 @@ impl Shop {
         Shop::prepare(transport, None, None).await
     }
 
+    /// Has empty databases, and starts no process.
+    pub async fn unmigrated(transport: Transport) -> Shop {
+        let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);
+        Shop::on_databases(database, analytics, transport, None, None).await
+    }
+
     /// Creates the tables with `prost migrate up` and starts no process. All other shops clone a template database.
     pub async fn migrated(transport: Transport) -> Shop {
-        let (database, analytics) = (TestDatabase::empty().await, TestDatabase::empty().await);
-        let shop = Shop::on_databases(database, analytics, transport, None, None).await;
+        let shop = Shop::unmigrated(transport).await;
         // The shops on the shared server use the same roles, so that tests can name them.
         let output = shop.command(&["migrate", "up"]).env("DATABASE_ROLE_PREFIX", "prost").output().expect("run prost");
         assert!(output.status.success(), "prost migrate up: {}", String::from_utf8_lossy(&output.stderr));
