@@ -24,8 +24,13 @@ struct Taken {
 pub struct Permit {
     limiter: ConcurrencyLimiter,
     network: Option<IpAddr>,
-    /// Number of permits that its network already held when this one was acquired.
-    pub others: usize,
+}
+
+impl Permit {
+    /// The client network that holds this permit.
+    pub fn network(&self) -> Option<IpAddr> {
+        self.network
+    }
 }
 
 impl ConcurrencyLimiter {
@@ -44,7 +49,7 @@ impl ConcurrencyLimiter {
         }
         taken.free -= 1;
         taken.by.insert(network, held + 1);
-        Some(Permit { limiter: self.clone(), network, others: held })
+        Some(Permit { limiter: self.clone(), network })
     }
 
     fn taken(&self) -> MutexGuard<'_, Taken> {

@@ -29,9 +29,8 @@ struct Queue {
 }
 
 impl Queue {
-    /// Takes the job whose client network had the fewest other jobs queued when it arrived, oldest first. A client that
-    /// floods the queue therefore waits behind everyone else. Blocks until there is a job; `None` once the hasher is
-    /// dropped.
+    /// Takes the next job. Client networks take turns, so a flood mostly delays itself. Each network's jobs run in the
+    /// order of their arrival. Blocks until there is a job; `None` once the hasher is dropped.
     fn next(&mut self) -> Option<Job> {
         if self.waiting.is_empty() {
             self.waiting.push(self.arriving.blocking_recv()?);
@@ -39,8 +38,10 @@ impl Queue {
         while let Ok(job) = self.arriving.try_recv() {
             self.waiting.push(job);
         }
-        let (first, _) = self.waiting.iter().enumerate().min_by_key(|(_, job)| job.place.others)?;
-        Some(self.waiting.remove(first))
+        let job = self.waiting.remove(0);
+        // The sort is stable.
+        self.waiting.sort_by_key(|other| other.place.network() == job.place.network());
+        Some(job)
     }
 }
 
@@ -216,8 +217,8 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_flooding_client_leaves_room_for_others_and_is_served_last() {
-        let (stuck, mut queue) = Hasher::idle(&UsersConfig { hashing_queue: 8, ..UsersConfig::default() });
+    async fn a_flooding_client_leaves_room_for_others() {
+        let (stuck, _queue) = Hasher::idle(&UsersConfig { hashing_queue: 8, ..UsersConfig::default() });
         let mut logins: Vec<_> =
             [1, 1, 1, 1, 1, 2].map(|number| Box::pin(stuck.verify(at(number), Secret::new("a"), None))).into();
         let begun: Vec<_> = logins.iter_mut().map(begun).collect();
@@ -225,9 +226,29 @@ mod tests {
         // A cancelled request keeps its permit until its job leaves the queue.
         logins.clear();
         assert!(stuck.places.take(at(1)).is_none());
+    }
 
-        let order = std::thread::spawn(move || [(); 5].map(|()| queue.next().unwrap().place));
-        let others = order.join().unwrap().map(|place| place.others);
-        assert_eq!(others, [0, 0, 1, 2, 3], "the last to arrive is served second");
+    /// Queues each round's jobs, whose tens digit is their network, and then runs one. Returns the order of the runs.
+    fn served(rounds: &[&[u8]]) -> Vec<u8> {
+        let (hasher, mut queue) = Hasher::idle(&UsersConfig::default());
+        let (ran, order) = std::sync::mpsc::channel();
+        for round in rounds {
+            for &number in *round {
+                let (ran, place) = (ran.clone(), hasher.places.take(at(number / 10)).unwrap());
+                assert!(hasher.jobs.try_send(Job { place, work: Box::new(move || ran.send(number).unwrap()) }).is_ok());
+            }
+            (queue.next().unwrap().work)();
+        }
+        order.try_iter().collect()
+    }
+
+    #[test]
+    fn networks_take_turns() {
+        assert_eq!(served(&[&[11, 12, 13, 21, 22], &[], &[31], &[], &[], &[]]), [11, 21, 12, 22, 31, 13]);
+    }
+
+    #[test]
+    fn later_jobs_of_a_network_never_overtake_an_earlier_one() {
+        assert_eq!(served(&[&[11, 12, 13, 14], &[], &[15], &[16], &[17]]), [11, 12, 13, 14, 15]);
     }
 }
