@@ -1,5 +1,7 @@
 //! A draft costs what its customer's cart costs, and its order keeps that price.
 
+use std::time::Duration;
+
 use futures_util::future::join_all;
 use serde_json::{Value, json};
 use service::Role;
@@ -29,6 +31,7 @@ async fn a_draft_is_priced_like_its_customers_cart() {
     let abandoned = Box::pin(abandon_a_completion(&shop, admin)).await;
     Box::pin(a_business_abroad_pays_net(admin)).await;
     Box::pin(an_unverified_member_gets_the_groups_prices_but_not_the_order(admin)).await;
+    Box::pin(a_member_gets_the_groups_prices_while_the_customer_records_lag(&shop, admin)).await;
     Box::pin(the_last_use_of_a_code_goes_to_one_order(admin)).await;
     Box::pin(tiers_and_automatic_discounts_hold_after_their_end(admin)).await;
     eventually(SOON, || admin.try_mutate("CreateDraftOrder", "", abandoned.clone())).await;
@@ -75,6 +78,24 @@ async fn an_unverified_member_gets_the_groups_prices_but_not_the_order(admin: &C
         assert_ne!(text(&order["customer"]["id"]), member.to_string());
         assert_eq!(total_after_adding(admin, &order, &items).await, "140.00 EUR");
     }
+}
+
+async fn a_member_gets_the_groups_prices_while_the_customer_records_lag(shop: &Shop, admin: &Client) {
+    let owner = shop.database.owner().await;
+    owner.batch_execute("SELECT pg_advisory_lock(hashtext('orders.customers')::bigint)").await.expect("lock");
+    let (group, _) = create_group(admin, "club").await;
+    create_list(admin, "EUR", json!({"customerGroupId": group, "percentOff": "40"})).await;
+    let items = json!([{"productId": admin.create_product("Jug", "100.00", 5).await, "quantity": 1}]);
+    let input = draft_input("club@example.com", json!({"items": items}));
+    let fields = format!("draftOrder {{ prices {{ total {MONEY} }} }}");
+    let create = eventually(SOON, || admin.try_mutate("CreateDraftOrder", &fields, input.clone()));
+    let release = async {
+        // Longer than a list of customers waits for the records.
+        tokio::time::sleep(Duration::from_secs(3)).await;
+        owner.batch_execute("SELECT pg_advisory_unlock_all()").await.expect("unlock");
+    };
+    let (created, ()) = tokio::join!(create, release);
+    assert_eq!(shown(&created["draftOrder"]["prices"]["total"]), "60.00 EUR");
 }
 
 async fn total_after_adding(admin: &Client, order: &Value, items: &Value) -> String {

@@ -33,7 +33,9 @@ impl Buyer {
 impl Customers {
     /// Finds the customer of a draft. If they have an email address, it replaces the customer id in `content`.
     pub(super) async fn buyer(&self, draft: DraftOrderId, content: &mut DraftContent) -> Result<Buyer, Error> {
-        let db = self.read_fresh().await?;
+        // An account that the records lack would be priced as a guest.
+        self.catch_up().await?;
+        let db = self.database().read().await?;
         if let Some(id) = content.customer_id {
             let unknown = || Error::invalid("customer_id", "not_found", "this customer does not exist");
             let customer = repository::find(&db, id).await?.ok_or_else(unknown)?;
