@@ -17,6 +17,8 @@ use nix::{
 };
 use serde_json::Value;
 
+use crate::support::shop::kill_9;
+
 /// A shop in a folder of its own; deleted at the end, also of a failed test.
 struct TestShop {
     data_dir: PathBuf,
@@ -190,11 +192,6 @@ fn open_to_others(folder: &Path) -> Vec<PathBuf> {
         }
     }
     open
-}
-
-fn kill_9(pid: i64) {
-    let pid = Pid::from_raw(i32::try_from(pid).expect("a process id"));
-    kill(pid, Signal::SIGKILL).expect("kill");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -377,6 +377,17 @@ pub async fn is_ready(service: &str, url: &str) {
         }
     })
     .await;
+}
+
+/// Kills a process that is not the test's child, and waits for its exit. Until then it holds its locks and ports.
+pub fn kill_9(pid: i64) {
+    let pid = i32::try_from(pid).expect("a process id");
+    kill(Pid::from_raw(pid), Signal::SIGKILL).expect("kill");
+    let end = Instant::now() + Duration::from_secs(60);
+    while servers::is_running(pid) {
+        assert!(Instant::now() < end, "process {pid} survived SIGKILL");
+        std::thread::sleep(Duration::from_millis(10));
+    }
 }
 
 /// Returns the binary under test. A long storm may use the optimised build.

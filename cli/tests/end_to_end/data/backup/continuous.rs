@@ -6,8 +6,6 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use futures_util::future::join;
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use serde_json::{Value, json};
 use servers::PostgresServer;
 use service::Role;
@@ -16,6 +14,7 @@ use testkit::{FaultProxy, ObjectStorage, connect, eventually, reserve_ports};
 use super::scheduled::{files, status_when, tool};
 use super::{SOON, TempFolder, assert_refused, buy, succeeded};
 use crate::data::images::{IMAGE, upload};
+use crate::support::shop::kill_9;
 use crate::support::{Client, oracle};
 
 fn time(value: &Value) -> Option<DateTime<Utc>> {
@@ -35,8 +34,7 @@ pub fn postgres(folder: &TempFolder) -> PostgresServer {
 
 pub fn kill_shop(folder: &TempFolder) {
     let shop: Value = serde_json::from_slice(&fs::read(folder.file("data/shop.json")).expect("a shop")).expect("JSON");
-    let pid = shop["pid"].as_i64().and_then(|pid| pid.try_into().ok()).expect("a process id");
-    kill(Pid::from_raw(pid), Signal::SIGKILL).expect("kill the shop");
+    kill_9(shop["pid"].as_i64().expect("a process id"));
 }
 
 #[tokio::test]

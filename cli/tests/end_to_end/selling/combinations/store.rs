@@ -13,7 +13,7 @@ use testkit::{MailServer, ReceivedEmail};
 use tokio::net::TcpListener;
 
 use super::cases::{Book, Currency, Discount, Fixed, Price, Print, Shipping, Tax};
-use super::{get, list, text, with};
+use super::{PARALLEL_CASES, get, list, text, with};
 use crate::support::app::App;
 use crate::support::drafts::eur;
 use crate::support::{Client, Shop};
@@ -134,7 +134,7 @@ impl Store {
     pub async fn open() -> Store {
         let sent = Arc::<Mutex<Sent>>::default();
         let (smtp, outside) = (receive_emails(Arc::clone(&sent)).await, receive_requests(Arc::clone(&sent)).await);
-        let vies = format!("{outside}/vies");
+        let (vies, hashing_threads) = (format!("{outside}/vies"), PARALLEL_CASES.to_string());
         let settings = [
             ("SMTP_URL", smtp.as_str()),
             ("MAIL_FROM", "orders@shop.test"),
@@ -142,6 +142,8 @@ impl Store {
             ("CART_VIES_URL", vies.as_str()),
             ("TRUSTED_PROXIES", "127.0.0.1"),
             ("WEBHOOKS_ALLOW_PRIVATE", "true"),
+            // A low-priority hash takes seconds beside other tests, so the cases must not queue for one thread.
+            ("BCRYPT_THREADS", hashing_threads.as_str()),
         ];
         let shop = Shop::with_settings(&settings, None).await;
         let admin = shop.client().signed_in(Role::Admin);
