@@ -8,11 +8,13 @@ import base64
 import contextlib
 import datetime
 import functools
+import hashlib
 import hmac
 import http.server
 import json
 import os
 import re
+import shutil
 import socket
 import socketserver
 import subprocess
@@ -23,12 +25,14 @@ import time
 import urllib.error
 import urllib.request
 import uuid
+import zipfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 BINARY, CHECKOUT, OUTPUT = (Path(argument).resolve() for argument in sys.argv[1:])
 SERVICES = ["gateway", "products", "cart", "users", "orders", "payments", "analytics"]
+CAPABILITIES = ["CHECKOUT_RULES", "SHIPPING_RATES", "TAX", "PAYMENT"]
 PASSWORD = "an example password"
 SECRET = "an example secret of at least 32 bytes"
 PATH = {"PATH": os.environ["PATH"]}
@@ -50,6 +54,11 @@ def wait_for(description, condition):
         time.sleep(0.1)
 
 
+def wait_for_settings() -> None:
+    """Other processes notice new settings within about a second."""
+    time.sleep(3)
+
+
 # ---- Commands ----
 
 HIDDEN_COMMANDS = ["probe", "servers"]
@@ -60,7 +69,13 @@ UNLISTED_VALUES = {
     "import --map": ["Artikelnummer=SKU", "Notiz="],
     "import --decimal-separator": [".", ","],
     "export --decimal-separator": [".", ","],
-    "restore --continue-after": ["P-100250", "INV-2026-000123"],
+    "import --shopify": ["https://shop.example.com"],
+    **{f"{command} --continue-after": ["P-100250", "INV-2026-000123"] for command in ["restore", "numbers"]},
+    "restore --at": ["2026-01-31T13:30:00Z", "2026-01-31T14:30+01:00"],
+    "erase invoices --before": ["2016-01-01"],
+    "apps check URL": ["https://app.invalid/"],
+    "apps check --capability": CAPABILITIES,
+    "apps check --currency": ["EUR"],
     "saga list --status": ["PENDING", "CART_VALIDATED", "INVENTORY_RESERVED", "PAYMENT_PROCESSED", "CONFIRMED", "SHIPPED", "DELIVERED", "FAILED", "COMPENSATED", "CANCELLING", "CANCELLED", "STUCK", "stuck"],
 }
 # An argument is recorded with the first of these that it accepts, and with the id if it accepts that too.
@@ -131,6 +146,8 @@ SETTING_VALUES = {
     "BACKUP_TO": ["s3://example/backups", "/var/backups/prost"],
     "BACKUP_AGE_RECIPIENT": ["age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"],
     "BACKUP_BEFORE_MIGRATE": ["false"],
+    "BACKUP_CONTINUOUS": ["true"],
+    "BACKUP_ALLOW_PRIVATE": ["true"],
     **{f"AWS_{name}": ["example"] for name in ["ACCESS_KEY_ID", "SECRET_ACCESS_KEY", "SESSION_TOKEN"]},
     "AWS_ENDPOINT_URL": ["https://storage.invalid"],
     "ALERT_URL": ["https://alerts.invalid/prost"],
@@ -148,6 +165,7 @@ SETTING_VALUES = {
     "SMTP_URL": ["smtps://user:password@mail.invalid", "smtp://user:password@mail.invalid:587?tls=required"],
     "MAIL_FROM": ["Shop <orders@example.com>"],
     "SHOP_URL": ["https://shop.example.com"],
+    "BACKEND_URL": ["https://api.example.com"],
     "MAIL_TEMPLATES": ["."],
     "ORDERS_KEPT_DAYS": ["365"],
     "LOG_FORMAT": ["json"],
@@ -180,6 +198,25 @@ class AlwaysOk(http.server.BaseHTTPRequestHandler):
 
     def log_message(self, *_):
         pass
+
+
+class App(AlwaysOk):
+    """An app with every capability. Each payment is paid as soon as the shop asks about it."""
+
+    def do_POST(self) -> None:
+        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        data, tax = message["data"], {"rates": [{"name": "App tax", "percent": "10"}]}
+        payment = {"reference": data.get("key"), "test": True}
+        replies = {
+            "checkout.validate": {"errors": []},
+            "shipping.rates": {"options": [{"id": "bike", "name": "Bike courier", "price": euros("3.50")}]},
+            "tax.rates": {"lines": [{"id": line["id"], **tax} for line in data.get("lines", [])], "shipping": tax},
+            "payment.create": {**payment, "status": "open", "url": "https://app.invalid/pay"},
+            "payment.get": {**payment, "status": "paid", "amount": data.get("amount")},
+        }
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps(replies[message["type"]]).encode())
 
 
 class MailSink(socketserver.StreamRequestHandler):
@@ -392,6 +429,13 @@ class Shop:
     def wait_for_order(self, order, status):
         self.wait_until(f"status = '{status}' FROM orders.orders WHERE id = '{order}'")
 
+    def settle(self, order: str, tag: str, status: str = "CONFIRMED") -> str:
+        """Waits for the order and its effects, and gives it the tag by which `changes` finds it."""
+        self.wait_for_order(order, status)
+        self.wait_until_idle()
+        self.mutate(ADMIN, "tagOrders", orderIds=[order], add=[tag])
+        return order
+
     def wait_until_idle(self):
         tables = ["messaging.messages", "orders.invoices_due", "orders.sale_checks", "orders.customer_changes", "payments.refunds WHERE status = 'pending'"]
         tables += ["orders.orders WHERE status IN ('CART_VALIDATED', 'INVENTORY_RESERVED', 'FAILED', 'CANCELLING')"]
@@ -416,6 +460,10 @@ def without_session(value):
 
 def euros(amount, currency="currencyCode"):
     return {"amount": amount, currency: "EUR"}
+
+
+def entries(**values: str) -> list[dict[str, str]]:
+    return [{"key": key, "value": value} for key, value in values.items()]
 
 
 def totp_code(secret):
@@ -591,13 +639,71 @@ def add_markets(shop: Shop) -> dict[str, str]:
     return {"MUG-RED": red, "MUG-BLUE": blue, "VOUCHER": voucher, "pickup": pickup}
 
 
-# Exports of Shopify and WordPress. The hash is that of "example-password".
+def add_product_options(shop: Shop) -> dict[str, str]:
+    """Adds custom fields, inputs, files, selling rules and their settings. Returns the ids of their products by SKU."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+    field = functools.partial(admin, "defineField", "field { key }")
+    field(owner="PRODUCT", key="material", type="CHOICE", label="Material", choices=["Oak", "Steel"], visible=True, filterable=True)
+    field(owner="ORDER", key="floor", type="NUMBER", label="Floor", min="0", askAtCheckout=True)
+    for key in ["approved", "unused"]:
+        field(owner="CUSTOMER", key=key, type="BOOLEAN", label=key.title(), visible=False)
+    admin("removeField", owner="CUSTOMER", key="unused")
+
+    product = functools.partial(create, "createProduct", "product")
+    spoon = product(name="Spoon", sku="SPOON", price=euros("3.00"), cost=euros("1.00"), stockQuantity=100, shippingClass="small", metadata=entries(material="Oak"))
+    book = product(name="Recipes", sku="BOOK", price=euros("2.00"), requiresShipping=False, stockPolicy="UNTRACKED")
+    strainer = product(name="Strainer", sku="STRAINER", price=euros("2.00"))
+    present = product(name="Present", sku="PRESENT", price=euros("6.00"), taxClass="prost-gift-card", stockQuantity=100)
+    inputs = functools.partial(admin, "setProductInputs", "group { id }")
+    inputs(groupId=spoon, inputs=[{"key": "engraving", "label": "Engraving", "type": "TEXT", "maxLength": 20, "surcharge": euros("1.00")}])
+    inputs(groupId=present, inputs=[{"key": key, "label": key, "type": "TEXT"} for key in ["recipient_email", "gift_message"]])
+    admin("updateProductGroup", id=strainer, quantityRule={"min": 2, "max": 10, "step": 2}, relatedIds=[spoon])
+    admin("updateProductGroup", id=present, unlisted=True)
+    admin("updateProducts", groupIds=[spoon, strainer], addTags=["tools"])
+
+    def upload(name: str, text: str) -> str:
+        url = admin("createFileUpload", "upload { url }", productId=book, name=name, sizeBytes=len(text))["upload"]["url"]
+        return shop.send(ADMIN, "gateway", "PUT", url, {"Content-Type": "application/octet-stream"}, text)[1]["file_id"]
+
+    upload("Recipes.txt", "Steep for two minutes.")
+    admin("deleteProductFile", id=upload("Unused.txt", "Unused"))
+
+    surcharges = {"itemPrice": euros("0.10"), "classes": [{"shippingClass": "small", "price": euros("0.50")}]}
+    admin("setDestination", countryCode="DK", shipping=euros("4.00"), taxPercent="25", taxIncluded=True, shippingExcludesTax=True)
+    parcel = create("createShippingMethod", "shippingMethod", countryCode="DK", name="Parcel", price=euros("2.00"), surcharges=surcharges)
+    create("createDiscount", "discount", target="ORDER", percent="5", code="NORTH", countryCodes=["DK"], excludeSaleItems=True)
+    admin(
+        "updateShop",
+        reviews={"enabled": True, "invite": "ALL", "invitationDays": 30},
+        reminders={"abandonedCheckout": True, "delayMinutes": 1, "backInStock": True},
+        emailTexts=[{"template": "order_confirmed", "language": "en", "subject": "Your tea", "opening": "Thank you!"}],
+        tracking={"plausibleDomain": "shop.example.com"},
+        filters={"limitTags": True, "tags": ["gift"], "hidden": ["brand"]},
+        theme={"customCss": "h1 { color: green }"},
+        minimumOrderValue=euros("1.00"),
+        searchSynonyms=["spoon, scoop"],
+        backorderDays=10,
+    )
+    post = functools.partial(create, "savePost", "post", blog="news", markdown="The *first* flush.", author="Erika", published=True)
+    post(slug="harvest", title="Harvest")
+    admin("deletePost", id=post(slug="unused", title="Unused"))
+    shop.graphql(None, '{ products(filter: {q: "samovar"}) { edges { node { id } } } }')
+    # Listing them stores the searches without results.
+    assert shop.graphql(ADMIN, "{ missedSearches { text } }")["missedSearches"]
+    return {"SPOON": spoon, "BOOK": book, "STRAINER": strainer, "PRESENT": present, "parcel": parcel}
+
+
+# Exports of Shopify, Judge.me and WordPress. The hash is that of "example-password".
 EXPORTS = {
     "customers": "Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Tags\n7001,Ines,Example,ines@example.com,yes,vip\n",
     "passwords": "ID,user_login,user_pass,user_email\n2,ines,$P$BsaltsaltsymqwwX7QbKmxXPMeoRtO1,ines@example.com\n",
     "orders": "Name,Email,Financial Status,Total,Created at,Lineitem quantity,Lineitem name,Lineitem price\n"
     "#1001,ines@example.com,paid,8.00,2024-05-20,2,Mug,4.00\n#1002,ada@example.com,pending,4.00,2024-05-21,1,Mug,4.00\n",
     "redirects": "Redirect from,Redirect to\n/products/old-mug,/products/mug\n",
+    "reviews": "body,rating,review_date,curated,reviewer_name,reviewer_email,product_handle,reply\n"
+    "Pours well,5,2024-07-25 10:00:00 UTC,ok,Ines,ines@example.com,teapot,Thanks\n",
+    "gift_cards": "Id,Last Characters,Email,Created At,Initial Value,Balance,Currency,Expired?,Enabled?\n"
+    "5001,a1b2,ines@example.com,2024-05-01 10:00:00 +0200,15.00,12.50,EUR,false,true\n",
 }
 
 
@@ -605,6 +711,7 @@ def add_customers(shop: Shop) -> None:
     """Adds customer records, an address book and the history of a previous shop."""
     kept, erased = (shop.create(ADMIN, "createCustomer", "customer", email=f"{name}@example.com", addresses=[ADDRESS_INPUT]) for name in ["cleo", "erased"])
     shop.mutate(ADMIN, "updateCustomer", id=kept, name="Cleo", note="Prefers email", tags=["vip"], newsletterConsent=True)
+    shop.mutate(ADMIN, "updateCustomerMetadata", id=kept, privateMetadata=entries(approved="true"))
     shop.mutate(ADMIN, "eraseCustomer", id=erased)
     saved = shop.mutate(ADA, "saveAddress", "addresses { id }", address=ADDRESS_INPUT)["addresses"][0]["id"]
     shop.mutate(ADA, "removeAddress", id=saved)
@@ -627,6 +734,7 @@ def connections(shop: Shop) -> Iterator[None]:
             connect("connectPayPal", clientId="example", clientSecret="example")
             connect("connectEmail", host="127.0.0.1", port=mail_port, security="NONE", sender="orders@example.com")
         shop.mutate(ADMIN, "encryptSecrets")
+        wait_for_settings()
         yield
         shop.wait_until_idle()
         shop.wait_until("bool_and(sent_at IS NOT NULL) FROM orders.mails")
@@ -642,10 +750,7 @@ def sell_in_markets(shop: Shop, ids: dict[str, str]) -> list[str]:
     placed = []
 
     def settle(order: str, tag: str, status: str = "CONFIRMED") -> str:
-        shop.wait_for_order(order, status)
-        shop.wait_until_idle()
-        admin("tagOrders", orderIds=[order], add=[tag])
-        placed.append(order)
+        placed.append(shop.settle(order, tag, status))
         return order
 
     def cart(caller: str = EVE, sku: str = "MUG-RED", quantity: int = 2) -> str:
@@ -694,6 +799,87 @@ def sell_in_markets(shop: Shop, ids: dict[str, str]) -> list[str]:
     # `changes` checks this cart out.
     cart()
     return placed
+
+
+@contextlib.contextmanager
+def reminders(shop: Shop, ids: dict[str, str]) -> Iterator[None]:
+    """Leaves a checkout reminder that was sent, one that is scheduled, and a stock request. The shortest delay is a
+    minute, which passes meanwhile."""
+
+    def abandon(email: str) -> None:
+        cart = shop.create(None, "addToCart", "cart", productId=ids["SPOON"])
+        shop.mutate(None, "setCheckoutReminder", "accepted", cartId=cart, email=email)
+
+    with shop.unrecorded():
+        abandon("ida@example.com")
+        shop.mutate(None, "requestStockNotification", productId=ids["STRAINER"], email="ida@example.com")
+    yield
+    wait_for("the reminder", lambda: shop.graphql(ADMIN, "{ abandonedCheckoutSummary { sent } }")["abandonedCheckoutSummary"]["sent"])
+    shop.mutate(ADMIN, "updateShop", reminders={"delayMinutes": 10080})
+    wait_for_settings()
+    with shop.unrecorded():
+        abandon("jon@example.com")
+
+
+def sell_with_options(shop: Shop, ids: dict[str, str]) -> list[str]:
+    """Like `sell_in_markets`, for the products of `add_product_options`, reviews and apps."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+
+    def cart(sku: str = "SPOON", cart_id: str | None = None, caller: str = EVE, **values: str) -> str:
+        return shop.create(caller, "addToCart", "cart", cartId=cart_id, productId=ids[sku], metadata=entries(**values))
+
+    def two_spoons() -> str:
+        return cart(cart_id=cart(engraving="Anna"), engraving="Ben")
+
+    def buy(cart_id: str, method: str = "pm_card_visa", caller: str = EVE, **fields: Any) -> str:
+        return shop.create(caller, "checkout", "order", cartId=cart_id, paymentMethod=method, **(fields or {"shippingAddress": ADDRESS_INPUT}))
+
+    def review(caller: str, order: str, sku: str, rating: int) -> str:
+        return shop.create(caller, "createReview", "review", orderId=order, productId=ids[sku], rating=rating, text="As described")
+
+    spoons = shop.create(EVE, "applyDiscountCode", "cart", cartId=two_spoons(), code="NORTH")
+    shop.mutate(EVE, "updateCartMetadata", cartId=spoons, metadata=entries(floor="3"))
+    denmark = ADDRESS_INPUT | {"countryCode": "DK", "postalCode": "1050", "phone": "+45 20123456"}
+    engraved = shop.settle(buy(spoons, shippingAddress=denmark, shippingMethodId=ids["parcel"]), "engraved")
+    added = {"productId": ids["SPOON"], "quantity": 1, "unitPrice": euros("2.00"), "metadata": entries(engraving="Cleo")}
+    admin("editOrder", "edit { id }", orderId=engraved, add=[added])
+    shop.wait_until_idle()
+    admin("waiveOrderBalance", orderId=engraved, reason="Goodwill")
+
+    download = shop.settle(buy(cart("BOOK"), billingAddress=ADDRESS_INPUT, downloadConsent=True), "download", "DELIVERED")
+    gift = shop.settle(buy(cart("PRESENT", recipient_email="ben@example.com", gift_message="Enjoy")), "present", "DELIVERED")
+    trial = shop.settle(buy(cart(), "cash_on_delivery"), "trial")
+    admin("markOrderAsTest", orderId=trial)
+    reviewed = shop.settle(buy(cart("BOOK", cart(caller=ADA), ADA), caller=ADA), "reviewed")
+    admin("shipOrder", id=reviewed)
+    admin("deliverOrder", id=reviewed)
+    published = review(ADA, reviewed, "SPOON", 4)
+    admin("publishReview", id=published)
+    admin("replyToReview", id=published, reply="Thank you")
+    admin("rejectReview", id=review(ADA, reviewed, "BOOK", 1), reason="Personal data")
+    review(EVE, download, "BOOK", 5)
+
+    # The app ends disabled, because its server is gone in the tests.
+    with local_server(App) as port:
+        new = {"url": f"http://127.0.0.1:{port}/", "capabilities": CAPABILITIES}
+        admin("deleteApp", id=create("createApp", "app", name="Unused", enabled=False, **new))
+        app = create("createApp", "app", name="Courier", **new)
+        admin("rotateAppSecret", id=app)
+        read = lambda: shop.graphql(ADMIN, f'{{ app(id: "{app}") {{ pending paymentMethod }} }}')["app"]
+        wait_for("the app", lambda: not read()["pending"])
+        wait_for_settings()
+        cart_id = cart()
+        options = shop.graphql(EVE, f'{{ cart(id: "{cart_id}") {{ shippingOptions(countryCode: "DE") {{ id name }} }} }}')["cart"]["shippingOptions"]
+        (bike,) = (option["id"] for option in options if option["name"] == "Bike courier")
+        by_app = shop.settle(buy(cart_id, read()["paymentMethod"], shippingAddress=ADDRESS_INPUT, shippingMethodId=bike), "app")
+        admin("updateApp", id=app, enabled=False)
+        wait_for("the app", lambda: not read()["pending"])
+
+    with shop.unrecorded():
+        admin("sendImportedGiftCards")
+    # `changes` checks this cart out.
+    two_spoons()
+    return [engraved, download, gift, trial, reviewed, by_app]
 
 
 def edit_carts(shop, tin):
@@ -774,7 +960,7 @@ def webhook(shop):
     """Receives the orders that are confirmed meanwhile. Ends disabled and with no delivery pending."""
     analytics = functools.partial(shop.rest, "analytics", ADMIN)
     with local_server() as port:
-        new = {"url": f"http://127.0.0.1:{port}/hooks", "events": ["order.confirmed"]}
+        new = {"url": f"http://127.0.0.1:{port}/hooks", "events": ["order.confirmed", "customer.created"]}
         analytics("POST /webhooks", {**new, "enabled": False})
         # A retry returns a secret only while it is the webhook's current one, so these two do not select it.
         kept, unused = (shop.create(ADMIN, "createWebhook", "webhook", **new) for _ in range(2))
@@ -806,16 +992,16 @@ def trade(shop):
     tea, pot, tin = add_catalogue(shop, add_accounts(shop))
     express = add_settings(shop, tin)
     operate(shop)
-    # Other processes notice new settings within about a second.
-    time.sleep(3)
+    wait_for_settings()
     edit_carts(shop, tin)
     with webhook(shop):
         after_sale = sell_and_take_back(shop, tin, express)
     add_content(shop, tea, tin)
     add_customers(shop)
     markets = add_markets(shop)
-    with connections(shop):
-        after_sale += sell_in_markets(shop, markets)
+    options = add_product_options(shop)
+    with connections(shop), reminders(shop, options):
+        after_sale += sell_in_markets(shop, markets) + sell_with_options(shop, options)
 
     def cart(lines=None):
         cart_id = None
@@ -905,14 +1091,19 @@ HISTORY = (
     f"fulfillmentStatus fulfillments {{ number items {{ sku quantity }} cancelledAt }} notes {{ text author }} {METADATA_FIELDS} "
     f"refunds {{ status amount {MONEY} tax {MONEY} items {{ quantity }} }} returns {{ number status items {{ quantity receivedQuantity }} }} "
     f"test tags customerNote paymentMethod paymentStatus reverseCharge vatIdCheck {{ vatId verified }} balanceDue {MONEY} currentTotal {MONEY} "
-    f"giftCardTotal {MONEY} editable items {{ editId unshippedQuantity }} edits {{ added {{ name quantity }} removed {{ name quantity }} difference {MONEY} }}"
+    f"giftCardTotal {MONEY} editable items {{ editId unshippedQuantity }} edits {{ added {{ name quantity }} removed {{ name quantity }} difference {MONEY} }} "
+    f"paymentMethodName shippingMethod {{ appOptionId }} fields {{ label text }} downloadConsentAt downloads {{ name sizeBytes }} "
+    f"items {{ download details {{ label text surcharge {MONEY} }} }} "
+    f"current {{ items {{ quantity total {MONEY} }} adjustment {MONEY} total {MONEY} paid {MONEY} refunded {MONEY} due {MONEY} }}"
 )
 USER = "id email username role isGuest createdAt"
 PRODUCT = (
     f"id name description sku price {MONEY} stockQuantity inStock version createdAt category {{ id name description }} "
     f"group {{ slug variantCount }} options {{ name value }} stockPolicy taxClass brand tags {METADATA_FIELDS} "
-    f"basePrice {MONEY} compareAtPrice {MONEY} giftCard group {{ seoTitle swatches {{ value color }} }}"
+    f"basePrice {MONEY} compareAtPrice {MONEY} giftCard group {{ seoTitle swatches {{ value color }} }} "
+    f"cost {MONEY} shippingClass download quantityRule {{ min max step }} fields {{ label text }}"
 )
+GROUP = f"relatedGroups {{ slug }} rating {{ average count }} inputs {{ key label type maxLength surcharge {MONEY} }}"
 
 
 def call(shop: Shop, email: str, query: str) -> dict[str, Any]:
@@ -941,6 +1132,18 @@ def responses(shop, settled, in_flight):
         "{ sections { kind heading productIds } layout { hasUnpublishedChanges sections { kind questions { answer } } } }",
         "{ shop { theme { fonts corners announcement } cashOnDelivery { enabled countryCodes } payAtPickup reverseCharge } }",
         *(f'{{ translations(filter: {{language: "fr", kind: {kind}}}) {{ edges {{ node {{ title name status }} }} }} }}' for kind in ["PRODUCT", "CATEGORY", "PAGE"]),
+        "{ fieldDefinitions { owner key type label choices visible filterable askAtCheckout } }",
+        f"{{ products(sort: NAME, filter: {{includeUnlisted: true}}) {{ edges {{ node {{ sku unlisted group {{ {GROUP} }} }} }} }} }}",
+        *(f"{{ products(filter: {{{by}}}) {{ edges {{ node {{ sku }} }} }} }}" for by in ['q: "scoop"', 'fields: [{key: "material", value: "Oak"}]']),
+        '{ orders(q: "20123456") { edges { node { number } } } customers(q: "cleo") { edges { node { privateMetadata { key value } } } } }',
+        "{ reviews { edges { node { rating text authorName status verified reply rejectionReason orderId } } } missedSearches { text count } }",
+        f"{{ abandonedCheckouts {{ edges {{ node {{ email items status total {MONEY} }} }} }} abandonedCheckoutSummary {{ sent recovered }} }}",
+        "{ posts { edges { node { blog slug title author html published publishedAt revision } } } }",
+        "{ apps { name url capabilities enabled testMode paymentMethod } giftCards { edges { node { replaces } } } unsentGiftCards { withEmail } }",
+        f"{{ shippingMethods {{ surcharges {{ itemPrice {MONEY} classes {{ shippingClass price {MONEY} }} }} }} destinations {{ shippingExcludesTax }} }}",
+        f"{{ discounts {{ edges {{ node {{ countryCodes excludeSaleItems }} }} }} shop {{ minimumOrderValue {MONEY} searchSynonyms backorderDays }} }}",
+        "{ shop { reviews { enabled invite invitationDays } reminders { abandonedCheckout delayMinutes backInStock } emailTexts { template subject opening } } }",
+        "{ shop { tracking { plausibleDomain } filters { limitTags tags hidden } theme { customCss } } }",
         "{ reports { checkoutFunnel { checkouts stockReserved paid confirmed shipped delivered } } }",
         *(f'{{ order(id: "{order}") {{ {ORDER} {HISTORY} }} }}' for order in settled),
         *(f'{{ order(id: "{order}") {{ {ORDER} }} }}' for order in in_flight),
@@ -985,6 +1188,18 @@ def changes(shop: Shop) -> list[dict[str, Any]]:
     cart = shop.sql(f"SELECT cart_id FROM cart.cart_items WHERE product_id = '{mug}' ORDER BY created_at DESC LIMIT 1")
     codes = [card["note"] for card in nodes("giftCards", "source note") if card["source"] == "STAFF" and card["note"]]
     change("checkout", EVE, cartId=cart, paymentMethod="pm_card_visa", shippingAddress=ADDRESS_INPUT, giftCardCodes=codes)
+
+    first, second, *_ = orders["engraved"]["items"]
+    spoon = {"productId": first["productId"], "quantity": 1, "metadata": entries(engraving="Benno"), "replacesItemId": second["id"]}
+    change("editOrder", orderId=orders["engraved"]["id"], add=[spoon], remove=[{"itemId": second["id"], "quantity": 1}])
+    change("createFulfillment", orderId=orders["engraved"]["id"])
+    change("createReview", EVE, orderId=orders["engraved"]["id"], productId=first["productId"], rating=5)
+    change("publishReview", id=next(one["id"] for one in nodes("reviews", "status group { slug }") if one["group"]["slug"] == "recipes" and one["status"] == "PENDING"))
+    change("refundOrderItems", orderId=orders["download"]["id"], items=last_unit("download"))
+    change("savePost", blog="news", slug="harvest", title="Harvest", markdown="The second flush.", published=True, expectedRevision=1)
+    change("updateApp", id=shop.graphql(ADMIN, "{ apps { id } }")["apps"][0]["id"], name="Courier, renamed")
+    cart = shop.sql(f"SELECT cart_id FROM cart.cart_items WHERE variant_id = '{first['productId']}' ORDER BY created_at DESC LIMIT 1")
+    change("checkout", EVE, cartId=cart, paymentMethod="pm_card_visa", shippingAddress=ADDRESS_INPUT)
     return made
 
 
@@ -992,13 +1207,23 @@ OUTCOMES = [
     f"{{ giftCards {{ edges {{ node {{ balance {MONEY} }} }} }} draftOrders {{ edges {{ node {{ orderStatus }} }} }} priceLists {{ name priceCount }} }}",
     *(
         f'{{ orders(tag: "{tag}") {{ edges {{ node {{ status paymentStatus fulfillmentStatus edits {{ added {{ quantity }} }} }} }} }} }}'
-        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup"]
+        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup", "engraved"]
     ),
+    '{ orders(tag: "download") { edges { node { downloads { name } } } } reviews { edges { node { rating status } } } }',
 ]
-# What the id of each order item, and the key of each added line, derive from.
-DERIVED_IDS = """SELECT json_agg(ids) FROM (
-    SELECT array_remove(ARRAY[order_id, edit_id, product_id], NULL) FROM orders.order_items
-    UNION SELECT ARRAY[edit_id, product_id] FROM orders.order_items WHERE edit_id IS NOT NULL) AS derived (ids)"""
+
+
+def derived_ids(shop: Shop) -> list[list[str]]:
+    """Lists what the id of each order item, and the key of each added line, derive from."""
+    lists = []
+    for row in shop.sql("SELECT order_id, edit_id, product_id, line_key FROM orders.order_items ORDER BY id").splitlines():
+        order, edit, product, key = row.split("|")
+        if edit and key == str(uuid.UUID(bytes=hashlib.sha1(uuid.UUID(edit).bytes + uuid.UUID(product).bytes).digest()[:16], version=5)):
+            lists += [[order, edit, product], [edit, product]]
+        else:
+            # The key of a variant's further line need not match the ids that it came from.
+            lists.append([order, key or product])
+    return lists
 
 
 def write_json(name: str, **fields: Any) -> None:
@@ -1026,7 +1251,7 @@ def record_shop(server):
         ended = "'CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED'"
         shop.wait_until(f"count(*) = {len(settled + in_flight)} FROM orders.orders WHERE status IN ({ended})")
         shop.wait_until_idle()
-        recording = {"derived_ids": json.loads(shop.sql(DERIVED_IDS)), "responses": responses(shop, settled, in_flight)}
+        recording = {"derived_ids": derived_ids(shop), "responses": responses(shop, settled, in_flight)}
         # Later versions must replay these requests as the release itself does.
         shop.tokens.clear()
         replays = [(retry, *shop.send(**retry["request"])) for retry in shop.retries]
@@ -1041,16 +1266,53 @@ def record_shop(server):
         shop.stop(*shop.processes)
 
 
+# ---- Continuous backup ----
+
+
+def record_chain(chain: Path, cluster: dict[str, Any]) -> None:
+    """Records a chain without PostgreSQL's files, which are large and bound to its version and the processor."""
+    index = json.loads((chain / "index.json").read_text())["index"]
+    (base,) = index["bases"]
+    first = base.split("-")[1]
+    wal_files = sorted(name for name in (piece.stem.removeprefix("wal-") for piece in chain.glob("wal-*.zip")) if name >= first)
+    folder = OUTPUT / "continuous" / chain.name
+    shutil.rmtree(folder.parent, ignore_errors=True)
+    folder.mkdir(parents=True)
+    shutil.copy(chain / "index.json", folder)
+    with zipfile.ZipFile(chain / f"{base}.zip") as whole, zipfile.ZipFile(folder / f"{base}.zip", "w") as kept:
+        assert {"PG_VERSION", "backup_label", "global/pg_control"} < set(whole.namelist())
+        kept.writestr(whole.getinfo("pg_wal/"), "")
+    for name in wal_files:
+        with zipfile.ZipFile(chain / f"wal-{name}.zip") as whole, zipfile.ZipFile(folder / f"wal-{name}.zip", "w") as kept:
+            assert whole.namelist() == [f"pg_wal/{name}", "context.json"]
+            context = whole.read("context.json")
+            kept.writestr(whole.getinfo("context.json"), context)
+    write_json("continuous", chain=chain.name, base=base, wal_files=wal_files, mark_lsn=json.loads(context)["mark"]["lsn"], **cluster)
+
+
 def main():
     write("commands.txt", "\n".join(command_blocks([])))
     write("settings.txt", settings())
     # A temporary shop provides the PostgreSQL server.
     folder = Path(tempfile.gettempdir()) / f"prost-snapshot-{os.getpid()}"
-    prost = lambda *arguments: run(BINARY, "--data-dir", folder, *arguments)
+    prost = lambda *arguments, **settings: run(BINARY, "--data-dir", folder, *arguments, env={**os.environ, **settings})
+    up = lambda **settings: prost("up", "--detach", "--no-seed", "--port", str(free_ports(len(SERVICES))), **settings)
+    sql = lambda query: prost("psql", "--", "-XAtc", query).split()
     try:
-        prost("up", "--detach", "--no-seed", "--port", str(free_ports(len(SERVICES))))
-        user, port = prost("psql", "--", "-XAtc", "SELECT current_user, current_setting('port')").strip().split("|")
-        record_shop(f"postgres://{user}:{(folder / 'postgres/password').read_text().strip()}@127.0.0.1:{port}")
+        up()
+        user, port = sql("SELECT current_user UNION ALL SELECT current_setting('port')")
+        password = (folder / "postgres/password").read_text().strip()
+        databases = sql("SELECT datname FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres' ORDER BY datname <> current_database()")
+        roles = sql("SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' AND NOT rolsuper ORDER BY 1")
+        record_shop(f"postgres://{user}:{password}@127.0.0.1:{port}")
+
+        prost("down")
+        with tempfile.TemporaryDirectory() as backups:
+            up(BACKUP_TO=backups, BACKUP_CONTINUOUS="true")
+            wait_for("a base backup", lambda: any(json.loads(index.read_text())["index"]["bases"] for index in Path(backups).glob("*/index.json")))
+            prost("down")
+            (chain,) = Path(backups).glob("*.continuous")
+            record_chain(chain, {"superuser": user, "password": password, "databases": databases, "roles": roles})
     finally:
         prost("reset", "--yes")
 
