@@ -1,4 +1,4 @@
--- Adds prost.size orders to a shop of release 0.3.0, each with a customer, a line, a payment, a sale and an email; and a
+-- Adds prost.size orders to a shop of release 0.4.0, each with a customer, a line, a payment, a sale and an email; and a
 -- catalogue of one product per 20 orders, in one category per 25 products.
 SET session_replication_role = replica;
 SET synchronous_commit = off;
@@ -19,14 +19,14 @@ INSERT INTO orders (id, user_id, cart_id, saga_correlation_id, currency, subtota
            '{"full_name": "Erika Example", "line1": "1 Example Street", "city": "Example", "postal_code": "12345", "country_code": "DE"}',
            at, at, n
     FROM loaded;
-INSERT INTO order_keys (order_id, number) SELECT id, 'L-' || n FROM loaded;
 INSERT INTO order_items (order_id, product_id, name, quantity, price, currency) SELECT id, id, 'Tea', 1, 20, 'EUR' FROM loaded;
+INSERT INTO order_keys (order_id, number, words) SELECT id, 'L-' || n, order_words(id) FROM loaded;
 INSERT INTO timeline (order_id, event_id, event, service, at) SELECT id, id, 'OrderConfirmed', 'orders', at FROM loaded;
 INSERT INTO mails (id, user_id, template, language, data, sent_at)
     SELECT id, id, 'order_confirmed', 'en', jsonb_build_object('order_id', id), at FROM loaded;
 SELECT record_sales(array_agg(id), now()) FROM loaded GROUP BY n / 10000;
-INSERT INTO customers (id, email, name, order_count, spent, recent_orders)
-    SELECT id, id || '@example.com', 'Erika Example', 1, '{"EUR": 20}', ARRAY[id] FROM loaded;
+INSERT INTO customers (id, email, name, order_count, spent, recent_orders, words)
+    SELECT id, id || '@example.com', 'Erika Example', 1, '{"EUR": 20}', ARRAY[id], 'erika example'::tsvector FROM loaded;
 INSERT INTO customer_users (user_id, customer_id) SELECT id, id FROM loaded;
 
 SET search_path = catalog;
@@ -35,4 +35,5 @@ INSERT INTO product_groups (id, name, slug) SELECT id, 'Tea ' || n, 'tea-' || n 
 INSERT INTO products (id, group_id, name, sku, price, currency, stock_quantity, brand, tags, change_position)
     SELECT id, id, 'Tea ' || n, 'L-' || n, 20, 'EUR', 100, 'Brand ' || n % 100, ARRAY['Tag ' || n % 500], n
     FROM loaded WHERE n <= size / 20;
+SELECT count(index_variant(id)) FROM loaded WHERE n <= size / 20;
 ANALYZE;
