@@ -4,6 +4,9 @@ use chrono::{NaiveDate, NaiveDateTime, TimeDelta};
 
 /// Patterns in which `9` is a decimal digit, `f` a hexadecimal digit, and `_` a space or `T`.
 const UUID_V7: &str = "ffffffff-ffff-7fff-ffff-ffffffffffff";
+/// A UUIDv7 without hyphens. Only the prefix of an app's payment method tells it from a hash.
+const COMPACT_UUID_V7: &str = "ffffffffffff7fffffffffffffffffff";
+const APP_METHOD: &str = "app_";
 const TIMESTAMP: &str = "9999-99-99_99:99:99";
 const DATE: &str = "9999-99-99";
 
@@ -19,14 +22,18 @@ pub enum Ids {
 /// Adds the whole seconds between `from` and `to` to every timestamp and date in `text`.
 pub fn shift(text: &str, from: NaiveDateTime, to: NaiveDateTime, ids: Ids) -> String {
     let offset = TimeDelta::seconds((to - from).num_seconds());
+    let later = |unix_ms: &str| {
+        format!("{:012x}", i64::from_str_radix(unix_ms, 16).expect("hexadecimal digits") + offset.num_milliseconds())
+    };
     let mut shifted = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         // Each replacement is as long as the text that it replaces.
         let replacement = if ids == Ids::Shifted && starts_with(rest, UUID_V7) {
-            let unix_ms = i64::from_str_radix(&rest[..13].replace('-', ""), 16).expect("hexadecimal digits");
-            let digits = format!("{:012x}", unix_ms + offset.num_milliseconds());
+            let digits = later(&rest[..13].replace('-', ""));
             format!("{}-{}{}", &digits[..8], &digits[8..], &rest[13..UUID_V7.len()])
+        } else if ids == Ids::Shifted && shifted.ends_with(APP_METHOD) && starts_with(rest, COMPACT_UUID_V7) {
+            later(&rest[..12])
         } else if starts_with(rest, TIMESTAMP) {
             let format = format!("%F{}%T", &rest[DATE.len()..=DATE.len()]);
             let time = NaiveDateTime::parse_from_str(&rest[..TIMESTAMP.len()], &format).expect("a timestamp");
@@ -60,6 +67,7 @@ fn timestamps_dates_and_time_ordered_ids_move_together() {
         ("'2026-12-31 22:59:58.25+00'", "'2027-01-01 00:59:58.25+00'"),
         ("2026-12-31T22:59:58Z, ü, 2026-12-31", "2027-01-01T00:59:58Z, ü, 2027-01-01"),
         ("01900000-0000-7abc-8def-0123456789ab", "0190006d-dd00-7abc-8def-0123456789ab"),
+        ("app_0190000000007abc8def0123456789ab", "app_0190006ddd007abc8def0123456789ab"),
         ("01900000-0000-4abc-8def-0123456789ab", "01900000-0000-4abc-8def-0123456789ab"),
     ] {
         assert_eq!(shift(text, from, to, Ids::Shifted), expected);
