@@ -1,5 +1,6 @@
 //! Data compatibility: the databases of a release migrate, finish their orders in flight, and keep selling.
 
+mod continuous;
 mod retries;
 
 use std::time::Duration;
@@ -74,21 +75,26 @@ fn derived_ids(responses: &str) -> Vec<String> {
 /// Restores both dumps as if they had been made just now, and returns the JSON file `recording` with the same times
 /// and ids.
 async fn restore<T: DeserializeOwned>(shop: &Shop, snapshot: &Snapshot, ids: Ids, recording: &str) -> T {
+    let text = load([shop.database.owner_url(), shop.analytics_url()], snapshot, ids, recording).await;
+    serde_json::from_str(&text).expect("a recording")
+}
+
+/// Like [`restore`], for the URLs of the main and the analytics database.
+async fn load(urls: [&str; 2], snapshot: &Snapshot, ids: Ids, recording: &str) -> String {
     let dumped_at = snapshot.json("responses.json")["dumped_at"].take();
     let dumped_at: DateTime<Utc> = serde_json::from_value(dumped_at).expect("a time");
     let now = Utc::now();
     let shifted = |file: &str| shift(&snapshot.text(file), dumped_at.naive_utc(), now.naive_utc(), ids);
     let (old, new) = (derived_ids(&snapshot.text("responses.json")), derived_ids(&shifted("responses.json")));
     let read = |file: &str| old.iter().zip(&new).fold(shifted(file), |text, (old, new)| text.replace(old, new));
-    for (url, file) in [(shop.database.owner_url(), "prost.sql"), (shop.analytics_url(), "analytics.sql")] {
+    for (url, file) in urls.into_iter().zip(["prost.sql", "analytics.sql"]) {
         let owner = connect(url).await;
         for sql in [DROP_SCHEMAS, &read(file), CREATE_PARTITIONS] {
             owner.batch_execute(sql).await.unwrap_or_else(|error| panic!("restore {file}: {error:?}"));
         }
     }
     let corrections = CORRECTIONS.iter().filter(|(version, ..)| *version == snapshot.version());
-    let corrected = corrections.fold(read(recording), |text, (_, wrong, right)| text.replace(wrong, right));
-    serde_json::from_str(&corrected).expect("a recording")
+    corrections.fold(read(recording), |text, (_, wrong, right)| text.replace(wrong, right))
 }
 
 /// Guards against a dump that would pass because it has no unfinished work.
@@ -183,7 +189,7 @@ async fn assert_earlier_sales(shop: &Shop) {
     .await;
 }
 
-async fn migrate_and_sell(version: &str) {
+async fn migrate_and_sell(version: &str) -> Shop {
     let snapshot = Snapshot::of(version);
     let mut shop = Shop::stopped(Transport::Postgres).await;
     let recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
@@ -206,6 +212,7 @@ async fn migrate_and_sell(version: &str) {
     snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.changes).await);
     oracle::holds(&shop, 0, TIMEOUT).await;
     snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.outcomes).await);
+    shop
 }
 
 #[tokio::test]
@@ -223,12 +230,28 @@ async fn the_data_of_0_3_0_migrates_and_keeps_selling() {
     Box::pin(migrate_and_sell("0.3.0")).await;
 }
 
-/// Restores the release's backup, and compares it with the migrated dump in the basic tables and in `further_rows`.
-async fn restore_backup(snapshot: &Snapshot, further_rows: &[&str]) -> Shop {
-    let (dumped, mut shop) = (Shop::stopped(Transport::Postgres).await, Shop::stopped(Transport::Postgres).await);
-    restore::<Value>(&dumped, snapshot, Ids::Kept, "responses.json").await;
-    dumped.run(&["migrate", "up"]);
-    shop.change_setting("JWT_SECRET", snapshot.json("retries.json")["jwt_secret"].as_str());
+#[tokio::test]
+async fn the_data_of_0_4_0_migrates_and_keeps_selling_and_serving_its_files() {
+    let shop = Box::pin(migrate_and_sell("0.4.0")).await;
+    let query = r#"{ orders(tag: "reviewed") { edges { node { downloads { url } } } } }"#;
+    let data = shop.client().signed_in(Role::Admin).graphql(query, json!({})).await;
+    let url = data["orders"]["edges"][0]["node"]["downloads"][0]["url"].as_str().expect("a download");
+    assert_eq!(shop.client().download(url).await.text().await.expect("a body"), "Steep for two minutes.");
+}
+
+/// Restores the dumps with their original ids, and migrates them. The shop is stopped.
+async fn upgraded(snapshot: &Snapshot) -> (Shop, retries::Recording) {
+    let mut shop = Shop::stopped(Transport::Postgres).await;
+    let recording: retries::Recording = restore(&shop, snapshot, Ids::Kept, "retries.json").await;
+    shop.change_setting("JWT_SECRET", Some(recording.jwt_secret.as_str()));
+    shop.run(&["migrate", "up"]);
+    (shop, recording)
+}
+
+/// Restores the release's backup, and compares it with the [`upgraded`] dump in the basic tables and in `further_rows`.
+async fn restore_backup(snapshot: &Snapshot, dumped: &Shop, further_rows: &[&str]) -> Shop {
+    let mut shop = Shop::stopped(Transport::Postgres).await;
+    shop.change_setting("JWT_SECRET", Some(dumped.setting("JWT_SECRET")));
     shop.run(&["restore", "--yes", &snapshot.path("backup.zip").to_string_lossy()]);
 
     let (dumped, restored) = (dumped.database.owner().await, shop.database.owner().await);
@@ -250,27 +273,61 @@ async fn restore_backup(snapshot: &Snapshot, further_rows: &[&str]) -> Shop {
     shop
 }
 
+/// A secret is encrypted for its row's id, so it is unreadable in a shop whose ids are shifted.
+fn assert_secrets_are_readable(shop: &Shop, count: u32) {
+    let status = shop.run(&["secrets", "status"]);
+    let encrypted = format!("Encrypted with this key: {count}\n");
+    assert!(status.contains(&encrypted) && status.contains("Unreadable: 0\n"), "{status}");
+}
+
+fn assert_export_changes_nothing(shop: &Shop, snapshot: &Snapshot, variants: u32) {
+    let import = shop.run(&["import", "--yes", &snapshot.path("products.csv").to_string_lossy()]);
+    assert!(import.contains(&format!(" 0 changed, {variants} unchanged, 0 skipped")), "{import}");
+}
+
+const ROWS_SINCE_0_3_0: [&str; 5] = [
+    "id, customer_group_id, revision FROM catalog.price_lists",
+    "id, balance FROM payments.gift_cards",
+    "id, order_id FROM orders.order_edits",
+    "id, email, tags FROM orders.customers",
+    "id, total FROM orders.imported_orders",
+];
+const ROWS_SINCE_0_4_0: [&str; 6] = [
+    "id, rating, status, reply FROM catalog.reviews",
+    "id, product_id, upload_id FROM catalog.product_files",
+    "file, md5(bytes) FROM catalog.pictures",
+    "id, slug, markdown FROM cart.posts",
+    "id, name, capabilities FROM payments.apps",
+    // A restore cancels the other reminders.
+    "id, kind, email FROM orders.reminders WHERE mail_id IS NOT NULL OR kind = 'back_in_stock'",
+];
+
 #[tokio::test]
-async fn a_backup_of_0_2_0_restores_the_same_shop_as_its_dump() {
-    Box::pin(restore_backup(&Snapshot::of("0.2.0"), &[])).await;
+async fn the_backup_and_the_retries_of_0_2_0_match_its_dump() {
+    let snapshot = Snapshot::of("0.2.0");
+    let (dumped, recording) = Box::pin(upgraded(&snapshot)).await;
+    Box::pin(restore_backup(&snapshot, &dumped, &[])).await;
+    Box::pin(retries::repeat(&snapshot, dumped, &recording)).await;
+}
+
+/// Checks the backup with its secrets, the product export and the retries. They share one upgrade of the dumps.
+async fn restore_and_retry(version: &str, further_rows: &[&str], secrets: u32, variants: u32) {
+    let snapshot = Snapshot::of(version);
+    let (dumped, recording) = Box::pin(upgraded(&snapshot)).await;
+    let restored = Box::pin(restore_backup(&snapshot, &dumped, further_rows)).await;
+    assert_secrets_are_readable(&restored, secrets);
+    assert_export_changes_nothing(&restored, &snapshot, variants);
+    Box::pin(retries::repeat(&snapshot, dumped, &recording)).await;
 }
 
 #[tokio::test]
-async fn a_backup_of_0_3_0_restores_the_same_shop_with_its_secrets_and_matches_its_product_export() {
-    let snapshot = Snapshot::of("0.3.0");
-    let rows = [
-        "id, customer_group_id, revision FROM catalog.price_lists",
-        "id, balance FROM payments.gift_cards",
-        "id, order_id FROM orders.order_edits",
-        "id, email, tags FROM orders.customers",
-        "id, total FROM orders.imported_orders",
-    ];
-    let shop = Box::pin(restore_backup(&snapshot, &rows)).await;
-    // A secret is encrypted for its row's id, so it is unreadable in a shop whose ids are shifted.
-    let secrets = shop.run(&["secrets", "status"]);
-    assert!(secrets.contains("Encrypted with this key: 6\n") && secrets.contains("Unreadable: 0\n"), "{secrets}");
-    let import = shop.run(&["import", "--yes", &snapshot.path("products.csv").to_string_lossy()]);
-    assert!(import.contains(" 0 changed, 10 unchanged, 0 skipped"), "{import}");
+async fn the_backup_the_export_and_the_retries_of_0_3_0_match_its_dump() {
+    Box::pin(restore_and_retry("0.3.0", &ROWS_SINCE_0_3_0, 6, 10)).await;
+}
+
+#[tokio::test]
+async fn the_backup_the_export_and_the_retries_of_0_4_0_match_its_dump() {
+    Box::pin(restore_and_retry("0.4.0", &[&ROWS_SINCE_0_3_0[..], &ROWS_SINCE_0_4_0].concat(), 10, 14)).await;
 }
 
 /// Each release has its own tests, so that they run in parallel.
@@ -278,5 +335,9 @@ async fn a_backup_of_0_3_0_restores_the_same_shop_with_its_secrets_and_matches_i
 fn every_snapshot_has_data_tests() {
     let mut versions: Vec<String> = Snapshot::all().iter().map(Snapshot::version).collect();
     versions.sort_unstable();
-    assert_eq!(versions, ["0.1.0", "0.2.0", "0.3.0"], "add the release's tests to data.rs and data/retries.rs");
+    assert_eq!(
+        versions,
+        ["0.1.0", "0.2.0", "0.3.0", "0.4.0"],
+        "add the release's tests to data.rs and data/continuous.rs"
+    );
 }

@@ -10,11 +10,9 @@ use reqwest::{Method, RequestBuilder};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::restore;
 use crate::release::snapshot::Snapshot;
-use crate::release::time_shift::Ids;
+use crate::support::Shop;
 use crate::support::client::http;
-use crate::support::{Shop, Transport};
 use crate::surface::World;
 use crate::surface::state::State;
 
@@ -23,11 +21,11 @@ const SESSION: [&str; 4] = ["token", "expires_at", "refresh_token", "refresh_exp
 
 /// The requests with an idempotency key that filled the dump.
 #[derive(Deserialize)]
-struct Recording {
+pub struct Recording {
     /// Password of every account.
     password: String,
     /// The secrets in responses, such as API keys, are derived from it.
-    jwt_secret: String,
+    pub jwt_secret: String,
     retries: Vec<Retry>,
 }
 
@@ -84,13 +82,9 @@ fn remove_session(value: &mut Value) {
     fields.values_mut().for_each(remove_session);
 }
 
-async fn upgrade_and_retry(version: &str) {
-    let snapshot = Snapshot::of(version);
-    let mut shop = Shop::stopped(Transport::Postgres).await;
-    let recording: Recording = restore(&shop, &snapshot, Ids::Kept, "retries.json").await;
+/// Starts an upgraded shop, and repeats every request.
+pub async fn repeat(snapshot: &Snapshot, mut shop: Shop, recording: &Recording) {
     assert!(recording.retries.len() > 100, "only {} requests were recorded", recording.retries.len());
-    shop.change_setting("JWT_SECRET", Some(recording.jwt_secret.as_str()));
-    shop.run(&["migrate", "up"]);
     // Each poll of an open payment page changes its row.
     let stop_polls = "UPDATE payments.payments SET next_attempt_at = 'infinity' WHERE status = 'pending' AND polls > 0";
     shop.database.owner().await.batch_execute(stop_polls).await.expect("stop the polls");
@@ -128,14 +122,4 @@ async fn upgrade_and_retry(version: &str) {
     let changed = after.changed(&before).into_iter().filter(|table| !table.ends_with("messaging.messages"));
     breaks.extend(changed.map(|table| format!("the retries changed {table}")));
     snapshot.assert_compatible(&breaks);
-}
-
-#[tokio::test]
-async fn requests_retried_across_the_upgrade_from_0_2_0_return_their_stored_responses() {
-    Box::pin(upgrade_and_retry("0.2.0")).await;
-}
-
-#[tokio::test]
-async fn requests_retried_across_the_upgrade_from_0_3_0_return_their_stored_responses() {
-    Box::pin(upgrade_and_retry("0.3.0")).await;
 }
