@@ -23,6 +23,7 @@ COPY cli cli
 COPY proof proof
 COPY fuzz/checks fuzz/checks
 COPY --from=web /src/docs/asyncapi.json docs/
+COPY --from=web /src/docs/openapi docs/openapi
 COPY --from=web /src/web/dist web/dist
 # The commit that `prost --version` names.
 ARG PROST_COMMIT

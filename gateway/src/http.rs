@@ -11,7 +11,7 @@ use std::time::Instant;
 use async_graphql::parser::types::OperationType;
 use async_graphql::{Response, ServerError, Value, Variables};
 use axum::body::{Body, Bytes};
-use axum::extract::{FromRequest, FromRequestParts, State};
+use axum::extract::{FromRequestParts, State};
 use axum::http::header::{
     ACCEPT, ALLOW, AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE, HeaderValue, ORIGIN, SET_COOKIE, UPGRADE, VARY,
     WWW_AUTHENTICATE,
@@ -483,7 +483,7 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, request: axum::extract::R
     let staff_headers = caller.is_staff().then(|| parts.headers.clone());
     // The extractor rejects bodies that are not JSON (415, 400) or too large (413), in the standard error format.
     let request = axum::extract::Request::from_parts(parts, body);
-    let service::Json(body) = match service::Json::<Box<RawValue>>::from_request(request, &()).await {
+    let body = match service::extract::raw_json(request).await {
         Ok(body) => body,
         Err(error) => return error.into_response(),
     };

@@ -10,8 +10,7 @@ use std::time::Duration;
 
 use async_graphql::parser::types::{OperationDefinition, OperationType};
 use axum::body::Bytes;
-use cache::Dependencies;
-use moka::future::Cache;
+use cache::{Bounds, Dependencies, MemoryCache};
 use products_client::CatalogueVersion;
 use service::Caller;
 
@@ -31,7 +30,7 @@ const ENTRY_BYTES: usize = 200;
 pub const MAX_AGE: Duration = Duration::from_secs(1);
 
 /// The response cache.
-pub struct ResponseCache(Cache<Box<str>, CachedResponse>);
+pub struct ResponseCache(MemoryCache<Box<str>, CachedResponse>);
 
 #[derive(Clone)]
 struct CachedResponse {
@@ -62,20 +61,17 @@ impl<'a> CacheKey<'a> {
 impl ResponseCache {
     /// Creates an empty cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> Self {
-        let kept = Cache::<Box<str>, CachedResponse>::builder()
-            .max_capacity(MAX_BYTES)
-            .weigher(|body, response| {
-                u32::try_from(weight(body, &response.json, &response.dependencies)).unwrap_or(u32::MAX)
-            })
-            .time_to_live(max_age);
-        Self(kept.build())
+        Self(MemoryCache::<Box<str>, CachedResponse>::weighted(
+            Bounds::of(MAX_BYTES).aged(max_age),
+            |body, response| weight(body, &response.json, &response.dependencies),
+        ))
     }
 
     /// Returns the cached JSON response, if there is one for this request and catalogue version.
     pub async fn get(&self, key: &CacheKey<'_>) -> Option<Bytes> {
         let response = self
             .0
-            .get(&*key.request)
+            .get((*key.request).into())
             .await
             .filter(|response| response.version == key.version && response.dependencies.are_current())?;
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "hit").increment(1);
@@ -137,8 +133,7 @@ mod tests {
                 let body = number.to_string() + &" ".repeat(question_bytes);
                 response_cache.insert(key(&body, 1), &" ".repeat(answer_bytes), Dependencies::default()).await;
             }
-            response_cache.0.run_pending_tasks().await;
-            let (bytes, count) = (response_cache.0.weighted_size(), response_cache.0.entry_count());
+            let (count, bytes) = response_cache.0.size().await;
             assert!(bytes <= MAX_BYTES && (50..100).contains(&count), "{count} with {bytes} bytes");
         }
     }

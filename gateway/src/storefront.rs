@@ -32,7 +32,7 @@ pub fn site(gateway: Arc<Gateway>) -> Site {
 }
 
 async fn query(gateway: Arc<Gateway>, request: Value, caller: Caller) -> Option<Value> {
-    let parameters = serde_json::from_value(request).ok()?;
+    let parameters = json::from_value(request).ok()?;
     let prepared = gateway.prepare(parameters, caller, Arc::default(), RequestTransport::Page).await.ok()?;
     let response = gateway.executor.execute(prepared.executable).await.response;
     response.errors.is_empty().then(|| response.data.into_json().ok())?

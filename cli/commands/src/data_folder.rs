@@ -280,7 +280,7 @@ impl DataFolder {
         let Some(text) = servers::read_secret(&self.file(name))? else {
             return Ok(None);
         };
-        serde_json::from_str(&text).map(Some).map_err(|error| {
+        json::from_str(&text).map(Some).map_err(|error| {
             Error::failed(
                 format!("{} is damaged: {error}", self.file(name).display()),
                 "Delete that file and start again",

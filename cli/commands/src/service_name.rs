@@ -50,6 +50,19 @@ impl ServiceName {
         }
     }
 
+    /// Returns its OpenAPI document, which `./prost generate` writes.
+    pub fn openapi(self) -> &'static str {
+        match self {
+            ServiceName::Gateway => include_str!("../../../docs/openapi/gateway.json"),
+            ServiceName::Products => include_str!("../../../docs/openapi/products.json"),
+            ServiceName::Cart => include_str!("../../../docs/openapi/cart.json"),
+            ServiceName::Users => include_str!("../../../docs/openapi/users.json"),
+            ServiceName::Orders => include_str!("../../../docs/openapi/orders.json"),
+            ServiceName::Payments => include_str!("../../../docs/openapi/payments.json"),
+            ServiceName::Analytics => include_str!("../../../docs/openapi/analytics.json"),
+        }
+    }
+
     /// Returns the offset of the service's port from the gateway's.
     pub fn port_offset(self) -> u16 {
         match self {

@@ -3,12 +3,15 @@
 
 generate_usage() {
     cat <<'TEXT'
-Rewrites every generated file from the code: the GraphQL schema, the AsyncAPI document, the pages in docs/reference,
-the saga diagram, and the web app's types and queries. ./prost test fails while one of them is out of date.
+Rewrites every generated file from the code: the GraphQL schema, the OpenAPI and AsyncAPI documents, the pages in
+docs/reference, the saga diagram, and the web app's types and queries. A test fails while one of them is out of date.
 
 Usage: ./prost generate
 TEXT
 }
+
+# The generator's feature compiles the client crates a second time.
+openapi_tests() (cargo_test --quiet --features openapi-documents/describe --test openapi)
 
 # Each Rust file is written by the test that checks it. The web app's files are derived from the GraphQL schema.
 run_generate() {
@@ -18,6 +21,8 @@ run_generate() {
     *) usage_error "unexpected argument $1" generate_usage ;;
     esac
     use_test_servers
+    # First, because the binary embeds these documents, and other files are derived from them.
+    UPDATE_SCHEMA=1 openapi_tests >&2
     (UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo_test --quiet --lib --test gateway --test document --test end_to_end \
         -- the_committed_ saga::tests::the_state_diagram) >&2
     npm_run web/shop generate >&2

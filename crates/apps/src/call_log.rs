@@ -52,7 +52,7 @@ impl CallLog {
         row["app_version"] = json!(app.version);
         let mut unwritten = self.unwritten();
         if unwritten.is_none() {
-            tokio::spawn(Arc::clone(self).write_all());
+            erased::spawn(Arc::clone(self).write_all());
         }
         let rows = unwritten.get_or_insert_default();
         if rows.len() < MAX_UNWRITTEN {

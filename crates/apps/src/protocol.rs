@@ -1,7 +1,6 @@
 //! The requests that apps receive, and the validation of their replies. No I/O.
 
 mod amount;
-mod document;
 mod payment;
 mod purchase;
 mod refund;
@@ -12,7 +11,6 @@ mod tax;
 #[cfg(test)]
 mod tests;
 
-pub use document::openapi;
 pub use payment::{CreatePayment, GetPayment, PaymentState, VoidPayment};
 pub use purchase::{Address, Customer, Line, Purchase, Shipping, Source};
 pub use refund::{ListedRefund, RefundPayment, RefundState, RefundStatus};

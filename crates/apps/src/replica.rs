@@ -27,7 +27,7 @@ impl SealedApp {
         let json = keyring.open(&IN_TRANSIT, &id.to_string(), self.sealed.as_bytes()).map_err(|_| {
             Error::not_found("secrets_key_not_found", "no key decrypts this app; give cart the SECRETS_KEY of payments")
         })?;
-        serde_json::from_slice(&json).map_err(Error::internal)
+        json::from_slice(&json).map_err(Error::internal)
     }
 }
 

@@ -107,7 +107,7 @@ impl Sender {
     /// Sends a message as it is, and returns the JSON of a 2xx reply.
     pub async fn post(&self, url: &str, message: Message, timeout: Duration) -> Result<Value, CallError> {
         let body = tokio::time::timeout(timeout, Box::pin(self.exchange(url, message))).await;
-        serde_json::from_slice(&body.map_err(|_| CallError::TimedOut(timeout))??).map_err(|error| {
+        json::from_slice(&body.map_err(|_| CallError::TimedOut(timeout))??).map_err(|error| {
             CallError::Invalid(InvalidReply { field: "the body".to_owned(), rule: format!("must be JSON ({error})") })
         })
     }

@@ -20,17 +20,18 @@
 //!   cases: when only the writer cannot reach Redis, and between a commit and the end of its change if Redis was
 //!   flushed just before that commit.
 //!
-//! Caches are bounded by entry count and by age.
+//! Caches are bounded by entry count and by age. [`MemoryCache`] and [`SyncCache`] are plain caches, without tags.
 
 mod backend;
 mod dependencies;
 mod local;
+mod memory;
 mod redis;
 mod region;
-mod store;
 mod tag;
 
 pub use backend::{Backend, BadUrl, Change};
 pub use dependencies::Dependencies;
+pub use memory::{Bounds, CacheKey, MemoryCache, SyncCache};
 pub use region::{Cache, Limits};
 pub use tag::{Tag, Version};

@@ -11,8 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::backend::Backend;
-use crate::store::{Store, Stored};
-use crate::{Tag, Version};
+use crate::{Bounds, MemoryCache, Tag, Version};
 
 /// Size and age limits of a cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,8 +27,8 @@ pub struct Cache<K, V> {
     name: &'static str,
     backend: Backend,
     age: Duration,
-    values: Store,
-    types: PhantomData<fn(K) -> V>,
+    values: MemoryCache<String, Arc<V>>,
+    key: PhantomData<fn(K)>,
 }
 
 impl<K, V> Cache<K, V>
@@ -40,7 +39,8 @@ where
     /// Creates an empty cache. `name` identifies it in Redis keys and in metrics.
     pub fn new(name: &'static str, backend: &Backend, limits: Limits) -> Cache<K, V> {
         let age = backend.age(limits.age);
-        Cache { name, backend: backend.clone(), age, values: Store::new(limits.values, age), types: PhantomData }
+        let values = MemoryCache::new(Bounds::of(limits.values).aged(age));
+        Cache { name, backend: backend.clone(), age, values, key: PhantomData }
     }
 
     /// Returns the value for `key`, which depends on `tags`, and calls `load` on a miss. Concurrent callers for the
@@ -57,7 +57,7 @@ where
             return Box::pin(load()).await.map(Arc::new);
         };
         let name = self.entry_name(&key, version);
-        if let Some(value) = self.values.get(&name).await.map(typed) {
+        if let Some(value) = self.values.get(name.clone()).await {
             self.count("hit");
             return Ok(value);
         }
@@ -72,14 +72,14 @@ where
     {
         let miss = async {
             if let Some(value) = self.fetch(name).await {
-                return Ok(erased(value));
+                return Ok(Arc::new(value));
             }
             self.count("miss");
-            let value = load().await.map_err(erased)?;
+            let value = load().await?;
             self.offer(&[(name.to_owned(), &value)]).await;
-            Ok(erased(value))
+            Ok(Arc::new(value))
         };
-        self.values.get_or_load(name, Box::pin(miss)).await.map(typed).map_err(|error| E::clone(&typed(error)))
+        self.values.try_get_with(name.to_owned(), miss).await
     }
 
     /// Returns the values for `keys`, each of which depends on the tag that `tag` returns for it. Calls `load` once for
@@ -100,7 +100,7 @@ where
         let mut missing = HashMap::new();
         for (key, version) in places {
             let value = match version {
-                Some(version) => self.values.get(&self.entry_name(&key, version)).await.map(typed),
+                Some(version) => self.values.get(self.entry_name(&key, version)).await,
                 None => None,
             };
             match value {
@@ -170,7 +170,7 @@ where
 
     /// Parses a value from Redis. Another release may have written a different format, which counts as a miss.
     fn parse(&self, json: &[u8]) -> Option<V> {
-        serde_json::from_slice(json)
+        json::from_slice(json)
             .inspect_err(|error| tracing::debug!(cache = self.name, %error, "cannot parse a cached value"))
             .ok()
     }
@@ -189,12 +189,4 @@ where
     fn count(&self, outcome: &'static str) {
         metrics::counter!("cache_reads_total", "cache" => self.name, "outcome" => outcome).increment(1);
     }
-}
-
-fn erased<T: Send + Sync + 'static>(value: T) -> Stored {
-    Arc::new(value)
-}
-
-fn typed<T: Send + Sync + 'static>(value: Stored) -> Arc<T> {
-    value.downcast().expect("the callers of a cache use one value type and one error type")
 }

@@ -8,7 +8,7 @@ use chrono::{DateTime, Utc};
 use events::CorrelationId;
 use uuid::Uuid;
 
-use crate::{Connection, Error, Transaction};
+use crate::{BoxFuture, Connection, Error, Transaction};
 
 /// Name of an audited action as stored in the audit log, e.g. `outbox.retry`.
 ///
@@ -128,22 +128,24 @@ crate::statements! {
 }
 
 /// Records one audit entry for each subject. Returns the entry ids, for [`complete`].
-pub async fn record(
-    tx: &Transaction,
-    operator: &Operator,
+pub fn record<'a>(
+    tx: &'a Transaction,
+    operator: &'a Operator,
     action: Action,
-    subjects: &[Subject],
+    subjects: &'a [Subject],
     outcome: Outcome,
-) -> Result<Vec<Uuid>, Error> {
-    let ids: Vec<Uuid> = subjects.iter().map(|_| Uuid::now_v7()).collect();
-    let about: Vec<Uuid> = subjects.iter().map(|subject| subject.id).collect();
-    let queues: Vec<Option<&str>> = subjects.iter().map(|subject| subject.queue.as_deref()).collect();
-    let events: Vec<Option<Uuid>> = subjects.iter().map(|subject| subject.event_id).collect();
-    let types: Vec<Option<&str>> = subjects.iter().map(|subject| subject.event_type.as_deref()).collect();
-    let sagas: Vec<Option<Uuid>> = subjects.iter().map(|subject| subject.correlation_id).collect();
-    let (Operator { actor, reason }, action, outcome) = (operator, action.as_str(), outcome.as_str());
-    tx.execute(RECORD, &[&ids, actor, &action, &about, &queues, &events, &types, &sagas, reason, &outcome]).await?;
-    Ok(ids)
+) -> BoxFuture<'a, Result<Vec<Uuid>, Error>> {
+    Box::pin(async move {
+        let ids: Vec<Uuid> = subjects.iter().map(|_| Uuid::now_v7()).collect();
+        let about: Vec<Uuid> = subjects.iter().map(|subject| subject.id).collect();
+        let queues: Vec<Option<&str>> = subjects.iter().map(|subject| subject.queue.as_deref()).collect();
+        let events: Vec<Option<Uuid>> = subjects.iter().map(|subject| subject.event_id).collect();
+        let types: Vec<Option<&str>> = subjects.iter().map(|subject| subject.event_type.as_deref()).collect();
+        let sagas: Vec<Option<Uuid>> = subjects.iter().map(|subject| subject.correlation_id).collect();
+        let (Operator { actor, reason }, action, outcome) = (operator, action.as_str(), outcome.as_str());
+        tx.execute(RECORD, &[&ids, actor, &action, &about, &queues, &events, &types, &sagas, reason, &outcome]).await?;
+        Ok(ids)
+    })
 }
 
 /// Completes begun entries: marks them done if their subject is in `done`, and missing otherwise.

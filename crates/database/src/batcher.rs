@@ -3,10 +3,13 @@
 //! Callers that arrive while a batch is running form the next batch. Batches therefore grow with load, and a lone
 //! caller never waits for others. On a busy machine, [`Pace`] lets them grow further.
 
+use std::any::Any;
 use std::collections::VecDeque;
+use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use erased::{Erased, restore};
 use tokio::sync::oneshot;
 use tracing::{Instrument, Span};
 
@@ -51,20 +54,33 @@ pub trait Failure: From<Error> + std::fmt::Display + Clone + Send + 'static {
 /// Results of a batch, in the order of its items. `None` marks a skipped item.
 pub type BatchResults<A, E> = Result<Vec<Option<Result<A, E>>>, E>;
 
-type Work<I, A, E> = dyn Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync;
+type Work<E> = dyn Fn(Vec<Item>, Attempt) -> BoxFuture<'static, BatchResults<Erased, E>> + Send + Sync;
+
+/// A caller's item. Its type and that of its result are erased, so that the batcher's tasks are compiled once.
+type Item = Box<dyn AnyItem>;
+
+trait AnyItem: Any + Send {
+    fn duplicate(&self) -> Item;
+}
+
+impl<I: Clone + Send + 'static> AnyItem for I {
+    fn duplicate(&self) -> Item {
+        Box::new(self.clone())
+    }
+}
 
 /// Batcher that runs the same work for many concurrent callers at once. Cheap to clone.
-pub struct Batcher<I, A, E>(Arc<Inner<I, A, E>>);
+pub struct Batcher<I, A, E>(Arc<Inner<E>>, PhantomData<fn(I) -> A>);
 
-struct Inner<I, A, E> {
-    work: Box<Work<I, A, E>>,
+struct Inner<E> {
+    work: Box<Work<E>>,
     kind: Kind,
-    waiting: Mutex<Waiting<I, A, E>>,
+    waiting: Mutex<Waiting<E>>,
     pace: Mutex<Pace>,
 }
 
-struct Waiting<I, A, E> {
-    callers: VecDeque<Caller<I, A, E>>,
+struct Waiting<E> {
+    callers: VecDeque<Caller<E>>,
     is_at_work: bool,
 }
 
@@ -77,15 +93,15 @@ enum Place {
     None,
 }
 
-struct Caller<I, A, E> {
-    item: I,
-    reply: oneshot::Sender<Result<A, E>>,
+struct Caller<E> {
+    item: Item,
+    reply: oneshot::Sender<Result<Erased, E>>,
     span: Span,
 }
 
 impl<I, A, E> Clone for Batcher<I, A, E> {
     fn clone(&self) -> Self {
-        Batcher(Arc::clone(&self.0))
+        Batcher(Arc::clone(&self.0), PhantomData)
     }
 }
 
@@ -108,8 +124,15 @@ where
         kind: Kind,
         work: impl Fn(Vec<I>, Attempt) -> BoxFuture<'static, BatchResults<A, E>> + Send + Sync + 'static,
     ) -> Self {
-        let waiting = Mutex::new(Waiting { callers: VecDeque::new(), is_at_work: false });
-        Batcher(Arc::new(Inner { work: Box::new(work), kind, waiting, pace: Mutex::default() }))
+        let work = move |erased: Vec<Item>, attempt| -> BoxFuture<'static, BatchResults<Erased, E>> {
+            let mut items = Vec::with_capacity(erased.len());
+            for item in erased {
+                items.push(restore(item));
+            }
+            let batch = work(items, attempt);
+            Box::pin(async move { Ok(erase_each(batch.await?)) })
+        };
+        Batcher(Inner::new(kind, Box::new(work)), PhantomData)
     }
 
     /// Submits an item and returns its result. The work runs detached, so dropping the caller does not interrupt it. An
@@ -118,28 +141,46 @@ where
     /// Errors: those of the work on this item alone, regardless of the rest of its batch; [`Error::Overloaded`] if the
     /// queue is full.
     pub async fn submit(&self, item: I) -> Result<A, E> {
-        let (reply, receiver) = oneshot::channel();
-        match self.0.join(Caller { item, reply, span: Span::current() }) {
-            Place::First => drop(tokio::spawn(Arc::clone(&self.0).run())),
-            Place::InLine => {}
-            Place::None => return Err(E::from(Error::Overloaded)),
-        }
-        receiver.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+        self.0.submit(Box::new(item)).await.map(restore)
     }
 
     /// Runs the work for this item only, in the caller's task.
     pub(crate) async fn run_alone(&self, item: I) -> Result<A, E> {
-        only_result((self.0.work)(vec![item], Attempt::Alone).await)
+        only_result((self.0.work)(vec![Box::new(item)], Attempt::Alone).await).map(restore)
     }
 }
 
-impl<I, A, E> Inner<I, A, E>
-where
-    I: Clone + Send + 'static,
-    A: Send + 'static,
-    E: Failure,
-{
-    fn join(&self, caller: Caller<I, A, E>) -> Place {
+fn erase_each<A: Send + 'static, E>(results: Vec<Option<Result<A, E>>>) -> Vec<Option<Result<Erased, E>>> {
+    let mut erased = Vec::with_capacity(results.len());
+    for result in results {
+        erased.push(match result {
+            Some(Ok(value)) => Some(Ok(Box::new(value) as Erased)),
+            Some(Err(error)) => Some(Err(error)),
+            None => None,
+        });
+    }
+    erased
+}
+
+impl<E: Failure> Inner<E> {
+    fn new(kind: Kind, work: Box<Work<E>>) -> Arc<Self> {
+        let waiting = Mutex::new(Waiting { callers: VecDeque::new(), is_at_work: false });
+        Arc::new(Inner { work, kind, waiting, pace: Mutex::default() })
+    }
+
+    fn submit(self: &Arc<Self>, item: Item) -> BoxFuture<'_, Result<Erased, E>> {
+        Box::pin(async move {
+            let (reply, receiver) = oneshot::channel();
+            match self.join(Caller { item, reply, span: Span::current() }) {
+                Place::First => drop(erased::spawn(Arc::clone(self).run())),
+                Place::InLine => {}
+                Place::None => return Err(E::from(Error::Overloaded)),
+            }
+            receiver.await.unwrap_or_else(|_| Err(E::from(Error::Panicked)))
+        })
+    }
+
+    fn join(&self, caller: Caller<E>) -> Place {
         let mut waiting = lock(&self.waiting);
         if waiting.callers.len() >= MAX_QUEUED {
             return Place::None;
@@ -150,7 +191,7 @@ where
 
     /// Takes the next batch in arrival order; an empty one stops the worker. Dropped callers are discarded first, so
     /// that after an outage they do not delay those still waiting.
-    fn next(&self) -> Vec<Caller<I, A, E>> {
+    fn next(&self) -> Vec<Caller<E>> {
         let mut waiting = lock(&self.waiting);
         waiting.callers.retain(|caller| !caller.reply.is_closed());
         let count = waiting.callers.len().min(BATCH);
@@ -167,7 +208,7 @@ where
             let (count, started) = (callers.len(), Instant::now());
             // A separate task, so that a panic fails only this batch's callers and the next batch still runs.
             tokio::select! {
-                served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
+                served = erased::spawn(Arc::clone(&self).serve(callers)) => {
                     if let Err(error) = served {
                         tracing::error!(%error, "a batch was aborted");
                     }
@@ -182,8 +223,8 @@ where
     }
 
     /// Runs the work for these callers. Returns `None` if it was cancelled.
-    async fn attempt(&self, callers: &mut [Caller<I, A, E>], attempt: Attempt) -> Option<BatchResults<A, E>> {
-        let items = callers.iter().map(|caller| caller.item.clone()).collect();
+    async fn attempt(&self, callers: &mut [Caller<E>], attempt: Attempt) -> Option<BatchResults<Erased, E>> {
+        let items = callers.iter().map(|caller| (*caller.item).duplicate()).collect();
         // Log lines carry the correlation id only if the batch has a single caller.
         let span = if let [one] = callers { one.span.clone() } else { Span::none() };
         let work = (self.work)(items, attempt).instrument(span);
@@ -201,7 +242,7 @@ where
         }
     }
 
-    async fn serve(self: Arc<Self>, mut callers: Vec<Caller<I, A, E>>) {
+    async fn serve(self: Arc<Self>, mut callers: Vec<Caller<E>>) {
         let Some(results) = self.attempt(&mut callers, Attempt::Together).await else { return };
         let mut results = match results {
             Ok(results) => results.into_iter(),
@@ -218,12 +259,12 @@ where
             match results.next().flatten() {
                 Some(reply) => caller.respond(reply),
                 // Spawned, so that it does not delay the other callers.
-                None => drop(tokio::spawn(Arc::clone(&self).serve_alone(caller))),
+                None => drop(erased::spawn(Arc::clone(&self).serve_alone(caller))),
             }
         }
     }
 
-    async fn serve_alone(self: Arc<Self>, mut caller: Caller<I, A, E>) {
+    async fn serve_alone(self: Arc<Self>, mut caller: Caller<E>) {
         let Some(results) = self.attempt(std::slice::from_mut(&mut caller), Attempt::Alone).await else { return };
         caller.respond(only_result(results));
     }
@@ -233,8 +274,8 @@ fn only_result<A, E: Failure>(results: BatchResults<A, E>) -> Result<A, E> {
     results?.pop().flatten().unwrap_or(Err(E::from(Error::Ended)))
 }
 
-impl<I, A, E> Caller<I, A, E> {
-    fn respond(self, result: Result<A, E>) {
+impl<E> Caller<E> {
+    fn respond(self, result: Result<Erased, E>) {
         let Caller { reply, span, .. } = self;
         if reply.send(result).is_err() {
             tracing::debug!(parent: &span, "the caller was dropped before its result was ready");

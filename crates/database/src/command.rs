@@ -32,11 +32,16 @@ impl<'a, const WRITES: bool> Command<'a, WRITES> {
     }
 
     /// Adds an array parameter with one value for each row, for `unnest` to turn into a column.
-    pub fn column<I: IntoIterator, T>(self, rows: I, value: impl FnMut(I::Item) -> T) -> Self
+    pub fn column<I: IntoIterator, T>(self, rows: I, mut value: impl FnMut(I::Item) -> T) -> Self
     where
         Vec<T>: ToSql + Sync + Send + 'a,
     {
-        self.with(rows.into_iter().map(value).collect::<Vec<T>>())
+        // `map` and `collect` would compile a dozen functions for each call.
+        let mut values = Vec::new();
+        for row in rows {
+            values.push(value(row));
+        }
+        self.with(values)
     }
 
     pub(crate) fn sql(&self) -> &'static str {

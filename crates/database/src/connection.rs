@@ -70,7 +70,7 @@ impl Connection {
     }
 
     /// Prepares a statement, or finds it in this connection's cache.
-    pub fn prepare<'a>(&'a self, sql: &'a (impl AsSql + ?Sized)) -> impl Future<Output = Result<Statement, Error>> {
+    pub fn prepare<'a>(&'a self, sql: &'a (impl AsSql + ?Sized)) -> BoxFuture<'a, Result<Statement, Error>> {
         self.prepared(sql.as_sql())
     }
 
@@ -79,14 +79,18 @@ impl Connection {
         &'a self,
         sql: &'a (impl ReadOnly + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Vec<Row>, Error>> {
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
         self.rows(sql.as_sql(), params)
     }
 
     /// Like [`Connection::query`], but bypasses the statement cache, so that the server always plans for the given
     /// values. That costs one more round trip.
-    pub async fn query_replanned(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Error> {
-        self.flight(self.client().query(sql, params)).await
+    pub fn query_replanned<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
+        Box::pin(self.flight(self.client().query(sql, params)))
     }
 
     /// Runs a reading statement that returns one row or none.
@@ -94,7 +98,7 @@ impl Connection {
         &'a self,
         sql: &'a (impl ReadOnly + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Option<Row>, Error>> {
+    ) -> BoxFuture<'a, Result<Option<Row>, Error>> {
         self.optional_row(sql.as_sql(), params)
     }
 
@@ -103,13 +107,13 @@ impl Connection {
         &'a self,
         sql: &'a (impl ReadOnly + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Row, Error>> {
+    ) -> BoxFuture<'a, Result<Row, Error>> {
         self.one_row(sql.as_sql(), params)
     }
 
     /// Runs a reading statement with its parameters and returns its rows.
-    pub async fn run(&self, command: &Command<'_, false>) -> Result<Vec<Row>, Error> {
-        self.rows(command.sql(), &command.params()).await
+    pub fn run<'a>(&'a self, command: &'a Command<'a, false>) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
+        Box::pin(async move { self.rows(command.sql(), &command.params()).await })
     }
 
     /// Runs `reads` in one snapshot, so that a record and its child rows agree. `reads` must only read, be the only
@@ -148,19 +152,25 @@ impl Connection {
         }
     }
 
-    async fn all_in(&self, begin: &str, commands: &[Command<'_, false>]) -> Result<Vec<Vec<Row>>, Error> {
-        self.prepare_all(commands).await?;
-        if self.phase() != Phase::Outside || commands.is_empty() {
-            return self.send(commands).await;
-        }
-        let (begin, commit) = (self.run_unprepared(begin), self.run_unprepared("COMMIT"));
-        let (begun, rows, ended) = tokio::join!(biased; begin, self.send(commands), commit);
-        if ended.is_err() {
-            // Keeps the connection out of the pool.
-            self.enter(Phase::Open);
-        }
-        let rows = begun.and(rows)?;
-        ended.map(|()| rows)
+    fn all_in<'a>(
+        &'a self,
+        begin: &'a str,
+        commands: &'a [Command<'a, false>],
+    ) -> BoxFuture<'a, Result<Vec<Vec<Row>>, Error>> {
+        Box::pin(async move {
+            self.prepare_all(commands).await?;
+            if self.phase() != Phase::Outside || commands.is_empty() {
+                return self.send(commands).await;
+            }
+            let (begin, commit) = (self.run_unprepared(begin), self.run_unprepared("COMMIT"));
+            let (begun, rows, ended) = tokio::join!(biased; begin, self.send(commands), commit);
+            if ended.is_err() {
+                // Keeps the connection out of the pool.
+                self.enter(Phase::Open);
+            }
+            let rows = begun.and(rows)?;
+            ended.map(|()| rows)
+        })
     }
 
     /// Runs one statement like [`Connection::all_by_keys`], with `keys` as its only parameter.
@@ -212,44 +222,56 @@ impl Connection {
         Error::TimedOut(RESPONSE_TIMEOUT)
     }
 
-    async fn prepared(&self, sql: &str) -> Result<Statement, Error> {
-        self.flight(self.client().prepare_cached(sql)).await
+    fn prepared<'a>(&'a self, sql: &'a str) -> BoxFuture<'a, Result<Statement, Error>> {
+        Box::pin(self.flight(self.client().prepare_cached(sql)))
     }
 
-    pub(crate) async fn rows(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Error> {
-        self.flight(async {
+    pub(crate) fn rows<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
+        Box::pin(self.flight(async move {
             let statement = self.client().prepare_cached(sql).await?;
             self.client().query(&statement, params).await
-        })
-        .await
+        }))
     }
 
-    pub(crate) async fn optional_row(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Option<Row>, Error> {
-        self.flight(async {
+    pub(crate) fn optional_row<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<Option<Row>, Error>> {
+        Box::pin(self.flight(async move {
             let statement = self.client().prepare_cached(sql).await?;
             self.client().query_opt(&statement, params).await
-        })
-        .await
+        }))
     }
 
-    pub(crate) async fn one_row(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Row, Error> {
-        self.flight(async {
+    pub(crate) fn one_row<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<Row, Error>> {
+        Box::pin(self.flight(async move {
             let statement = self.client().prepare_cached(sql).await?;
             self.client().query_one(&statement, params).await
-        })
-        .await
+        }))
     }
 
-    pub(crate) async fn row_count(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<u64, Error> {
-        self.flight(async {
+    pub(crate) fn row_count<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<u64, Error>> {
+        Box::pin(self.flight(async move {
             let statement = self.client().prepare_cached(sql).await?;
             self.client().execute(&statement, params).await
-        })
-        .await
+        }))
     }
 
-    pub(crate) async fn run_unprepared(&self, sql: &str) -> Result<(), Error> {
-        self.flight(self.client().batch_execute(sql)).await
+    pub(crate) fn run_unprepared<'a>(&'a self, sql: &'a str) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(self.flight(self.client().batch_execute(sql)))
     }
 
     pub(crate) async fn prepare_all<const WRITES: bool>(&self, commands: &[Command<'_, WRITES>]) -> Result<(), Error> {

@@ -14,7 +14,7 @@ use events::{CorrelationId, Draft, EventId};
 use uuid::Uuid;
 
 use crate::audit::{self, Action, Operator, Outcome, Subject};
-use crate::{Command, Connection, Error, Row, Transaction, WriteSql};
+use crate::{BoxFuture, Command, Connection, Error, Row, Transaction, WriteSql};
 
 /// Number of attempts after which a row is marked failed. An operator can see it with its last error, and retry it.
 pub const MAX_ATTEMPTS: i32 = 10;
@@ -130,29 +130,37 @@ impl Recorded {
 }
 
 /// Records events in the open transaction. They are published after its commit, at least once.
-pub async fn record(tx: &Transaction, drafts: &[Draft]) -> Result<(), Error> {
-    if drafts.is_empty() {
-        return Ok(());
-    }
-    let texts = Texts::of(tx, drafts);
-    let command = recording(tx, drafts, &texts);
-    let recorded = tx.run(&command).await?;
-    note(tx, drafts, &texts, &recorded);
-    Ok(())
+pub fn record<'a>(tx: &'a Transaction, drafts: &'a [Draft]) -> BoxFuture<'a, Result<(), Error>> {
+    Box::pin(async move {
+        if drafts.is_empty() {
+            return Ok(());
+        }
+        let texts = Texts::of(tx, drafts);
+        let command = recording(tx, drafts, &texts);
+        let recorded = tx.run(&command).await?;
+        note(tx, drafts, &texts, &recorded);
+        Ok(())
+    })
 }
 
 /// Runs `commands` and records `drafts` as the last statements of a transaction's work. This may commit; see
 /// [`Transaction::last`].
-pub async fn record_with(tx: &Transaction, commands: Vec<Command<'_>>, drafts: &[Draft]) -> Result<(), Error> {
-    if drafts.is_empty() {
-        return tx.last(&commands).await.map(drop);
-    }
-    let texts = Texts::of(tx, drafts);
-    let mut commands = commands;
-    commands.push(recording(tx, drafts, &texts));
-    let results = tx.last(&commands).await?;
-    note(tx, drafts, &texts, results.last().map_or(&[], Vec::as_slice));
-    Ok(())
+pub fn record_with<'a>(
+    tx: &'a Transaction,
+    commands: Vec<Command<'a>>,
+    drafts: &'a [Draft],
+) -> BoxFuture<'a, Result<(), Error>> {
+    Box::pin(async move {
+        if drafts.is_empty() {
+            return tx.last(&commands).await.map(drop);
+        }
+        let texts = Texts::of(tx, drafts);
+        let mut commands = commands;
+        commands.push(recording(tx, drafts, &texts));
+        let results = tx.last(&commands).await?;
+        note(tx, drafts, &texts, results.last().map_or(&[], Vec::as_slice));
+        Ok(())
+    })
 }
 
 /// Serialised envelopes and trace contexts, in the order of the drafts.

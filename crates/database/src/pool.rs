@@ -1,6 +1,5 @@
 //! Connection pool and transactions of one service.
 
-use std::any::Any;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
@@ -10,6 +9,7 @@ use deadpool_postgres::{
     Connect, Hook, HookError, Manager, ManagerConfig, Object, Pool, PoolError, RecyclingMethod, Runtime, Timeouts,
     WeakPool,
 };
+use erased::{Erased, restore};
 use events::TraceParent;
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
@@ -203,13 +203,7 @@ enum Begin {
     Never,
 }
 
-/// The value or error of a transaction's work.
-type Erased = Box<dyn Any + Send>;
-type Work = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<Erased, Erased>> + Send>;
-
-fn erase<T: Send + 'static>(value: T) -> Erased {
-    Box::new(value)
-}
+type Work<T, E> = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send>;
 
 impl Database {
     /// Opens a pool; connects on first use. Must be called inside a tokio runtime.
@@ -248,7 +242,7 @@ impl Database {
             queues_beside: Arc::default(),
             handover: Arc::default(),
         };
-        tokio::spawn(keep_pool(database.pool.weak(), limits.clone(), login.application_name.clone()));
+        erased::spawn(keep_pool(database.pool.weak(), limits.clone(), login.application_name.clone()));
         Ok(database)
     }
 
@@ -265,14 +259,14 @@ impl Database {
 
     /// Takes a connection for reading. Dropping a read in progress cancels its statement in the server. During a
     /// failover, this and all writes wait for the new primary ([`PoolLimits::failover_wait`]).
-    pub async fn read(&self) -> Result<Connection, Error> {
-        Ok(self.connection(self.take().await?, Plans::Default))
+    pub fn read(&self) -> BoxFuture<'_, Result<Connection, Error>> {
+        Box::pin(async move { Ok(self.connection(self.take().await?, Plans::Default)) })
     }
 
     /// Like [`Database::read`], for frequent statements that find all their rows by key. They get the planner settings
     /// of a batch, which a busy pool's connections already have.
-    pub async fn read_by_keys(&self) -> Result<Connection, Error> {
-        Ok(self.connection(self.take().await?, Plans::ByKeys))
+    pub fn read_by_keys(&self) -> BoxFuture<'_, Result<Connection, Error>> {
+        Box::pin(async move { Ok(self.connection(self.take().await?, Plans::ByKeys)) })
     }
 
     fn connection(&self, session: Object, plans: Plans) -> Connection {
@@ -280,7 +274,6 @@ impl Database {
         Connection::new(session, self.tls.clone(), plans)
     }
 
-    /// Boxed, to keep the futures of all callers small.
     fn take(&self) -> BoxFuture<'_, Result<Object, PoolError>> {
         Box::pin(self.failover.get(&self.pool))
     }
@@ -290,58 +283,68 @@ impl Database {
         Ok(self.connection(self.failover.try_get(&self.pool).await?, Plans::Any))
     }
 
-    async fn writer(&self, plans: Plans, trace: Option<TraceParent>) -> Result<Transaction, Error> {
-        let connection = self.connection(self.take().await?, plans);
-        Ok(Transaction::new(connection, self.destination(), Arc::clone(&self.outbox_nudge), trace))
+    fn writer(&self, plans: Plans, trace: Option<TraceParent>) -> BoxFuture<'_, Result<Transaction, Error>> {
+        Box::pin(async move {
+            let connection = self.connection(self.take().await?, plans);
+            Ok(Transaction::new(connection, self.destination(), Arc::clone(&self.outbox_nudge), trace))
+        })
     }
 
     /// Runs `work` in one transaction on a detached task, so dropping the caller does not interrupt it. Commits on `Ok`
     /// and rolls back otherwise. If the transaction recorded events, the relay or the consumers are woken after the
     /// commit.
-    pub async fn write<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write<T, E, F>(&self, work: F) -> BoxFuture<'_, Result<T, E>>
     where
         F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        self.transact(Begin::First, work).await
+        self.transact(Begin::First, Box::new(work))
     }
 
     /// Like [`Database::write`], for work on many items at once. Its planner settings force index lookups by key.
-    pub async fn write_batch<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write_batch<T, E, F>(&self, work: F) -> BoxFuture<'_, Result<T, E>>
     where
         F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        self.transact(Begin::Batch, work).await
+        self.transact(Begin::Batch, Box::new(work))
     }
 
     /// Like [`Database::write_batch`], but `work` pipelines BEGIN with its first statement ([`Transaction::open_with`]) and
     /// may pipeline COMMIT with its last ([`Transaction::last`]).
-    pub async fn write_opening<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write_opening<T, E, F>(&self, work: F) -> BoxFuture<'_, Result<T, E>>
     where
         F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        self.transact(Begin::ByTheWork, work).await
+        self.transact(Begin::ByTheWork, Box::new(work))
     }
 
-    async fn transact<T, E, F>(&self, begin: Begin, work: F) -> Result<T, E>
+    /// Takes the work boxed, so that this is compiled once per type of result, and not once per call.
+    fn transact<T, E>(&self, begin: Begin, work: Work<T, E>) -> BoxFuture<'_, Result<T, E>>
     where
-        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        let work: Work = Box::new(move |tx| {
+        let work: Work<Erased, Erased> = Box::new(move |tx| {
             let work = work(tx);
-            Box::pin(async move { work.await.map(erase).map_err(erase) })
+            Box::pin(async move {
+                match work.await {
+                    Ok(value) => Ok(Box::new(value) as Erased),
+                    Err(error) => Err(Box::new(error) as Erased),
+                }
+            })
         });
-        match self.detach(begin, work).await? {
-            Ok(value) => Ok(*value.downcast().expect("the work's value")),
-            Err(error) => Err(*error.downcast().expect("the work's error")),
-        }
+        Box::pin(async move {
+            match self.detach(begin, work).await {
+                Ok(Ok(value)) => Ok(restore(value)),
+                Ok(Err(error)) => Err(restore(error)),
+                Err(error) => Err(error.into()),
+            }
+        })
     }
 
     async fn open(&self, begin: Begin, trace: Option<TraceParent>) -> Result<Transaction, Error> {
@@ -358,7 +361,11 @@ impl Database {
 
     /// Runs `work` on its own task. The inner result is that of the work. This is not generic, because each
     /// instantiation of a task is slow to compile.
-    fn detach(&self, begin: Begin, work: Work) -> BoxFuture<'static, Result<Result<Erased, Erased>, Error>> {
+    fn detach(
+        &self,
+        begin: Begin,
+        work: Work<Erased, Erased>,
+    ) -> BoxFuture<'static, Result<Result<Erased, Erased>, Error>> {
         let (database, trace, is_poll) = (self.clone(), traces::current(), Activity::is_ignored());
         let transaction = async move {
             let tx = match database.open(begin, trace).await {
@@ -384,18 +391,18 @@ impl Database {
             Ok(result)
         };
         // Its log lines carry the caller's correlation id.
-        let task = tokio::spawn(transaction.in_current_span());
+        let task = erased::spawn(transaction.in_current_span());
         Box::pin(async { task.await.unwrap_or(Err(Error::Panicked)) })
     }
 
     /// Runs `work` detached, without `BEGIN` and `COMMIT`: for work that is exactly one statement.
-    pub async fn write_statement<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write_statement<T, E, F>(&self, work: F) -> BoxFuture<'_, Result<T, E>>
     where
         F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, E>> + Send + 'static,
         T: Send + 'static,
         E: From<Error> + Send + 'static,
     {
-        self.transact(Begin::Never, work).await
+        self.transact(Begin::Never, Box::new(work))
     }
 
     /// Takes a connection on which each statement is its own transaction, for bookkeeping such as leases and pruning.
@@ -403,14 +410,14 @@ impl Database {
     /// Unlike [`Database::write_statement`], this is not detached: statements may borrow their parameters, and dropping
     /// one in progress cancels it in the server. Callbacks of [`Transaction::after_commit`] never run, so do not use it
     /// to record events or to change cached data.
-    pub async fn write_autocommit(&self) -> Result<Transaction, Error> {
-        self.writer(Plans::Default, None).await
+    pub fn write_autocommit(&self) -> BoxFuture<'_, Result<Transaction, Error>> {
+        self.writer(Plans::Default, None)
     }
 
     /// Like [`Database::write_autocommit`], but leaves the connection's planner settings as they are. For frequent
     /// statements with only one possible plan, and for SQL functions that have their own settings.
-    pub async fn write_autocommit_as_is(&self) -> Result<Transaction, Error> {
-        self.writer(Plans::Any, None).await
+    pub fn write_autocommit_as_is(&self) -> BoxFuture<'_, Result<Transaction, Error>> {
+        self.writer(Plans::Any, None)
     }
 
     /// Enables direct enqueue: recorded events bypass the outbox and are inserted into the queues of the Postgres

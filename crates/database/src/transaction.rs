@@ -13,6 +13,7 @@ use tokio_postgres::types::ToSql;
 use traces::{KeyValue, Span, SpanKind};
 use uuid::Uuid;
 
+use crate::BoxFuture;
 use crate::connection::{Phase, lock};
 use crate::handover::{self, Handover};
 use crate::outbox::Recorded;
@@ -123,7 +124,7 @@ impl Transaction {
         &'a self,
         sql: &'a (impl AsSql + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Vec<Row>, Error>> {
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
         self.rows(sql.as_sql(), params)
     }
 
@@ -132,7 +133,7 @@ impl Transaction {
         &'a self,
         sql: &'a (impl AsSql + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Option<Row>, Error>> {
+    ) -> BoxFuture<'a, Result<Option<Row>, Error>> {
         self.optional_row(sql.as_sql(), params)
     }
 
@@ -141,7 +142,7 @@ impl Transaction {
         &'a self,
         sql: &'a (impl AsSql + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Row, Error>> {
+    ) -> BoxFuture<'a, Result<Row, Error>> {
         self.one_row(sql.as_sql(), params)
     }
 
@@ -150,32 +151,36 @@ impl Transaction {
         &'a self,
         sql: &'a (impl AsSql + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<u64, Error>> {
+    ) -> BoxFuture<'a, Result<u64, Error>> {
         self.row_count(sql.as_sql(), params)
     }
 
     /// Runs a statement with its parameters and returns its rows.
-    pub async fn run(&self, command: &Command<'_>) -> Result<Vec<Row>, Error> {
-        self.rows(command.sql(), &command.params()).await
+    pub fn run<'a>(&'a self, command: &'a Command<'a>) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
+        Box::pin(async move { self.rows(command.sql(), &command.params()).await })
     }
 
     /// Runs statements in order, pipelined, and returns the rows of each.
-    pub async fn all(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
-        self.prepare_all(commands).await?;
-        self.send(commands).await
+    pub fn all<'a>(&'a self, commands: &'a [Command<'a>]) -> BoxFuture<'a, Result<Vec<Vec<Row>>, Error>> {
+        Box::pin(async move {
+            self.prepare_all(commands).await?;
+            self.send(commands).await
+        })
     }
 
     /// Runs statements without parameters, e.g. `SAVEPOINT`.
-    pub fn batch_execute<'a>(&'a self, sql: &'a (impl AsSql + ?Sized)) -> impl Future<Output = Result<(), Error>> {
+    pub fn batch_execute<'a>(&'a self, sql: &'a (impl AsSql + ?Sized)) -> BoxFuture<'a, Result<(), Error>> {
         self.run_unprepared(sql.as_sql())
     }
 
     /// Rolls back to a savepoint and drops all after-commit callbacks. No event may have been recorded, and no callback
     /// registered, before that savepoint.
-    pub async fn roll_back_to(&self, savepoint: &str) -> Result<(), Error> {
-        self.batch_execute(&format!("ROLLBACK TO SAVEPOINT {savepoint}")).await?;
-        lock(&self.after_commit).clear();
-        Ok(())
+    pub fn roll_back_to<'a>(&'a self, savepoint: &'a str) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(async move {
+            self.batch_execute(&format!("ROLLBACK TO SAVEPOINT {savepoint}")).await?;
+            lock(&self.after_commit).clear();
+            Ok(())
+        })
     }
 
     pub(crate) async fn begin(&self) -> Result<(), Error> {
@@ -198,20 +203,26 @@ impl Transaction {
         &'a self,
         sql: &'a (impl AsSql + ?Sized),
         params: &'a [&'a (dyn ToSql + Sync)],
-    ) -> impl Future<Output = Result<Vec<Row>, Error>> {
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
         self.begin_and_query(sql.as_sql(), params)
     }
 
-    async fn begin_and_query(&self, sql: &str, params: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Error> {
-        if self.is_in_transaction() {
-            return self.query(sql, params).await;
-        }
-        // Prepare first, so that the statement is sent right behind the BEGIN.
-        self.prepare(sql).await?;
-        self.enter(Phase::Open);
-        let (begun, rows) = tokio::join!(biased; self.batch_execute(BEGIN_OF_A_BATCH), self.query(sql, params));
-        begun?;
-        rows
+    fn begin_and_query<'a>(
+        &'a self,
+        sql: &'a str,
+        params: &'a [&'a (dyn ToSql + Sync)],
+    ) -> BoxFuture<'a, Result<Vec<Row>, Error>> {
+        Box::pin(async move {
+            if self.is_in_transaction() {
+                return self.query(sql, params).await;
+            }
+            // Prepare first, so that the statement is sent right behind the BEGIN.
+            self.prepare(sql).await?;
+            self.enter(Phase::Open);
+            let (begun, rows) = tokio::join!(biased; self.batch_execute(BEGIN_OF_A_BATCH), self.query(sql, params));
+            begun?;
+            rows
+        })
     }
 
     /// Declares that no statement follows this transaction's work, so [`Transaction::last`] may commit.
@@ -232,25 +243,27 @@ impl Transaction {
     ///
     /// Every failure condition must raise an SQL error, which makes the COMMIT roll back. The returned rows arrive too
     /// late to decide against committing.
-    pub async fn last(&self, commands: &[Command<'_>]) -> Result<Vec<Vec<Row>>, Error> {
-        if !self.ends_with_the_work.load(Ordering::Relaxed) {
-            return self.all(commands).await;
-        }
-        self.prepare_all(commands).await?;
-        self.commit_sent.store(true, Ordering::Relaxed);
-        let has_failed = self.has_failed();
-        let end = async {
-            // A statement whose parameters fail to serialise never reaches the server, so the others would commit.
-            let is_unsent = !has_failed && self.has_failed();
-            self.batch_execute(if is_unsent { "ROLLBACK" } else { self.commit_statement() }).await
-        };
-        let (results, ended) = tokio::join!(biased; self.send(commands), end);
-        if ended.is_ok() {
-            self.enter(if results.is_ok() { Phase::Committed } else { Phase::RolledBack });
-        }
-        let results = results?;
-        ended?;
-        Ok(results)
+    pub fn last<'a>(&'a self, commands: &'a [Command<'a>]) -> BoxFuture<'a, Result<Vec<Vec<Row>>, Error>> {
+        Box::pin(async move {
+            if !self.ends_with_the_work.load(Ordering::Relaxed) {
+                return self.all(commands).await;
+            }
+            self.prepare_all(commands).await?;
+            self.commit_sent.store(true, Ordering::Relaxed);
+            let has_failed = self.has_failed();
+            let end = async {
+                // A statement whose parameters fail to serialise never reaches the server, so the others would commit.
+                let is_unsent = !has_failed && self.has_failed();
+                self.batch_execute(if is_unsent { "ROLLBACK" } else { self.commit_statement() }).await
+            };
+            let (results, ended) = tokio::join!(biased; self.send(commands), end);
+            if ended.is_ok() {
+                self.enter(if results.is_ok() { Phase::Committed } else { Phase::RolledBack });
+            }
+            let results = results?;
+            ended?;
+            Ok(results)
+        })
     }
 
     /// Returns whether [`Transaction::last`] has already committed the transaction.

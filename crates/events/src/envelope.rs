@@ -129,7 +129,7 @@ impl Envelope {
             return Err(DecodeError::UnknownType(self.event_type.clone()));
         }
         let parsed = if self.version == E::VERSION {
-            serde_json::from_str(self.payload.get())
+            json::from_str(self.payload.get())
         } else {
             versions::upgrade(&self.version, self.payload.get()).ok_or_else(|| DecodeError::UnknownVersion {
                 event_type: self.event_type.clone(),

@@ -70,7 +70,7 @@ impl Language {
     fn file(self) -> &'static LanguageFile {
         static PARSED: [OnceLock<LanguageFile>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
         let index = usize::from(self.0);
-        PARSED[index].get_or_init(|| serde_json::from_str(FILES[index].1).expect("a test parses every language file"))
+        PARSED[index].get_or_init(|| json::from_str(FILES[index].1).expect("a test parses every language file"))
     }
 
     /// Returns the formats of numbers and dates.

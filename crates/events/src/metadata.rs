@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 
+use json::Json;
 use postgres_types::private::BytesMut;
-use postgres_types::{FromSql, IsNull, Json, ToSql, Type, accepts, to_sql_checked};
+use postgres_types::{FromSql, IsNull, ToSql, Type, accepts, to_sql_checked};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::error::Error;
 
 use chrono::NaiveDate;
-use postgres_types::{FromSql, Json, Type, accepts};
+use json::Json;
+use postgres_types::{FromSql, Type, accepts};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -24,9 +24,9 @@ macro_rules! upgrades {
         /// Reads an older payload as `E`. `None` if there is no upgrade from `version` to `E`.
         pub(crate) fn upgrade<E: Event>(version: &str, payload: &str) -> Option<serde_json::Result<E>> {
             $(if (E::TYPE, version, E::VERSION) == ($old::TYPE, $old::VERSION, $newest::VERSION) {
-                let newest = serde_json::from_str::<$old>(payload).map($newest::from);
+                let newest = json::from_str::<$old>(payload).map($newest::from);
                 // `E` is `$newest` here, which only a round trip through JSON can tell the compiler.
-                return Some(newest.and_then(serde_json::to_value).and_then(serde_json::from_value));
+                return Some(newest.and_then(serde_json::to_value).and_then(json::from_value));
             })*
             None
         }

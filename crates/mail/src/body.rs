@@ -132,7 +132,7 @@ impl Body {
             }
             for (index, part) in line.split(DELIMITER).enumerate().filter(|(_, part)| !part.trim().is_empty()) {
                 paragraph.push(if index % 2 == 1 {
-                    serde_json::from_str(part)?
+                    json::from_str(part)?
                 } else {
                     let url = part.trim();
                     let is_link = is_url(url) && !data.iter().any(|data| is_user_text(url, data));

@@ -175,7 +175,7 @@ fn examples_of(built_in: &Dir<'static>, template: &str) -> Result<Vec<serde_json
     let name = format!("samples/{template}.json");
     let file = built_in.get_file(&name).or_else(|| built_in.get_file("samples/examples.json"));
     let file = file.ok_or_else(|| format!("{name} is missing; it must list example data for the template"))?;
-    serde_json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
+    json::from_slice(file.contents()).map_err(|error| format!("{}: {error}", file.path().display()))
 }
 
 /// Reads the files in the shop's own directory, whose names must be among `known`.

@@ -76,7 +76,7 @@ pub(crate) struct BodyFields {
 
 impl BodyFields {
     pub fn extract(body: &str) -> BodyFields {
-        let Ok(Value::Object(fields)) = serde_json::from_str(body) else { return BodyFields::default() };
+        let Ok(Value::Object(fields)) = json::from_str(body) else { return BodyFields::default() };
         let text = |name: &str| fields.get(name).and_then(Value::as_str);
         let id = |name: &str| text(name).and_then(|text| Uuid::parse_str(text).ok());
         BodyFields {

@@ -95,7 +95,7 @@ impl Operations {
             {
                 return Ok(Some(DeadLetterDetail {
                     letter: DeadLetter::of(self.service, &found),
-                    envelope: serde_json::from_str(&found.body).ok(),
+                    envelope: json::from_str(&found.body).ok(),
                     body: found.body,
                 }));
             }

@@ -128,7 +128,7 @@ impl Operations {
         if caller.idempotency_key.is_some() {
             return idempotency::write(&self.database, operation, move |_| Box::pin(act)).await;
         }
-        tokio::spawn(act).await.map_err(Error::internal)?
+        erased::spawn(act).await.map_err(Error::internal)?
     }
 }
 

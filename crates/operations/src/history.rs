@@ -133,7 +133,7 @@ fn own_queue(service: &str, event_type: &str) -> Option<String> {
 }
 
 fn recorded(service: &str, row: &Row) -> Result<RecordedEvent, Error> {
-    let envelope: serde_json::Value = serde_json::from_str(row.get("envelope")).map_err(Error::internal)?;
+    let envelope: serde_json::Value = json::from_str(row.get("envelope")).map_err(Error::internal)?;
     let text = |name: &str| envelope.get(name).and_then(serde_json::Value::as_str);
     let trace: Option<events::TraceParent> =
         row.get::<_, Option<&str>>("traceparent").and_then(|text| text.parse().ok());

@@ -18,9 +18,9 @@ pub use health::{CheckoutStep, ShopHealth};
 pub use kind::{Kind, Wording};
 pub use ledger::Alert;
 pub use monitor::Monitor;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::OperationsClient;
 

@@ -5,8 +5,8 @@ mod history;
 use chrono::{DateTime, Utc};
 use database::audit;
 use database::outbox;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 pub use history::*;

@@ -27,6 +27,7 @@ fn constant(operation: &Operation) -> TokenStream {
     let method = format_ident!("{}", operation.method.to_string().to_uppercase());
     let (name, status, action) = (operation.constant(), operation.status(), format!("{method} {path}"));
     let ignores_key = operation.options.ignores_key;
+    let checks_if_match = operation.options.params.as_ref().is_some_and(|it| it.to_string().contains("\"If-Match\""));
     quote! {
         #[doc = concat!("`", #action, "`")]
         pub const #name: &'static ::service::Endpoint = &::service::Endpoint {
@@ -37,6 +38,7 @@ fn constant(operation: &Operation) -> TokenStream {
             access: #access,
             success: ::service::api::status(#status),
             ignores_key: #ignores_key,
+            checks_if_match: #checks_if_match,
         };
     }
 }

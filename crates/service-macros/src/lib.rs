@@ -3,19 +3,18 @@
 //! Dropshot's `api_description` does this for its own server, but has no calls within a process. The generated code
 //! only converts arguments; everything that operations share is ordinary code in the `service` crate.
 //!
-//! The other two attributes replace `async_trait`, to compile faster.
+//! `async_methods` replaces `async_trait`, to compile faster.
 
 mod boxing;
 mod client;
 mod declaration;
-mod forwarding;
 mod openapi;
 mod route;
 
 use proc_macro2::TokenStream;
 use quote::quote;
 use syn::visit_mut::VisitMut;
-use syn::{Item, ItemImpl, ItemTrait, parse_macro_input};
+use syn::{Item, ItemTrait, parse_macro_input};
 
 use crate::declaration::Interface;
 
@@ -73,21 +72,26 @@ pub fn async_methods(options: proc_macro::TokenStream, item: proc_macro::TokenSt
     quote!(#item).into()
 }
 
-/// Implements another crate's `async_trait` trait with the compile time of [`macro@async_methods`].
-///
-/// The type must be local. Async methods must take `&self`, and have no generic parameters.
-#[proc_macro_attribute]
-pub fn async_trait_impl(options: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
-    parse_macro_input!(options as syn::parse::Nothing);
-    forwarding::expand(parse_macro_input!(item as ItemImpl)).unwrap_or_else(syn::Error::into_compile_error).into()
+/// Stands in for utoipa's `ToSchema` while no OpenAPI document is generated. See the `openapi` crate.
+#[proc_macro_derive(NoSchema, attributes(schema))]
+pub fn no_schema(_: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    proc_macro::TokenStream::new()
+}
+
+/// Stands in for utoipa's `IntoParams`, like [`NoSchema`].
+#[proc_macro_derive(NoParams, attributes(param, into_params))]
+pub fn no_params(_: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    proc_macro::TokenStream::new()
 }
 
 fn expand(interface: &Interface, item: &ItemTrait) -> TokenStream {
     let (client, routes) = (client::implement(interface), route::implement(interface));
+    let descriptions = openapi::declare(interface);
     quote! {
         #[::service::async_methods]
         #item
         #client
         #routes
+        #descriptions
     }
 }

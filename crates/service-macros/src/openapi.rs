@@ -3,10 +3,19 @@
 use proc_macro2::{Literal, TokenStream};
 use quote::{ToTokens, format_ident, quote};
 
-use crate::declaration::{Argument, Operation, Place};
+use crate::declaration::{Argument, Interface, Operation, Place};
 
-/// Returns an expression of the type `service::api::Document`.
-pub fn document(operation: &Operation) -> TokenStream {
+/// Registers each operation for the OpenAPI documents.
+pub fn declare(Interface { client, operations, .. }: &Interface) -> TokenStream {
+    let declarations = operations.iter().map(|operation| {
+        let (constant, description) = (operation.constant(), description(operation));
+        quote!(::openapi::declare!(#client::#constant, #description);)
+    });
+    quote!(#(#declarations)*)
+}
+
+/// Returns an expression of the type `openapi::Description`.
+fn description(operation: &Operation) -> TokenStream {
     let Operation { docs, method, path, options, arguments, .. } = operation;
     let id = options.id.as_ref().map_or_else(|| operation.signature.ident.to_string(), |id| id.value());
     let tag = options.tag.as_ref().map_or_else(|| quote!(None), |tag| quote!(Some(#tag)));
@@ -29,7 +38,7 @@ pub fn document(operation: &Operation) -> TokenStream {
         #[allow(dead_code)]
         fn #function() {}
 
-        ::service::api::Document::of::<#described>(#tag)
+        ::openapi::Description::of::<#described>(#tag)
     }}
 }
 

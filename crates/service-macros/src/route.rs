@@ -4,12 +4,11 @@ use proc_macro2::TokenStream;
 use quote::quote;
 
 use crate::declaration::{Argument, Interface, Operation, Place};
-use crate::openapi;
 
 pub fn implement(interface: &Interface) -> TokenStream {
     let Interface { name, client, operations, .. } = interface;
     let routes = operations.iter().map(|operation| {
-        let (constant, document) = (operation.constant(), openapi::document(operation));
+        let constant = operation.constant();
         let response = match &operation.options.respond {
             Some(respond) => quote!(#respond(service, caller, request)),
             None => response(operation),
@@ -17,7 +16,6 @@ pub fn implement(interface: &Interface) -> TokenStream {
         quote! {
             ::service::api::Route {
                 endpoint: #client::#constant,
-                document: #document,
                 respond: |service, caller, request| Box::pin(#response),
             }
         }

@@ -1,7 +1,6 @@
 //! A service's API: the implementations of its traits, served as REST routes and to clients in the same process.
 
 mod incoming;
-pub(crate) mod openapi;
 
 use std::any::Any;
 use std::sync::Arc;
@@ -13,16 +12,13 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
 use database::BoxFuture;
 pub use incoming::Incoming;
-pub use openapi::Document;
 use serde::Serialize;
-use utoipa::openapi::OpenApi;
 
 use crate::caller::Caller;
 use crate::client::Client;
 use crate::endpoint::Endpoint;
 use crate::error::Error;
-use crate::extract::Json;
-use crate::preconditions;
+use crate::{extract, preconditions};
 
 /// A trait object whose trait has [`macro@crate::api`], such as `dyn CartApi`.
 pub trait Interface: Send + Sync + 'static {
@@ -37,8 +33,6 @@ pub trait Interface: Send + Sync + 'static {
 pub struct Route<T: ?Sized> {
     /// Method, path and access.
     pub endpoint: &'static Endpoint,
-    /// The OpenAPI description, without the parts that follow from the endpoint.
-    pub document: Document,
     /// Parses the request of an authorised caller, and calls the service.
     pub respond: for<'a> fn(&'a T, Caller, Incoming) -> Responding<'a>,
 }
@@ -50,7 +44,6 @@ type Respond = dyn Fn(Caller, Incoming) -> Responding<'static> + Send + Sync;
 #[derive(Default)]
 pub struct Api {
     router: Router,
-    openapi: OpenApi,
     /// An `Arc<dyn Trait>` for each trait.
     implementations: Vec<Arc<dyn Any + Send + Sync>>,
 }
@@ -61,13 +54,13 @@ impl Api {
         let implementation: Arc<dyn Any + Send + Sync> = Arc::new(service);
         // Routes use a local client too, because it repeats calls after a failover.
         let service = T::calling(Client::Local(vec![Arc::clone(&implementation)].into()));
-        for Route { endpoint, document, respond } in T::routes() {
+        for Route { endpoint, respond } in T::routes() {
             let service = service.clone();
             let respond = move |caller, request| -> Responding<'static> {
                 let service = service.clone();
                 Box::pin(async move { respond(&service, caller, request).await })
             };
-            self = self.route(endpoint, document, Arc::new(respond));
+            self = self.route(endpoint, Arc::new(respond));
         }
         self.implementations.push(implementation);
         self
@@ -78,16 +71,14 @@ impl Api {
         Client::Local(self.implementations.clone().into()).into()
     }
 
-    /// Returns the REST routes and their OpenAPI document.
-    pub fn into_parts(self) -> (Router, OpenApi) {
-        (self.router, self.openapi)
+    /// Returns the REST routes.
+    pub fn into_router(self) -> Router {
+        self.router
     }
 
-    fn route(mut self, endpoint: &'static Endpoint, document: Document, respond: Arc<Respond>) -> Self {
-        let if_match = preconditions::IfMatch::of(&document.operation);
-        document.add_to(&mut self.openapi, endpoint);
+    fn route(self, endpoint: &'static Endpoint, respond: Arc<Respond>) -> Self {
         let handler = move |request: Request| async move {
-            preconditions::check(request.method(), request.headers(), if_match)?;
+            preconditions::check(endpoint, request.headers())?;
             let mut request = Incoming::new(request);
             let caller = request.authorise(endpoint).await?;
             respond(caller, request).await
@@ -110,11 +101,7 @@ pub const fn status(code: u16) -> StatusCode {
 
 /// Builds a successful response with a JSON body.
 pub fn json<T: Serialize>(code: u16, body: &T) -> Response {
-    let mut response = Json(body).into_response();
-    if response.status().is_success() {
-        *response.status_mut() = status(code);
-    }
-    response
+    extract::respond(status(code), serde_json::to_vec(body))
 }
 
 /// Builds a successful response without a body.

@@ -241,7 +241,7 @@ fn origin(parts: &Parts) -> Result<&Origin, Error> {
 }
 
 /// Joins the names of alternative permissions with "or".
-pub(crate) fn either(permissions: &[Permission]) -> String {
+pub fn either(permissions: &[Permission]) -> String {
     permissions.iter().map(|permission| permission.as_str()).collect::<Vec<_>>().join(" or ")
 }
 

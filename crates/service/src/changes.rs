@@ -3,7 +3,7 @@
 //! A change clears its row's `change_position`. Readers give committed rows new positions, one reader at a time, so no
 //! row can appear behind a cursor.
 
-use database::{Activity, Database, ReadSql, Row, WriteSql};
+use database::{Activity, BoxFuture, Database, ReadSql, Row, WriteSql};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 use uuid::Uuid;
@@ -51,28 +51,30 @@ pub struct Changed {
 
 impl Feed {
     /// Returns the rows that changed after the cursor. Errors: 400 `invalid_cursor`, 422 if the limit is invalid.
-    pub async fn read(self, database: &Database, query: &ChangeQuery) -> Result<Changed, Error> {
-        let limit = PageQuery { limit: query.limit.or(Some(MAX_LIMIT.into())), ..PageQuery::default() }.limit()?;
-        let after = query.cursor.as_deref().map_or(Ok(0), |cursor| self.position(cursor))?;
-        let wanted = i64::from(limit) + 1;
-        let read = database.write(move |tx| {
-            Box::pin(async move {
-                let numbered = tx.query(self.after, &[&after, &wanted]).await?;
-                if numbered.len() > usize::from(limit) {
-                    return Ok::<Vec<Row>, Error>(numbered);
-                }
-                tx.execute(self.number, &[&BATCH]).await?;
-                // Read while the numbered rows are locked: a busy row loses its position again at once.
-                let numbered = tx.query(self.after, &[&after, &wanted]).await?;
-                Ok(numbered)
-            })
-        });
-        let mut rows = Activity::ignoring(read).await?;
-        let has_more = rows.len() > usize::from(limit);
-        rows.truncate(limit.into());
-        let last: i64 = rows.last().map_or(after, |row| row.get("change_position"));
-        let ids = rows.iter().map(|row| row.get("id")).collect();
-        Ok(Changed { ids, cursor: pagination::encode(&(self.name, last))?, has_more })
+    pub fn read<'a>(self, database: &'a Database, query: &'a ChangeQuery) -> BoxFuture<'a, Result<Changed, Error>> {
+        Box::pin(async move {
+            let limit = PageQuery { limit: query.limit.or(Some(MAX_LIMIT.into())), ..PageQuery::default() }.limit()?;
+            let after = query.cursor.as_deref().map_or(Ok(0), |cursor| self.position(cursor))?;
+            let wanted = i64::from(limit) + 1;
+            let read = database.write(move |tx| {
+                Box::pin(async move {
+                    let numbered = tx.query(self.after, &[&after, &wanted]).await?;
+                    if numbered.len() > usize::from(limit) {
+                        return Ok::<Vec<Row>, Error>(numbered);
+                    }
+                    tx.execute(self.number, &[&BATCH]).await?;
+                    // Read while the numbered rows are locked: a busy row loses its position again at once.
+                    let numbered = tx.query(self.after, &[&after, &wanted]).await?;
+                    Ok(numbered)
+                })
+            });
+            let mut rows = Activity::ignoring(read).await?;
+            let has_more = rows.len() > usize::from(limit);
+            rows.truncate(limit.into());
+            let last: i64 = rows.last().map_or(after, |row| row.get("change_position"));
+            let ids = rows.iter().map(|row| row.get("id")).collect();
+            Ok(Changed { ids, cursor: pagination::encode(&(self.name, last))?, has_more })
+        })
     }
 
     fn position(self, cursor: &str) -> Result<i64, Error> {

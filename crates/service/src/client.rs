@@ -9,10 +9,12 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
+use database::BoxFuture;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use reqwest::Url;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
 use traces::Span;
 
 use crate::caller::Caller;
@@ -184,10 +186,19 @@ pub struct Request<'a> {
     span: Span,
 }
 
-impl Request<'_> {
+impl<'a> Request<'a> {
     /// Adds to the query string; may be called several times.
-    pub fn query(mut self, query: &impl Serialize) -> Self {
-        self.builder = self.builder.map(|builder| builder.query(query));
+    pub fn query(self, query: &impl Serialize) -> Self {
+        self.parameters(serde_json::to_vec(query))
+    }
+
+    /// Takes the parameters as a JSON object, so that their type needs no serialiser for query strings.
+    fn parameters(mut self, json: serde_json::Result<Vec<u8>>) -> Self {
+        let parameters = json.and_then(|json| json::from_slice::<Map<String, Value>>(&json)).map_err(Error::internal);
+        self.builder = self.builder.and_then(|builder| {
+            let given: Vec<_> = parameters?.into_iter().filter(|(_, value)| !value.is_null()).collect();
+            Ok(builder.query(&given))
+        });
         self
     }
 
@@ -204,11 +215,15 @@ impl Request<'_> {
     }
 
     /// Sets the JSON body.
-    pub fn json(mut self, body: &impl Serialize) -> Self {
-        let json = serde_json::to_vec(body).map_err(Error::internal);
-        self.builder = self
-            .builder
-            .and_then(|builder| json.map(|json| builder.header(CONTENT_TYPE, "application/json").body(json)));
+    pub fn json(self, body: &impl Serialize) -> Self {
+        self.serialised(serde_json::to_vec(body))
+    }
+
+    fn serialised(mut self, json: serde_json::Result<Vec<u8>>) -> Self {
+        match json {
+            Ok(json) => return self.bytes("application/json", json.into()),
+            Err(error) => self.builder = Err(Error::internal(error)),
+        }
         self
     }
 
@@ -222,33 +237,42 @@ impl Request<'_> {
     /// not be established, and a GET also if the connection broke. 503 if the service is unreachable.
     pub async fn send<T: DeserializeOwned>(self) -> Result<T, Error> {
         let service = self.client.service;
-        let (_, body) = self.send_raw().await?;
-        let json: &[u8] = if body.is_empty() { b"null" } else { &body };
-        serde_json::from_slice(json)
-            .map_err(|error| Error::internal(format!("{service} returned unexpected JSON: {error}")))
+        match self.send_raw().await {
+            Ok((_, body)) => match json::from_slice(if body.is_empty() { b"null" } else { &body }) {
+                Ok(value) => Ok(value),
+                Err(error) => Err(unexpected(service, &error)),
+            },
+            Err(error) => Err(error),
+        }
     }
 
     /// Sends the request like [`Request::send`], but returns the raw headers and body. For responses that are not JSON.
-    pub async fn send_raw(mut self) -> Result<(HeaderMap, Bytes), Error> {
-        let builder = self.builder?;
-        let again = builder.try_clone();
-        let response = match (builder.send().await, again) {
-            (Err(error), Some(again)) if is_safe_to_repeat(&self.method, &error) => again.send().await,
-            (result, _) => result,
-        };
-        spans::called(&mut self.span, response.as_ref().ok().map(reqwest::Response::status));
-        let response = response.map_err(|error| unreachable(self.client.service, error))?;
-        let status = response.status();
-        let headers = response.headers().clone();
-        let body = response.bytes().await.map_err(|error| unreachable(self.client.service, error))?;
-        if status.is_success() {
-            return Ok((headers, body));
-        }
-        let retry_after = headers.get("retry-after").and_then(|v| v.to_str().ok()).and_then(|v| v.parse().ok());
-        let mut error = remote_error(self.client.service, status, &body);
-        error.retry_after = retry_after.map(Duration::from_secs);
-        Err(error)
+    pub fn send_raw(mut self) -> BoxFuture<'a, Result<(HeaderMap, Bytes), Error>> {
+        Box::pin(async move {
+            let builder = self.builder?;
+            let again = builder.try_clone();
+            let response = match (builder.send().await, again) {
+                (Err(error), Some(again)) if is_safe_to_repeat(&self.method, &error) => again.send().await,
+                (result, _) => result,
+            };
+            spans::called(&mut self.span, response.as_ref().ok().map(reqwest::Response::status));
+            let response = response.map_err(|error| unreachable(self.client.service, error))?;
+            let status = response.status();
+            let headers = response.headers().clone();
+            let body = response.bytes().await.map_err(|error| unreachable(self.client.service, error))?;
+            if status.is_success() {
+                return Ok((headers, body));
+            }
+            let retry_after = headers.get("retry-after").and_then(|v| v.to_str().ok()).and_then(|v| v.parse().ok());
+            let mut error = remote_error(self.client.service, status, &body);
+            error.retry_after = retry_after.map(Duration::from_secs);
+            Err(error)
+        })
     }
+}
+
+fn unexpected(service: &str, error: &json::Error) -> Error {
+    Error::internal(format!("{service} returned unexpected JSON: {error}"))
 }
 
 fn is_safe_to_repeat(method: &Method, error: &reqwest::Error) -> bool {
@@ -263,7 +287,7 @@ fn unreachable(service: &str, error: reqwest::Error) -> Error {
 
 /// Converts an error response into an [`Error`]. A body that is not an `ErrorBody` is never passed on.
 fn remote_error(service: &str, status: StatusCode, body: &[u8]) -> Error {
-    match serde_json::from_slice::<ErrorBody>(body) {
+    match json::from_slice::<ErrorBody>(body) {
         Ok(body) if body.code == status.as_u16() => {
             let error = Error::from(body);
             if status.is_server_error() { error.with_source(format!("returned by {service}")) } else { error }

@@ -23,6 +23,8 @@ pub struct Endpoint {
     pub success: StatusCode,
     /// Whether a request with a repeated idempotency key runs again.
     pub ignores_key: bool,
+    /// Whether the operation declares the `If-Match` header, and so checks it itself.
+    pub checks_if_match: bool,
 }
 
 /// The access that an operation requires. The service itself checks whether the caller owns an object.

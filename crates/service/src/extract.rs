@@ -4,19 +4,16 @@
 //! They only deserialise. Values are validated with [`crate::validate`] in the service, which clients in the same
 //! process call too.
 
-use std::fmt;
-use std::marker::PhantomData;
-
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use serde::de::value::MapAccessDeserializer;
-use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
-use serde::{Deserializer, Serialize};
-use serde_json::error::Category;
+use json::{Mismatch, Tree};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::value::RawValue;
 
 use crate::error::{Error, FieldError};
 
@@ -55,10 +52,15 @@ impl<S: Send + Sync> FromRequest<S> for Binary {
 
 impl<T: Serialize> IntoResponse for Json<T> {
     fn into_response(self) -> Response {
-        match serde_json::to_vec(&self.0) {
-            Ok(json) => ([(CONTENT_TYPE, "application/json")], json).into_response(),
-            Err(error) => Error::internal(error).into_response(),
-        }
+        respond(StatusCode::OK, serde_json::to_vec(&self.0))
+    }
+}
+
+/// Builds the response with a serialised body.
+pub(crate) fn respond(status: StatusCode, json: serde_json::Result<Vec<u8>>) -> Response {
+    match json {
+        Ok(json) => (status, [(CONTENT_TYPE, "application/json")], json).into_response(),
+        Err(error) => Error::internal(error).into_response(),
     }
 }
 
@@ -66,16 +68,7 @@ impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Query<T
     type Rejection = Error;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Error> {
-        Self::of(&parts.uri)
-    }
-}
-
-impl<T: DeserializeOwned> Query<T> {
-    pub(crate) fn of(uri: &Uri) -> Result<Self, Error> {
-        match axum::extract::Query::try_from_uri(uri) {
-            Ok(axum::extract::Query(query)) => Ok(Self(query)),
-            Err(rejection) => Err(Error::bad_request("invalid_query", rejection.body_text())),
-        }
+        from_query(&parts.uri).map(Self)
     }
 }
 
@@ -134,57 +127,65 @@ fn holds_nul(json: &[u8]) -> bool {
     json.contains(&b'\\') && json.windows(6).enumerate().any(|(at, text)| text == br"\u0000" && is_escape(at))
 }
 
-/// Reads JSON as the `Json` extractor does.
+/// Reads a JSON body without parsing its values. The errors are those of the [`Json`] extractor.
+pub async fn raw_json(request: Request) -> Result<Box<RawValue>, Error> {
+    require_json(request.headers())?;
+    serde_json::from_slice(storable(&read(request, &()).await?)?).map_err(malformed)
+}
+
+/// Reads JSON as the [`Json`] extractor does.
 pub(crate) fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
+    match parse(json) {
+        Ok(tree) => read_tree(&tree, wrong_field),
+        Err(error) => Err(error),
+    }
+}
+
+fn parse(json: &[u8]) -> Result<Tree<'_>, Error> {
+    Tree::parse(storable(json)?).map_err(malformed)
+}
+
+fn read_tree<T: DeserializeOwned>(tree: &Tree<'_>, refuse: fn(Mismatch) -> Error) -> Result<T, Error> {
+    match tree.read() {
+        Ok(value) => Ok(value),
+        Err(mismatch) => Err(refuse(mismatch)),
+    }
+}
+
+fn storable(json: &[u8]) -> Result<&[u8], Error> {
     if holds_nul(json) {
         return Err(Error::unprocessable("invalid_characters", "the text contains characters that cannot be stored"));
     }
-    let malformed =
-        |error| Error::bad_request("malformed_json", format!("the request body is not valid JSON: {error}"));
-    serde_json::from_slice(json).map_err(|error| match (error.classify(), serde_json::from_slice::<IgnoredAny>(json)) {
-        (Category::Data, Ok(IgnoredAny)) => wrong_field::<T>(json),
-        (Category::Data, Err(error)) => malformed(error), // wrong in the end, and not even JSON after it
-        (Category::Syntax | Category::Eof | Category::Io, _) => malformed(error),
-    })
+    Ok(json)
 }
 
-/// For `deserialize_with`: reads a struct only from an object. Serde also takes a list, and fills it up with defaults.
-pub fn object<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> Result<T, D::Error> {
-    struct Object<T>(PhantomData<T>);
-
-    impl<'de, T: DeserializeOwned> Visitor<'de> for Object<T> {
-        type Value = T;
-
-        fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-            formatter.write_str("an object")
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<T, A::Error> {
-            T::deserialize(MapAccessDeserializer::new(fields))
-        }
-    }
-
-    deserializer.deserialize_map(Object(PhantomData))
+fn malformed(error: serde_json::Error) -> Error {
+    Error::bad_request("malformed_json", format!("the request body is not valid JSON: {error}"))
 }
 
-/// Parses again with path tracking, which is slower, to find the invalid field.
-fn wrong_field<T: DeserializeOwned>(json: &[u8]) -> Error {
-    match serde_path_to_error::deserialize::<_, T>(&mut serde_json::Deserializer::from_slice(json)) {
-        Ok(_) => Error::bad_request("malformed_json", "the request body has trailing data after the JSON value"),
-        Err(error) => {
-            let path = error.path().to_string();
-            let reason = error.inner().to_string();
-            let reason = reason.split(" at line ").next().unwrap_or_default();
-            let (code, field) = match reason.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`')) {
-                Some(missing) if path == "." => ("missing", missing.to_owned()),
-                Some(missing) => ("missing", format!("{path}.{missing}")),
-                None if reason.starts_with("unknown field") => ("unknown", path),
-                None => ("invalid", path),
-            };
-            let field = if field == "." { String::new() } else { field };
-            Error::validation(vec![FieldError::new(field, code, reason.to_owned())])
-        }
-    }
+fn wrong_field(Mismatch { path, error }: Mismatch) -> Error {
+    let reason = error.to_string();
+    let (code, field) = match reason.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`')) {
+        Some(missing) if path.is_empty() => ("missing", missing.to_owned()),
+        Some(missing) => ("missing", format!("{path}.{missing}")),
+        None if reason.starts_with("unknown field") => ("unknown", path),
+        None => ("invalid", path),
+    };
+    Error::validation(vec![FieldError::new(field, code, reason)])
+}
+
+/// Parses the query string as the [`Query`] extractor does.
+pub(crate) fn from_query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Error> {
+    read_tree(&parameters(uri), wrong_parameter)
+}
+
+fn parameters(uri: &Uri) -> Tree<'_> {
+    Tree::of_parameters(url::form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes()).collect())
+}
+
+fn wrong_parameter(Mismatch { path, error }: Mismatch) -> Error {
+    let cause = if path.is_empty() { error.to_string() } else { format!("{path}: {error}") };
+    Error::bad_request("invalid_query", format!("Failed to deserialize query string: {cause}"))
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use std::error::Error;
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use database::BoxFuture;
 use reqwest::header::LOCATION;
 use reqwest::{Client, Method, RequestBuilder, Response, Url, redirect};
 
@@ -152,13 +153,18 @@ impl GuardedClient {
 }
 
 /// Reads a response's body. Returns `None` as soon as it exceeds `max_bytes`.
-pub async fn read_body(mut response: Response, max_bytes: usize) -> Result<Option<Vec<u8>>, RequestError> {
-    let mut bytes = Vec::new();
-    while let Some(chunk) = response.chunk().await? {
-        if bytes.len() + chunk.len() > max_bytes {
-            return Ok(None);
+pub fn read_body(
+    mut response: Response,
+    max_bytes: usize,
+) -> BoxFuture<'static, Result<Option<Vec<u8>>, RequestError>> {
+    Box::pin(async move {
+        let mut bytes = Vec::new();
+        while let Some(chunk) = response.chunk().await? {
+            if bytes.len() + chunk.len() > max_bytes {
+                return Ok(None);
+            }
+            bytes.extend_from_slice(&chunk);
         }
-        bytes.extend_from_slice(&chunk);
-    }
-    Ok(Some(bytes))
+        Ok(Some(bytes))
+    })
 }

@@ -15,11 +15,10 @@ use axum::routing::get;
 use futures_util::future::{BoxFuture, join_all};
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
-use utoipa::openapi::OpenApi;
-use utoipa_swagger_ui::SwaggerUi;
+use utoipa_swagger_ui::{Config, SwaggerUi};
 
 use crate::extract::Json;
-use crate::{description, telemetry};
+use crate::telemetry;
 
 /// A dependency that does not respond within this time counts as down.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
@@ -111,10 +110,9 @@ pub struct Standard {
     pub shutdown: CancellationToken,
 }
 
-/// Builds the standard routes, to be merged with the service's own, and adds the common parts to `openapi`.
-pub fn standard_routes(standard: Standard, openapi: OpenApi) -> Router {
+/// Builds the standard routes, to be merged with the service's own. `openapi` is its OpenAPI document as JSON.
+pub fn standard_routes(standard: Standard, openapi: &'static str) -> Router {
     telemetry::metrics();
-    let openapi = description::complete(openapi, standard.service, standard.version);
     Router::new()
         .route("/health", get(async |State(standard): Standards| report(&standard, &standard.checks).await))
         .route(
@@ -128,7 +126,8 @@ pub fn standard_routes(standard: Standard, openapi: OpenApi) -> Router {
         .with_state(Arc::new(standard))
         .route("/livez", get(async || Json(BTreeMap::from([("status", "alive")]))))
         .route("/metrics", get(render_metrics))
-        .merge(SwaggerUi::new("/docs").url("/openapi.json", openapi))
+        .route("/openapi.json", get(async move || ([(CONTENT_TYPE, "application/json")], openapi)))
+        .merge(SwaggerUi::new("/docs").config(Config::from("/openapi.json")))
 }
 
 type Standards = State<Arc<Standard>>;

@@ -17,23 +17,22 @@
 mod batching;
 mod earlier;
 
+use std::any::Any;
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::sync::Arc;
 
-use axum::http::{HeaderMap, HeaderName, Method, StatusCode};
+use axum::http::{HeaderMap, HeaderName, StatusCode};
 pub use batching::{Requests, batcher};
 use database::{BoxFuture, Command, Connection, Database, Transaction, WriteSql};
 pub use earlier::StoredResponses;
 use events::CorrelationId;
 use futures_util::future::join3;
+use json::Json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use tokio_postgres::error::SqlState;
-use tokio_postgres::types::Json;
-use utoipa::openapi::path::{Operation as Described, Parameter, ParameterBuilder, ParameterIn, PathItem};
-use utoipa::openapi::{ObjectBuilder, RefOr, Required, Type};
 use uuid::Uuid;
 
 use crate::caller::Caller;
@@ -43,10 +42,8 @@ use crate::error::{Error, ErrorBody, FieldError};
 /// The `Idempotency-Key` request header.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
-/// OpenAPI extension that marks an operation as ignoring idempotency keys: it runs on every request.
-pub const IGNORES_KEY: &str = "x-carried-out-anew";
-
-const MAX_KEY_BYTES: usize = 255;
+/// Maximum length of a key.
+pub const MAX_KEY_BYTES: usize = 255;
 
 /// Thresholds of [`IdempotencyKey::is_random`].
 const MIN_RANDOM_BYTES: usize = 16;
@@ -142,35 +139,6 @@ fn invalid_key(message: &'static str) -> Error {
     error
 }
 
-/// Documents the `Idempotency-Key` header on those operations of a path that accept it.
-pub(crate) fn declare(path: &mut PathItem) {
-    for (method, operation) in crate::api::openapi::operations(path) {
-        if accepts_key(&method, operation) {
-            operation.parameters.get_or_insert_default().push(RefOr::T(header()));
-        }
-    }
-}
-
-/// Whether an operation accepts an idempotency key: it is mutating and not marked [`IGNORES_KEY`].
-pub(crate) fn accepts_key(method: &Method, operation: &Described) -> bool {
-    let ignores_key = operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(IGNORES_KEY));
-    method != Method::GET && !ignores_key
-}
-
-fn header() -> Parameter {
-    let key = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(MAX_KEY_BYTES));
-    ParameterBuilder::new()
-        .name("Idempotency-Key")
-        .parameter_in(ParameterIn::Header)
-        .required(Required::False)
-        .description(Some(
-            "Makes retries safe: for 24 hours, the same key and request return the original response. A different \
-             request with the same key gets 422 `idempotency_key_reused`. Anonymous callers must use a random UUID.",
-        ))
-        .schema(Some(key))
-        .build()
-}
-
 /// A mutating request, with the id of its idempotency record and the hash of its input if it has a key.
 #[derive(Clone, Debug)]
 pub struct Operation {
@@ -246,17 +214,13 @@ impl Operation {
     }
 
     /// Builds the record to store; `None` without a key or for an error that is not final.
-    fn record<T>(&self, response: &Result<T, Error>) -> Result<Option<Record>, Error>
-    where
-        T: Serialize + DeserializeOwned,
-    {
+    fn record(&self, response: Result<&dyn Response, &Error>) -> Result<Option<Record>, Error> {
         let Some(keyed) = &self.keyed else { return Ok(None) };
         let (status, text) = match response {
-            Ok(value) => (self.success, serde_json::to_string(value)),
+            Ok(value) => (self.success, value.to_json(self.action)),
             Err(error) if error.is_final() => (error.status, serde_json::to_string(&error.body())),
             Err(_) => return Ok(None),
         };
-        debug_assert!(response.is_err() || is_replayed_alike::<T>(&text), "{} would replay differently", self.action);
         let response = text.map_err(Error::internal)?;
         let result = Stored { body_hash: keyed.body_hash.clone(), status: status.as_u16(), response };
         let action = format!("http:{}", self.action);
@@ -296,39 +260,75 @@ fn scope(caller: &Caller, held: Option<Uuid>, key: &IdempotencyKey, action: &str
 /// [`Database::write`].
 ///
 /// Errors: 409 `request_in_flight` after waiting 5 s; 422 `idempotency_key_reused`; the effect's own or replayed error.
-pub async fn write<T, F>(database: &Database, operation: Operation, effect: F) -> Result<T, Error>
+pub fn write<T, F>(database: &Database, operation: Operation, effect: F) -> BoxFuture<'_, Result<T, Error>>
 where
     F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>> + Send + 'static,
     T: Serialize + DeserializeOwned + Send + 'static,
 {
-    // Boxed, so that the rest is compiled once per type of response, and not once per call.
-    write_boxed(database, operation, Box::new(effect)).await
+    write_boxed(database, operation, Box::new(effect))
 }
 
 type Effect<T> = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>> + Send>;
 
-async fn write_boxed<T>(database: &Database, operation: Operation, effect: Effect<T>) -> Result<T, Error>
+/// Compiled once per type of response, and not once per call. The rest is compiled once.
+fn write_boxed<T>(database: &Database, operation: Operation, effect: Effect<T>) -> BoxFuture<'_, Result<T, Error>>
 where
     T: Serialize + DeserializeOwned + Send + 'static,
 {
-    if operation.keyed.is_none() {
-        return database.write(effect).await;
+    let effect: Effect<Box<dyn Response>> = Box::new(move |tx| {
+        let effect = effect(tx);
+        Box::pin(async move {
+            match effect.await {
+                Ok(response) => Ok(Box::new(response) as Box<dyn Response>),
+                Err(error) => Err(error),
+            }
+        })
+    });
+    Box::pin(async move {
+        match write_erased(database, operation, effect).await {
+            Ok(Ok(Outcome::New(response))) => Ok(erased::restore(response)),
+            Ok(Ok(Outcome::Replayed(json))) => parse(&json),
+            Ok(Err(error)) | Err(error) => Err(error),
+        }
+    })
+}
+
+/// A successful response of any type.
+trait Response: Any + Send {
+    fn to_json(&self, action: &str) -> serde_json::Result<String>;
+}
+
+impl<T: Serialize + DeserializeOwned + Send + 'static> Response for T {
+    fn to_json(&self, action: &str) -> serde_json::Result<String> {
+        let json = serde_json::to_string(self);
+        debug_assert!(is_replayed_alike::<T>(&json), "{action} would replay differently");
+        json
     }
-    database.write(move |tx| Box::pin(async move { once(tx, &operation, effect).await })).await?
+}
+
+enum Outcome {
+    New(Box<dyn Response>),
+    /// The stored JSON.
+    Replayed(String),
+}
+
+/// An outer error rolls the transaction back. The inner result is the response, possibly a stored client error, and
+/// is committed.
+type Written = Result<Result<Outcome, Error>, Error>;
+
+fn write_erased(
+    database: &Database,
+    operation: Operation,
+    effect: Effect<Box<dyn Response>>,
+) -> BoxFuture<'_, Written> {
+    database.write(move |tx| Box::pin(once(tx, operation, effect)))
 }
 
 /// Runs `effect` in an open transaction, at most once per key.
-///
-/// An outer error rolls the transaction back. The inner result is the response, possibly a stored client error, and
-/// must be committed.
-async fn once<T, F>(tx: &Transaction, operation: &Operation, effect: F) -> Result<Result<T, Error>, Error>
-where
-    F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<T, Error>>,
-    T: Serialize + DeserializeOwned,
-{
-    let Some(keyed) = &operation.keyed else { return effect(tx).await.map(Ok) };
+async fn once(tx: &Transaction, operation: Operation, effect: Effect<Box<dyn Response>>) -> Written {
+    let Some(keyed) = &operation.keyed else { return Ok(Ok(Outcome::New(effect(tx).await?))) };
     if let Some(stored) = claim(tx, operation.service, keyed).await? {
-        return replay(&stored, keyed);
+        return Ok(stored_json(&stored, keyed)?.map(|json| Outcome::Replayed(json.to_owned())));
     }
     let response = match effect(tx).await {
         Err(error) if error.is_final() => {
@@ -337,8 +337,9 @@ where
         }
         response => Ok(response?),
     };
-    keep(tx, STORE, operation.record(&response)?.as_slice()).await?;
-    Ok(response)
+    let record = operation.record(response.as_deref())?;
+    keep(tx, STORE, record.as_slice()).await?;
+    Ok(response.map(Outcome::New))
 }
 
 /// A row to insert into `idempotency_records`.
@@ -365,7 +366,7 @@ async fn keep(tx: &Transaction, statement: &WriteSql, records: &[Record]) -> Res
 
 /// Whether the stored text survives a serde round trip byte for byte (a hash map's would not).
 fn is_replayed_alike<T: Serialize + DeserializeOwned>(text: &serde_json::Result<String>) -> bool {
-    let again = |text: &String| serde_json::from_str::<T>(text).and_then(|value| serde_json::to_string(&value));
+    let again = |text: &String| json::from_str::<T>(text).and_then(|value| serde_json::to_string(&value));
     text.as_ref().is_ok_and(|text| again(text).is_ok_and(|again| again == *text))
 }
 
@@ -405,12 +406,24 @@ async fn find_each(db: &Connection, keys: &[RecordKey]) -> Result<HashMap<Record
 }
 
 fn replay<T: DeserializeOwned>(stored: &Stored, keyed: &Keyed) -> Result<Result<T, Error>, Error> {
+    match stored_json(stored, keyed)? {
+        Ok(json) => parse(json).map(Ok),
+        Err(error) => Ok(Err(error)),
+    }
+}
+
+/// Returns the JSON of a stored success, or the stored client error.
+fn stored_json<'a>(stored: &'a Stored, keyed: &Keyed) -> Result<Result<&'a str, Error>, Error> {
     if stored.body_hash != keyed.body_hash {
         let message = "this idempotency key was already used for a different request; use a new key";
         return Err(Error::unprocessable("idempotency_key_reused", message));
     }
     if stored.status < 400 {
-        return serde_json::from_str(&stored.response).map(Ok).map_err(Error::internal);
+        return Ok(Ok(&stored.response));
     }
-    serde_json::from_str::<ErrorBody>(&stored.response).map(|body| Err(Error::from(body))).map_err(Error::internal)
+    parse::<ErrorBody>(&stored.response).map(|body| Err(Error::from(body)))
+}
+
+fn parse<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
+    json::from_str(json).map_err(Error::internal)
 }

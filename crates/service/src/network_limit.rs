@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use database::{Database, Lookup, ReadSql, Row};
+use database::{BoxFuture, Database, Lookup, ReadSql, Row};
 use events::NetworkId;
 
 use crate::error::Error;
@@ -73,17 +73,20 @@ impl NetworkLimit {
 
     /// Returns how long the network must wait, or `None` if it may make a request that can add one row. An unknown
     /// network has no limit. Do not call this while holding a connection.
-    pub async fn blocked_for(&self, network: Option<NetworkId>) -> Result<Option<Duration>, Error> {
-        let Some(network) = network else { return Ok(None) };
-        if let Some(cached) = self.cache().allowances.get_mut(&network)
-            && !matches!(cached, Allowance::Remaining(0))
-        {
-            return Ok(cached.take());
-        }
-        let mut counted = self.counts.find(network).await?.ok_or_else(|| Error::internal("a network has no count"))?;
-        let wait = counted.take();
-        self.cache().allowances.insert(network, counted);
-        Ok(wait)
+    pub fn blocked_for(&self, network: Option<NetworkId>) -> BoxFuture<'_, Result<Option<Duration>, Error>> {
+        Box::pin(async move {
+            let Some(network) = network else { return Ok(None) };
+            if let Some(cached) = self.cache().allowances.get_mut(&network)
+                && !matches!(cached, Allowance::Remaining(0))
+            {
+                return Ok(cached.take());
+            }
+            let mut counted =
+                self.counts.find(network).await?.ok_or_else(|| Error::internal("a network has no count"))?;
+            let wait = counted.take();
+            self.cache().allowances.insert(network, counted);
+            Ok(wait)
+        })
     }
 
     /// Locks the cache. It expires as a whole, which also bounds its size.

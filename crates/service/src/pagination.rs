@@ -100,7 +100,7 @@ pub fn encode<K: Serialize>(key: &K) -> Result<String, Error> {
 /// Decodes a cursor into its key; 400 `invalid_cursor` if it is invalid.
 pub fn decode<K: DeserializeOwned>(cursor: &str) -> Result<K, Error> {
     let json = URL_SAFE_NO_PAD.decode(cursor).map_err(|_| invalid_cursor())?;
-    serde_json::from_slice(&json).map_err(|_| invalid_cursor())
+    json::from_slice(&json).map_err(|_| invalid_cursor())
 }
 
 pub(crate) fn invalid_cursor() -> Error {

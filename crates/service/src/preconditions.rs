@@ -2,30 +2,21 @@
 
 use axum::http::header::{HeaderName, IF_MATCH, IF_NONE_MATCH, IF_UNMODIFIED_SINCE};
 use axum::http::{HeaderMap, Method, StatusCode};
-use utoipa::openapi::RefOr;
-use utoipa::openapi::path::Operation;
 
+use crate::endpoint::Endpoint;
 use crate::error::Error;
 
 /// Whether an operation checks the `If-Match` header itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum IfMatch {
+enum IfMatch {
     Checked,
     Unchecked,
 }
 
-impl IfMatch {
-    /// An operation that declares the header checks it.
-    pub(crate) fn of(operation: &Operation) -> Self {
-        let mut parameters = operation.parameters.iter().flatten();
-        let is_declared = parameters.any(|parameter| matches!(parameter, RefOr::T(it) if it.name == "If-Match"));
-        if is_declared { Self::Checked } else { Self::Unchecked }
-    }
-}
-
 /// Fails with 412 if the request has a precondition that its operation would ignore.
-pub(crate) fn check(method: &Method, headers: &HeaderMap, if_match: IfMatch) -> Result<(), Error> {
-    let Some(header) = unchecked(method, headers, if_match) else { return Ok(()) };
+pub(crate) fn check(endpoint: &Endpoint, headers: &HeaderMap) -> Result<(), Error> {
+    let if_match = if endpoint.checks_if_match { IfMatch::Checked } else { IfMatch::Unchecked };
+    let Some(header) = unchecked(&endpoint.method, headers, if_match) else { return Ok(()) };
     let message = format!("this operation cannot check the {header} header, so nothing was changed");
     Err(Error::new(StatusCode::PRECONDITION_FAILED, "precondition_unsupported", message))
 }

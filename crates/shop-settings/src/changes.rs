@@ -2,8 +2,8 @@
 
 use events::{CategoryId, Currency, Money, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Deserializer, Serialize};
-use utoipa::ToSchema;
 
 use crate::storefront::{PasswordPageChanges, ThemeChanges};
 use crate::{

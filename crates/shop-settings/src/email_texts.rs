@@ -1,8 +1,8 @@
 //! The merchant's own subjects and opening texts of customer emails.
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::rules;
 

@@ -1,9 +1,9 @@
 //! Custom fields: definitions that give metadata keys a type and a label. See ADR 78 in `docs/adr`.
 
 use events::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::Error;
-use utoipa::ToSchema;
 
 use crate::Shop;
 

@@ -1,8 +1,8 @@
 //! Settings of the storefront's product filters.
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::rules;
 

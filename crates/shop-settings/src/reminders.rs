@@ -1,8 +1,8 @@
 //! Settings of the reminder emails.
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The reminders that shoppers can ask for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

@@ -1,8 +1,8 @@
 //! Settings for product reviews.
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// Settings for product reviews.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

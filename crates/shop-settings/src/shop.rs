@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use chrono_tz::Tz;
 use events::{AppliedRate, CategoryId, Currency, Language, Money, ProductId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{
     EmailText, FieldDefinition, FilterSettings, PasswordPage, ReminderSettings, ReviewSettings, Theme, TrackingSettings,

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::rules;
 

@@ -1,8 +1,8 @@
 //! Settings of analytics and advertising tags. The ids become part of HTML and URLs, so their alphabets are strict.
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::rules::require;
 

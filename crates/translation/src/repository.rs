@@ -37,7 +37,7 @@ pub async fn read(db: &Connection, language: Language, ids: &[String]) -> Result
 
 /// Reads the column `texts`.
 pub fn texts(row: &Row) -> Result<Texts, Error> {
-    serde_json::from_value(row.get("texts")).map_err(Error::internal)
+    json::from_value(row.get("texts")).map_err(Error::internal)
 }
 
 /// Replaces the texts of objects, and deletes the rows that have none left.

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use events::Language;
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 /// Maximum number of changes in one request.
 pub const MAX_CHANGES: usize = 2000;

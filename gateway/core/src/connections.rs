@@ -1,16 +1,14 @@
 //! Relay connections built on the services' keyset pagination.
 
-use std::borrow::Cow;
 use std::cmp::Reverse;
 
-use async_graphql::{Context, OutputType, SimpleObject, TypeName};
+use async_graphql::{Context, Output, SimpleObject};
 use service::pagination::{DEFAULT_LIMIT, MAX_LIMIT};
 use service::{Error, Page, PageQuery};
 
 /// One page of a list.
 #[derive(Debug, Clone, SimpleObject)]
-#[graphql(name_type)]
-pub struct Connection<T: OutputType> {
+pub struct Connection<T: Output> {
     /// The items on this page, in list order.
     pub edges: Vec<Edge<T>>,
     /// Pagination details for this page.
@@ -19,24 +17,11 @@ pub struct Connection<T: OutputType> {
 
 /// An item of a list, with its cursor.
 #[derive(Debug, Clone, SimpleObject)]
-#[graphql(name_type)]
-pub struct Edge<T: OutputType> {
+pub struct Edge<T: Output> {
     /// The item.
     pub node: T,
     /// The item's cursor. Pass it as `after` to get the items that follow.
     pub cursor: String,
-}
-
-impl<T: OutputType> TypeName for Connection<T> {
-    fn type_name() -> Cow<'static, str> {
-        format!("{}Connection", T::type_name()).into()
-    }
-}
-
-impl<T: OutputType> TypeName for Edge<T> {
-    fn type_name() -> Cow<'static, str> {
-        format!("{}Edge", T::type_name()).into()
-    }
 }
 
 /// Pagination details for one page of a list.
@@ -87,13 +72,13 @@ impl PageArguments {
     }
 
     /// Returns an empty connection.
-    pub fn nothing<T: OutputType>(&self) -> Connection<T> {
+    pub fn nothing<T: Output>(&self) -> Connection<T> {
         let page_info = PageInfo { has_previous_page: self.after.is_some(), ..Default::default() };
         Connection { edges: Vec::new(), page_info }
     }
 
     /// Converts a service's page to a connection. `first: 0` reports only whether any item exists.
-    pub fn connection<S, T: OutputType>(&self, page: Page<S>, node: impl Fn(S) -> T) -> Connection<T> {
+    pub fn connection<S, T: Output>(&self, page: Page<S>, node: impl Fn(S) -> T) -> Connection<T> {
         let has_previous_page = self.after.is_some();
         if self.first == 0 {
             let page_info = PageInfo { has_next_page: !page.items.is_empty(), has_previous_page, ..Default::default() };

@@ -68,7 +68,7 @@ impl Change {
     /// A failure produces several events: `OrderFailed` and the compensation requests. Only `OrderFailed` has the
     /// reason, so the others are ignored, in whatever order they arrive.
     fn of(envelope: &Envelope) -> Option<Change> {
-        let Ok(passed) = serde_json::from_str::<Passed>(envelope.payload.get()) else { return Some(Change::Unknown) };
+        let Ok(passed) = json::from_str::<Passed>(envelope.payload.get()) else { return Some(Change::Unknown) };
         let failure = match envelope.is::<OrderFailed>() {
             true => match envelope.decode::<OrderFailed>() {
                 Ok(failed) => Some((failed.code, failed.reason)),

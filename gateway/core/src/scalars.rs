@@ -65,6 +65,8 @@ impl ScalarType for Date {
     }
 }
 
+async_graphql::scalars!(Decimal, DateTime, Date);
+
 /// An exact amount of money.
 #[derive(Debug, Clone, Copy)]
 pub struct Money(pub events::Money);
@@ -73,12 +75,12 @@ pub struct Money(pub events::Money);
 #[Object]
 impl Money {
     /// The amount, with all decimal places of the currency.
-    async fn amount(&self) -> Decimal {
+    fn amount(&self) -> Decimal {
         Decimal(self.0.amount())
     }
 
     /// ISO 4217 code of the currency, e.g. EUR.
-    async fn currency_code(&self) -> &'static str {
+    fn currency_code(&self) -> &'static str {
         self.0.currency().code()
     }
 }

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use async_graphql::parser::types::OperationType;
 use async_graphql::registry::{MetaField, Registry};
-use async_graphql::{ContainerType, MergedObject, OutputType, SchemaBuilder, SubscriptionType};
+use async_graphql::{Adapter, MergedObject, OutputType, SchemaBuilder, SubscriptionType};
 use gateway_admin::accounts::api_keys::{ApiKeyMutations, ApiKeyQueries};
 use gateway_admin::accounts::mutations::RoleMutations;
 use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
@@ -113,21 +113,18 @@ use gateway_shop::storefront::sections::SectionQueries;
 #[derive(MergedObject, Default)]
 #[graphql(name = "Query")]
 pub struct Query(
-    StorefrontQueries,
-    DailyWorkQueries,
-    CatalogueQueries,
-    PricingQueries,
-    SalesQueries,
-    AfterSaleQueries,
-    AccessQueries,
-    IntegrationQueries,
-    MarketQueries,
-    AdminQueries,
-);
-
-// The roots are merged in groups, because the compiler limits the nesting depth of one long list.
-#[derive(MergedObject, Default)]
-struct CatalogueQueries(
+    ReviewQueries,
+    MenuQueries,
+    SectionQueries,
+    EditorQueries,
+    VisitorQueries,
+    ImportedOrderQueries,
+    CustomerQueries,
+    GuestOrderQueries,
+    DraftQueries,
+    BulkOrderQueries,
+    HistoryQueries,
+    EditQueries,
     ProductQueries,
     GroupQueries,
     FileQueries,
@@ -137,37 +134,17 @@ struct CatalogueQueries(
     PagePreviewQueries,
     CountryQueries,
     ShopQueries,
-);
-
-#[derive(MergedObject, Default)]
-struct StorefrontQueries(ReviewQueries, MenuQueries, SectionQueries, EditorQueries, VisitorQueries);
-
-#[derive(MergedObject, Default)]
-struct DailyWorkQueries(
-    ImportedOrderQueries,
-    CustomerQueries,
-    GuestOrderQueries,
-    DraftQueries,
-    BulkOrderQueries,
-    HistoryQueries,
-    EditQueries,
-);
-
-#[derive(MergedObject, Default)]
-struct PricingQueries(
     DestinationQueries,
     DiscountQueries,
     ShippingQueries,
     TaxQueries,
     TaxReportQueries,
     GiftCardQueries,
-);
-
-#[derive(MergedObject, Default)]
-struct SalesQueries(CartQueries, OrderQueries, OrderLinkQueries, HostedPaymentQueries, TransferQueries);
-
-#[derive(MergedObject, Default)]
-struct AfterSaleQueries(
+    CartQueries,
+    OrderQueries,
+    OrderLinkQueries,
+    HostedPaymentQueries,
+    TransferQueries,
     ReminderQueries,
     BookQueries,
     MarginQueries,
@@ -175,19 +152,19 @@ struct AfterSaleQueries(
     RefundQueries,
     ReturnQueries,
     WithdrawalQueries,
-);
-
-#[derive(MergedObject, Default)]
-struct AccessQueries(OwnImportedQueries, StaffQueries, ApiKeyQueries, AddressBookQueries);
-
-#[derive(MergedObject, Default)]
-struct MarketQueries(PriceListQueries, CustomerGroupQueries, TranslationQueries);
-
-#[derive(MergedObject, Default)]
-struct IntegrationQueries(MissedSearchQueries, FieldQueries, RedirectQueries, WebhookQueries, AppQueries, SyncQueries);
-
-#[derive(MergedObject, Default)]
-struct AdminQueries(
+    OwnImportedQueries,
+    StaffQueries,
+    ApiKeyQueries,
+    AddressBookQueries,
+    MissedSearchQueries,
+    FieldQueries,
+    RedirectQueries,
+    WebhookQueries,
+    AppQueries,
+    SyncQueries,
+    PriceListQueries,
+    CustomerGroupQueries,
+    TranslationQueries,
     UserQueries,
     SetupQueries,
     ConnectionQueries,
@@ -203,20 +180,19 @@ struct AdminQueries(
 #[derive(MergedObject, Default)]
 #[graphql(name = "Mutation")]
 pub struct Mutation(
-    StorefrontMutations,
-    DailyWorkMutations,
-    CatalogueMutations,
-    PricingMutations,
-    SalesMutations,
-    AfterSaleMutations,
-    AccessMutations,
-    IntegrationMutations,
-    MarketMutations,
-    AdminMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct CatalogueMutations(
+    ReminderMutations,
+    ReviewFormMutations,
+    ReviewMutations,
+    FieldMutations,
+    EditorMutations,
+    FormMutations,
+    GiftCardCodeMutations,
+    CustomerMutations,
+    VerificationMutations,
+    DraftMutations,
+    OrderTagMutations,
+    OrderEmailMutations,
+    EditMutations,
     ProductMutations,
     GroupMutations,
     InputMutations,
@@ -226,31 +202,6 @@ struct CatalogueMutations(
     PageMutations,
     PostMutations,
     ShopMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct StorefrontMutations(
-    ReminderMutations,
-    ReviewFormMutations,
-    ReviewMutations,
-    FieldMutations,
-    EditorMutations,
-    FormMutations,
-    GiftCardCodeMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct DailyWorkMutations(
-    CustomerMutations,
-    VerificationMutations,
-    DraftMutations,
-    OrderTagMutations,
-    OrderEmailMutations,
-    EditMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct PricingMutations(
     DestinationMutations,
     DiscountMutations,
     CartCodeMutations,
@@ -258,20 +209,12 @@ struct PricingMutations(
     ShippingMutations,
     TaxMutations,
     GiftCardMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct SalesMutations(
     CartMutations,
     OrderMutations,
     StaffOrderMutations,
     StalledRefundMutations,
     HostedPaymentMutations,
     TransferMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct AfterSaleMutations(
     FulfillmentMutations,
     OrderNoteMutations,
     InvoiceMutations,
@@ -280,16 +223,10 @@ struct AfterSaleMutations(
     ReturnMutations,
     WithdrawalFormMutations,
     WithdrawalMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct AccessMutations(StaffMutations, TotpMutations, ApiKeyMutations, AddressBookMutations);
-
-#[derive(MergedObject, Default)]
-struct MarketMutations(PriceListMutations, CustomerGroupMutations, TranslationMutations);
-
-#[derive(MergedObject, Default)]
-struct IntegrationMutations(
+    StaffMutations,
+    TotpMutations,
+    ApiKeyMutations,
+    AddressBookMutations,
     ConnectionMutations,
     BackupConnectionMutations,
     RedirectMutations,
@@ -298,10 +235,9 @@ struct IntegrationMutations(
     SecretMutations,
     SyncMutations,
     MetadataMutations,
-);
-
-#[derive(MergedObject, Default)]
-struct AdminMutations(
+    PriceListMutations,
+    CustomerGroupMutations,
+    TranslationMutations,
     UserMutations,
     RoleMutations,
     SessionMutations,
@@ -311,13 +247,13 @@ struct AdminMutations(
 );
 
 /// The gateway's schema.
-pub type Schema = async_graphql::Schema<Query, Mutation, Subscriptions>;
+pub type Schema = async_graphql::Schema<Adapter<Query>, Adapter<Mutation>, Subscriptions>;
 
 /// The schema's types, without those of introspection. A [`Schema`] keeps its own registry private.
 pub static TYPES: LazyLock<Registry> = LazyLock::new(|| {
     let mut registry = Registry::default();
-    <Query as OutputType>::create_type_info(&mut registry);
-    <Mutation as OutputType>::create_type_info(&mut registry);
+    Adapter::<Query>::create_type_info(&mut registry);
+    Adapter::<Mutation>::create_type_info(&mut registry);
     <Subscriptions as SubscriptionType>::create_type_info(&mut registry);
     registry
 });
@@ -337,8 +273,8 @@ pub fn field_of(parent: &str, name: &str) -> Option<&'static MetaField> {
 }
 
 /// Starts to build the schema, without limits.
-pub fn builder() -> SchemaBuilder<Query, Mutation, Subscriptions> {
-    Schema::build(Query::default(), Mutation::default(), Subscriptions).disable_suggestions()
+pub fn builder() -> SchemaBuilder<Adapter<Query>, Adapter<Mutation>, Subscriptions> {
+    Schema::build(Adapter::default(), Adapter::default(), Subscriptions).disable_suggestions()
 }
 
 /// Returns the schema as SDL, as committed in `schema.graphql`.

@@ -97,7 +97,7 @@ impl FirstData {
 
 fn manifest(site: &Site) -> Manifest {
     let Some(file) = SHOP.find(site.web, "first-data.json") else { return Manifest::default() };
-    let parsed = serde_json::from_slice(&file.bytes);
+    let parsed = json::from_slice(&file.bytes);
     parsed.inspect_err(|error| tracing::warn!(%error, "the bundle's first-data.json is invalid")).unwrap_or_default()
 }
 

@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::StatusCode;
-use cache::Dependencies;
-use moka::future::Cache;
+use cache::{Bounds, Dependencies, MemoryCache};
 use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::Error;
@@ -63,7 +62,7 @@ type Entry = (Result<Rendered, String>, Arc<Dependencies>);
 
 /// Cache of rendered pages. Concurrent requests for a page share one read.
 pub struct PageCache {
-    pages: Cache<Key, Entry>,
+    pages: MemoryCache<Key, Entry>,
     reads: Semaphore,
     generation: AtomicU64,
 }
@@ -72,9 +71,9 @@ impl PageCache {
     /// Creates a cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> PageCache {
         let weight = |_: &Key, (page, dependencies): &Entry| {
-            u32::try_from(page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()).unwrap_or(u32::MAX)
+            page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()
         };
-        let pages = Cache::builder().max_capacity(CACHE_BYTES).weigher(weight).time_to_live(max_age).build();
+        let pages = MemoryCache::weighted(Bounds::of(CACHE_BYTES).aged(max_age), weight);
         PageCache { pages, reads: Semaphore::new(MAX_READS), generation: AtomicU64::new(0) }
     }
 
@@ -109,11 +108,16 @@ impl PageCache {
                 Dependencies::track(Box::pin(self.read(site, &describer, route))).await;
             (fill(shell, &describer, outcome, &first).map_err(|error| format!("{error:?}")), Arc::new(dependencies))
         };
-        let entry = self.pages.entry(key.clone()).or_insert_with(Box::pin(page())).await;
-        if entry.is_fresh() || catalogue_version.is_none() || entry.value().1.are_current() {
-            return entry.into_value().0.map_err(Error::internal);
+        let mut is_fresh = false;
+        let load = async {
+            is_fresh = true;
+            Box::pin(page()).await
+        };
+        let (rendered, dependencies) = self.pages.get_with(key.clone(), load).await;
+        if is_fresh || catalogue_version.is_none() || dependencies.are_current() {
+            return rendered.map_err(Error::internal);
         }
-        self.pages.invalidate(&key).await;
+        self.pages.invalidate(key.clone()).await;
         self.pages.get_with(key, Box::pin(page())).await.0.map_err(Error::internal)
     }
 

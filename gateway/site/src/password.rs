@@ -12,9 +12,8 @@ use axum::http::header::{CONTENT_SECURITY_POLICY, SET_COOKIE};
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::middleware::Next;
 use axum::response::{Html, IntoResponse, Redirect, Response};
+use cache::{Bounds, MemoryCache};
 use gateway_core::session::Session;
-use moka::future::Cache;
-use moka::policy::EvictionPolicy;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use service::{Caller, Error, network_of};
@@ -32,11 +31,11 @@ const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src 'se
                       form-action 'self'; frame-ancestors 'none'";
 
 /// Recent incorrect passwords by client network.
-pub type Failures = Cache<Option<IpAddr>, Arc<AtomicU32>>;
+pub type Failures = MemoryCache<Option<IpAddr>, Arc<AtomicU32>>;
 
 /// Creates the empty counts.
 pub fn failures() -> Failures {
-    Cache::builder().max_capacity(10_000).eviction_policy(EvictionPolicy::lru()).time_to_live(WINDOW).build()
+    MemoryCache::new(Bounds { prefers_recent: true, ..Bounds::of(10_000).aged(WINDOW) })
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize)]
@@ -82,7 +81,7 @@ pub async fn enter(
     let is_path = |next: &&str| next.starts_with('/') && next.is_ascii() && rules::link(next, &()).is_ok();
     let next = entered.next.as_deref().filter(is_path).unwrap_or("/");
     let Some(cookie) = site.gate.cookie(&headers) else { return Ok(Redirect::to(next).into_response()) };
-    let failures = site.state.failures.entry(caller.address.map(network_of)).or_default().await.into_value();
+    let failures = site.state.failures.get_with(caller.address.map(network_of), async { Arc::default() }).await;
     // Counted in advance, so that concurrent attempts cannot exceed the limit.
     if failures.fetch_add(1, Ordering::Relaxed) >= MAX_FAILURES {
         return page(&site, &headers, next, Notice::Blocked).await;

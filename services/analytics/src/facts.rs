@@ -500,7 +500,7 @@ fn outcome_dimension(outcome: Outcome, code: Option<String>) -> String {
 
 /// Decodes a dimension of [`ReportName::SagaOutcomes`].
 pub(crate) fn outcome_of(dimension: &str) -> Result<(Outcome, Option<String>), serde_json::Error> {
-    serde_json::from_str(dimension)
+    json::from_str(dimension)
 }
 
 /// Accumulated state of one cart.
@@ -626,7 +626,7 @@ pub(crate) fn merge<F: Facts>(
     zone: Tz,
     tally: &mut Tally,
 ) -> Result<Option<String>, serde_json::Error> {
-    let before: F = known.map(serde_json::from_str).transpose()?.unwrap_or_default();
+    let before: F = known.map(json::from_str).transpose()?.unwrap_or_default();
     let mut after = before.clone();
     changes.into_iter().for_each(|change| after.merge(change));
     if after == before {

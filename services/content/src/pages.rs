@@ -120,5 +120,5 @@ fn visible_to(caller: &Caller, page: Option<Page>) -> Result<Page, Error> {
 }
 
 pub(crate) async fn render(source: String) -> Result<Rendered, Error> {
-    tokio::task::spawn_blocking(move || markdown::render(&source)).await.map_err(Error::internal)?
+    erased::spawn_blocking(move || markdown::render(&source)).await.map_err(Error::internal)?
 }

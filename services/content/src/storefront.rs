@@ -91,5 +91,5 @@ impl StorefrontApi for Content {
 }
 
 async fn render(sections: Vec<Section>) -> Result<Vec<RenderedSection>, Error> {
-    tokio::task::spawn_blocking(move || model::render(sections)).await.map_err(Error::internal)?
+    erased::spawn_blocking(move || model::render(sections)).await.map_err(Error::internal)?
 }

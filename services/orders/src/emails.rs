@@ -182,7 +182,7 @@ impl Recipients for Sources {
                 return Ok(reminder);
             }
         }
-        let id: OrderId = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
+        let id: OrderId = json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
@@ -196,7 +196,7 @@ impl Recipients for Sources {
 
     async fn attachments(&self, email: &Due, data: &Value) -> Result<Vec<Attachment>, Error> {
         if email.template == CONFIRMED {
-            let version = serde_json::from_value(data["order"]["terms_version"].clone()).map_err(Error::internal)?;
+            let version = json::from_value(data["order"]["terms_version"].clone()).map_err(Error::internal)?;
             return self.legal.attachments(version, email.language).await;
         }
         invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)

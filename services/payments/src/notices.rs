@@ -48,5 +48,5 @@ pub(crate) fn of(row: &Row) -> Vec<PaymentNotice> {
         "captured" | "partially_refunded" => !WHILE_PENDING.contains(notice),
         _ => *notice == AccountRefused,
     };
-    names.into_iter().filter_map(|name| serde_json::from_value(json!(name)).ok()).filter(applies).collect()
+    names.into_iter().filter_map(|name| json::from_value(json!(name)).ok()).filter(applies).collect()
 }

@@ -2,10 +2,10 @@
 
 use database::Transaction;
 use events::{Address, OrderId, PaymentId, payment_method};
+use json::Json;
 use payments_client::protection::{DeliveryReport, MAX_PARCELS, ProtectionApi};
 use payments_client::{Payment, PaymentStatus};
 use service::{Caller, Error, async_methods};
-use tokio_postgres::types::Json;
 
 use crate::Payments;
 use crate::repository::shown;

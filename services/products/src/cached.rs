@@ -7,9 +7,8 @@ use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
-use cache::{Backend, Cache, Limits, Tag};
+use cache::{Backend, Bounds, Cache, Limits, MemoryCache, Tag};
 use events::{CategoryId, Money, ProductGroupId, ProductId};
-use moka::future::Cache as Pictures;
 use products_client::reviews::Rating;
 use products_client::{
     AttributeFacets, Category, CategoryCover, Picture, Product, ProductFacets, ProductFilter, ProductGroup,
@@ -67,7 +66,7 @@ pub struct Cached {
     /// Covers of several categories.
     pub covers: Cache<FacetsKey, Vec<CategoryCover>>,
     /// Images by file name and size, weighted by their bytes.
-    pub pictures: Pictures<(String, Option<u32>), Picture>,
+    pub pictures: MemoryCache<(String, Option<u32>), Picture>,
     /// Facets of product lists.
     pub facets: Cache<FacetsKey, Vec<ProductFacets>>,
     /// Facets for brands, tags and options.
@@ -97,11 +96,9 @@ impl Cached {
             category_slugs: Cache::new("category_slug", &backend, limits(LISTS)),
             largest_categories: Cache::new("largest_categories", &backend, limits(LISTS)),
             covers: Cache::new("covers", &backend, limits(LISTS)),
-            pictures: Pictures::builder()
-                .weigher(|_, picture: &Picture| u32::try_from(picture.bytes.len()).unwrap_or(u32::MAX))
-                .max_capacity(PICTURE_BYTES)
-                .time_to_live(PICTURE_AGE)
-                .build(),
+            pictures: MemoryCache::weighted(Bounds::of(PICTURE_BYTES).aged(PICTURE_AGE), |_, picture: &Picture| {
+                picture.bytes.len()
+            }),
             facets: Cache::new("facets", &backend, limits(LISTS)),
             attributes: Cache::new("attributes", &backend, limits(LISTS)),
             groups: Cache::new("groups", &backend, limits(LISTS)),

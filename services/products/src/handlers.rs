@@ -407,12 +407,11 @@ impl Products {
         check_picture_name(file)?;
         let size = picture::size(file, query);
         let key = (file.to_owned(), size);
-        if let Some(picture) = self.cached.pictures.get(&key).await {
+        if let Some(picture) = self.cached.pictures.get(key.clone()).await {
             return Ok(picture);
         }
         let read = Box::pin(images::read(&self.image_store, &self.served_images, file, size));
-        let picture = Box::pin(self.cached.pictures.try_get_with(key, read));
-        picture.await.map_err(|error| Error::clone(&error))
+        self.cached.pictures.try_get_with(key, read).await
     }
 
     pub(crate) async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {

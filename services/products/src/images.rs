@@ -33,7 +33,7 @@ impl ImageThread {
             let _permit = permit;
             job()
         };
-        tokio::task::spawn_blocking(work).await.map_err(Error::internal)
+        erased::spawn_blocking(work).await.map_err(Error::internal)
     }
 }
 

@@ -25,10 +25,10 @@ use std::collections::BTreeMap;
 
 use database::Row;
 use events::{CategoryId, Currency, Money, ProductId};
+use json::Json;
 use products_client::{NetContent, Product, StockPolicy};
 use rust_decimal::Decimal;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use crate::model::entry;
 

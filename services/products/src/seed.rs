@@ -66,7 +66,7 @@ async fn missing_pictures(service: &Products) -> Result<Vec<(String, String)>, E
         let missing = files.into_iter().zip(wanted).filter(|(file, _)| !known.contains(file));
         missing.map(|(file, (product, view))| (file, product.view(view))).collect()
     };
-    tokio::task::spawn_blocking(draw).await.map_err(Error::internal)
+    erased::spawn_blocking(draw).await.map_err(Error::internal)
 }
 
 async fn missing_products(tx: &Transaction) -> Result<Vec<DemoProduct>, Error> {

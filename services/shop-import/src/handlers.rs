@@ -199,7 +199,7 @@ impl ImportsApi for Imports {
         let (actor, kinds) = (writing_actor(caller)?, job::allowed_kinds(caller, Access::Write));
         let sales = proof::repository::latest(&self.database.read().await?, proof::repository::KEPT).await?;
         let home = self.shop.get().seller.country_code.clone().unwrap_or_default();
-        let proposed = tokio::task::spawn_blocking(move || serde_json::to_vec(&proposal::propose(&sales, &home)));
+        let proposed = erased::spawn_blocking(move || serde_json::to_vec(&proposal::propose(&sales, &home)));
         let file = proposed.await.map_err(Error::internal)?.map_err(Error::internal)?;
         let operation = Operation::new(ProductsClient::PROPOSE_ZONES, caller, None, &())?;
         let queue = idempotency::write(&self.database, operation, move |tx| {

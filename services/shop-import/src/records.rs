@@ -48,7 +48,7 @@ pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Res
     let mut batches = Batches::new(file);
     loop {
         let position = progress.position;
-        let read = tokio::task::spawn_blocking(move || (batches.at(position), batches));
+        let read = erased::spawn_blocking(move || (batches.at(position), batches));
         let (rows, rest) = read.await.map_err(Error::internal)?;
         batches = rest;
         let rows: Arc<[Row]> = rows?.into();

@@ -45,10 +45,10 @@ pub async fn run(imports: &Imports, job: &Job) -> Result<(), Stop> {
     let bytes = files::read(&imports.database.read().await?, job.import.id, job.import.size_bytes).await?;
     let read = |bytes: Vec<u8>| match woocommerce::is_fetched(&bytes) {
         true => woocommerce::read_settings(bytes),
-        false => serde_json::from_slice::<Settings>(&bytes).ok(),
+        false => json::from_slice::<Settings>(&bytes).ok(),
     };
     let bytes = bytes.ok_or(Stop::LeaseLost)?;
-    let wanted = tokio::task::spawn_blocking(move || read(bytes)).await.map_err(Error::internal)?.ok_or_else(|| {
+    let wanted = erased::spawn_blocking(move || read(bytes)).await.map_err(Error::internal)?.ok_or_else(|| {
         let message = "The fetch was not complete. Fetch the settings again.";
         Stop::Rejected(failure::unreadable(ReadError::new(ErrorCode::UnsupportedFile, message)))
     })?;
@@ -94,8 +94,8 @@ impl Run<'_> {
         let (mut outcome, mut saved) = (decision.outcome(), Some(current.clone()));
         if decision.saves() {
             outcome.effect = service::imports::Effect::Changed;
-            let changes = serde_json::from_value(wanted.clone())
-                .map_err(|error| Error::invalid(label, "invalid", error.to_string()));
+            let changes =
+                json::from_value(wanted.clone()).map_err(|error| Error::invalid(label, "invalid", error.to_string()));
             let result = match changes.and_then(|changes| service::validate(&changes).map(|()| changes)) {
                 Ok(changes) if self.pass == Pass::Import => {
                     self.owners.settings.update_shop(&self.caller, changes).await.map(Some)

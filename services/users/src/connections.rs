@@ -74,14 +74,14 @@ impl Console {
     /// Decrypts and parses saved settings.
     pub async fn open(&self, saved: &Saved) -> Result<MailConfig, Error> {
         let json = self.keyring.open(&SEALED, NAME, saved.sealed.as_bytes()).map_err(failed)?;
-        self.parse(&serde_json::from_slice(&json).map_err(|_| failed(secrets::Unreadable))?).await
+        self.parse(&json::from_slice(&json).map_err(|_| failed(secrets::Unreadable))?).await
     }
 
     /// Parses settings. Every use of them passes the check of `CONSOLE_CONNECTIONS` here.
     async fn parse(&self, variables: &Variables) -> Result<MailConfig, Error> {
         let (env, templates) = (variables.under(&self.environment), self.templates.clone());
         // It reads certificates, and renders every template once.
-        let parsed = tokio::task::spawn_blocking(move || MailConfig::from_env(&env, &templates));
+        let parsed = erased::spawn_blocking(move || MailConfig::from_env(&env, &templates));
         let config = parsed
             .await
             .map_err(Error::internal)?

@@ -208,7 +208,7 @@ impl Archive {
         };
         let mut zip = ZipArchive::new(BufReader::new(source)).map_err(io::Error::other).map_err(damaged)?;
         let text = read_small(&mut zip, MANIFEST).map_err(damaged)?;
-        let Head { format } = serde_json::from_str(&text).map_err(io::Error::other).map_err(damaged)?;
+        let Head { format } = json::from_str(&text).map_err(io::Error::other).map_err(damaged)?;
         if format != FORMAT {
             let cause = format!("{} has format {format}, which this version of Prost cannot read", path.display());
             return Err(Error::failed(cause, "Nothing was changed. Restore it with the version that wrote it"));
@@ -217,7 +217,7 @@ impl Archive {
     }
 
     fn verify(mut zip: Zip, manifest: &str) -> io::Result<Archive> {
-        let manifest: Manifest = serde_json::from_str(manifest)?;
+        let manifest: Manifest = json::from_str(manifest)?;
         let jwt_secret = manifest.has_jwt_secret.then(|| read_small(&mut zip, JWT_SECRET)).transpose()?;
         let secrets_keys = zip.index_for_name(SECRETS_KEYS).map(|_| read_small(&mut zip, SECRETS_KEYS)).transpose()?;
         for (service, schema) in &manifest.schemas {

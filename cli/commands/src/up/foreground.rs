@@ -2,11 +2,12 @@
 
 use std::{path::Path, sync::Arc, time::Duration};
 
+use erased::Task;
 use gateway::WebFiles;
 use messaging::{Declares, RabbitConfig};
 use servers::{FolderLock, Progress, Server, Started, watch};
 use service::Env;
-use tokio::{signal::unix::SignalKind, task::JoinHandle};
+use tokio::signal::unix::SignalKind;
 use tokio_util::sync::CancellationToken;
 use users::connections::bucket::Installation;
 
@@ -125,7 +126,7 @@ async fn open(
         Audience::User | Audience::Parent => String::new(),
     };
     let watching = CancellationToken::new();
-    let mut watches: Vec<JoinHandle<()>> =
+    let mut watches: Vec<Task<()>> =
         private.iter().map(|server| watch(Arc::clone(server), Progress::to_log(), watching.clone())).collect();
     let folder = &plan.folder;
     let logs = vec![folder.log(), folder.postgres().log(), folder.rabbit().log(), folder.redis().log()];
@@ -262,11 +263,11 @@ pub(super) fn private_settings(folder: &DataFolder, shop: &Shop) -> Result<Setti
 
 /// Starts the servers in spawned tasks, so that cancellation leaves none half-started.
 async fn start_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<()> {
-    let starts: Vec<JoinHandle<servers::Result<Started>>> = private
+    let starts: Vec<Task<servers::Result<Started>>> = private
         .iter()
         .map(|server| {
             let (server, progress) = (Arc::clone(server), progress.clone());
-            tokio::spawn(async move { server.start(&progress).await })
+            erased::spawn(async move { server.start(&progress).await })
         })
         .collect();
     for start in starts {

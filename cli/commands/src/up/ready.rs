@@ -41,7 +41,7 @@ async fn ask(client: &Client, url: &str) -> Result<Readiness> {
 
 /// Returns the dependencies that a health report lists as down, or else its message.
 fn reason(report: &str) -> Option<String> {
-    let report: serde_json::Value = serde_json::from_str(report).ok()?;
+    let report: serde_json::Value = json::from_str(report).ok()?;
     let dependencies = report["dependencies"].as_object().into_iter().flatten();
     let down: Vec<&str> = dependencies.filter(|(_, state)| *state == "down").map(|(name, _)| name.as_str()).collect();
     if down.is_empty() {

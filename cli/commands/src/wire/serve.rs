@@ -294,7 +294,7 @@ impl<'a> Process<'a> {
         };
         let sockets = Shutdown::new();
         let (begun, closing) = (shutdown.clone(), sockets.clone());
-        tokio::spawn(async move {
+        erased::spawn(async move {
             begun.cancelled().await;
             closing.begin();
         });
@@ -353,8 +353,7 @@ impl<'a> Process<'a> {
         }
         self.tasks.spawn("maintenance", maintain(database.clone(), self.settings.tunables.retention.clone(), jobs));
         let checks = vec![database_check(database), self.messages_check(service, transport)];
-        let (router, openapi) = api.into_parts();
-        Ok(router.merge(standard_routes(self.standard(service, checks), openapi)))
+        Ok(api.into_router().merge(standard_routes(self.standard(service, checks), service.openapi())))
     }
 
     /// Starts the import worker as soon as the services that it calls have clients.
@@ -608,7 +607,7 @@ impl Process<'_> {
         let gateway = gateway::Gateway::new(self.clients.of_gateway(), tap, config, self.sockets.clone());
         let router = gateway::router(gateway);
         let standard = self.standard(ServiceName::Gateway, vec![self.messages_check(ServiceName::Gateway, transport)]);
-        Ok(router.merge(standard_routes(standard, gateway::openapi())))
+        Ok(router.merge(standard_routes(standard, ServiceName::Gateway.openapi())))
     }
 
     fn messages_check(&self, service: ServiceName, transport: Transport) -> Check {

@@ -15,6 +15,8 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "gateway/graphql",
             "gateway/schema",
             "crates/service-macros",
+            "crates/erased",
+            "crates/openapi",
             "crates/tables",
             "cli/src",
         ])

@@ -14,13 +14,16 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     let mut rules = BTreeMap::<String, BTreeSet<String>>::new();
     let mut allow = |crates: &str, dependencies: &str| {
         for name in crates.split_whitespace() {
-            // The table of countries has no dependencies, so every crate may use it.
-            let dependencies = dependencies.split_whitespace().chain(["addresses"]);
+            // These depend on no other crate, so every crate may use them.
+            let dependencies = dependencies.split_whitespace().chain(["addresses", "erased", "json"]);
             rules.entry(name.to_owned()).or_default().extend(dependencies.map(str::to_owned));
         }
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
-    allow("addresses events asyncapi cache servers product-images service-macros tables", "");
+    allow(
+        "addresses erased json events asyncapi cache servers product-images service-macros gateway-macros tables",
+        "",
+    );
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
     allow("storage html-limits", "");
     allow("catalogue-values content shop-import", "html-limits");
@@ -32,9 +35,13 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
-    allow("messaging service gateway-graphql", "service-macros");
+    allow("messaging service", "service-macros");
+    allow("gateway-graphql", "gateway-macros");
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
+    allow("openapi", "service service-macros");
+    allow(&format!("apps operations shop-settings translation {clients}"), "openapi");
+    allow("openapi-documents", "");
     allow(&format!("shop-settings {clients}"), "events service");
     allow(&clients, "shop-settings");
     allow("mail", "events database service shop-settings");
@@ -59,7 +66,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("webhooks", "orders-client products-client users-client");
 
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
-    allow("gateway gateway-site", "cache");
+    allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway-core gateway-shop gateway-admin", "gateway-graphql");
     allow("gateway-schema", "gateway-graphql gateway-shop gateway-admin");

@@ -1,8 +1,8 @@
 //! Money in the protocol, which has the field names of the GraphQL API.
 
 use events::Money;
+use openapi::ToSchema;
 use serde::{Serialize, Serializer};
-use utoipa::ToSchema;
 
 /// An exact amount of money.
 #[derive(Serialize, ToSchema)]

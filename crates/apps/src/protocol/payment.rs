@@ -2,10 +2,10 @@
 
 use chrono::{DateTime, Utc};
 use events::{Money, OrderId, PaymentId};
+use openapi::ToSchema;
 use reqwest::Url;
 use serde::Serialize;
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::Request;
 use super::amount::Amount;

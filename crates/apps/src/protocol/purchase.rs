@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use events::{Currency, Language, Money, ProductId, UserId};
+use openapi::ToSchema;
 use serde::Serialize;
-use utoipa::ToSchema;
 
 use super::amount::Amount;
 

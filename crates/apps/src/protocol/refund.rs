@@ -1,9 +1,9 @@
 //! `payment.refund`, and a payment's list of refunds.
 
 use events::{Currency, Money, PaymentId, RefundId};
+use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::Request;
 use super::amount::Amount;

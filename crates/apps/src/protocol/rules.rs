@@ -1,9 +1,9 @@
 //! `checkout.validate`.
 
 use events::Money;
+use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::Request;
 use super::amount::Amount;

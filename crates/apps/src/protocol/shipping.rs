@@ -1,9 +1,9 @@
 //! `shipping.rates`.
 
 use events::Money;
+use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::Request;
 use super::amount::Amount;

@@ -1,9 +1,9 @@
 //! `tax.rates`.
 
 use events::Percent;
+use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::Request;
 use super::purchase::{Line, Purchase, Shipping};

@@ -115,14 +115,3 @@ fn a_payment_must_be_the_requested_one_in_the_requested_mode() {
     let open = json!({"status": "open", "reference": "p1", "test": false, "url": "https://pay.test/1"});
     assert_refuses(&request, &open, &[("url", json!("javascript:void(0)")), ("url", json!("/pay"))]);
 }
-
-/// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
-#[test]
-fn the_committed_document_is_up_to_date() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/apps-openapi.json");
-    if std::env::var_os("UPDATE_SCHEMA").is_some() {
-        std::fs::write(path, openapi()).unwrap();
-    }
-    let is_current = std::fs::read_to_string(path).is_ok_and(|committed| committed == openapi());
-    assert!(is_current, "docs/apps-openapi.json is out of date; run ./prost generate");
-}

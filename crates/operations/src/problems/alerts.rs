@@ -180,7 +180,7 @@ async fn in_time<T>(work: impl Future<Output = Result<T, Error>>) -> Result<T, E
 }
 
 fn ledger_of(row: Option<Row>) -> Result<Option<Ledger>, Error> {
-    row.map(|row| serde_json::from_value(row.get("ledger"))).transpose().map_err(Error::internal)
+    row.map(|row| json::from_value(row.get("ledger"))).transpose().map_err(Error::internal)
 }
 
 async fn read(database: &Database) -> Result<Ledger, Error> {

@@ -1,8 +1,8 @@
 //! Types for event history, saga traces and queue statistics.
 
 use chrono::{DateTime, Utc};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 /// Filter for listing recorded events. Exactly one field is required.

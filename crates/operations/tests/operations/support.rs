@@ -72,7 +72,7 @@ impl Shop {
 
         let keys = TokenKeys::new(SECRET, None).expect("long enough");
         let operations = Operations::new("orders", database.clone(), transport.clone());
-        let (router, _) = service::Api::default().with::<dyn OperationsApi>(operations).into_parts();
+        let router = service::Api::default().with::<dyn OperationsApi>(operations).into_router();
         let app = server::app(router, AppConfig::new("orders", keys.clone()));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("bound"));

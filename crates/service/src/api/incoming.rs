@@ -5,12 +5,13 @@ use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::HeaderMap;
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
+use database::BoxFuture;
 use serde::de::DeserializeOwned;
 
 use crate::caller::Caller;
 use crate::endpoint::{Access, Endpoint};
 use crate::error::Error;
-use crate::extract::{self, Binary, Path, Query};
+use crate::extract::{self, Binary, Path};
 
 /// A request whose parameters and body are still to be parsed. [`crate::extract`] lists the errors.
 pub struct Incoming {
@@ -35,8 +36,8 @@ impl Incoming {
     }
 
     /// Returns the caller that the bearer token names; 401 if it is invalid.
-    pub async fn caller(&mut self) -> Result<Caller, Error> {
-        Caller::of_request(&self.parts).await
+    pub fn caller(&mut self) -> BoxFuture<'_, Result<Caller, Error>> {
+        Box::pin(async move { Caller::of_request(&self.parts).await })
     }
 
     /// Returns the headers.
@@ -51,13 +52,22 @@ impl Incoming {
 
     /// Parses the query string.
     pub fn query<T: DeserializeOwned>(&self) -> Result<T, Error> {
-        Ok(Query::of(&self.parts.uri)?.0)
+        extract::from_query(&self.parts.uri)
     }
 
     /// Parses the JSON body.
     pub async fn json<T: DeserializeOwned>(self) -> Result<T, Error> {
-        extract::require_json(self.headers())?;
-        extract::from_json(&self.bytes().await?)
+        match self.json_bytes().await {
+            Ok(json) => extract::from_json(&json),
+            Err(error) => Err(error),
+        }
+    }
+
+    fn json_bytes(self) -> BoxFuture<'static, Result<Bytes, Error>> {
+        Box::pin(async move {
+            extract::require_json(self.headers())?;
+            self.bytes().await
+        })
     }
 
     /// Parses the JSON body; `None` if the request has neither content type nor body.
@@ -67,8 +77,8 @@ impl Incoming {
     }
 
     /// Reads the body.
-    pub async fn bytes(self) -> Result<Bytes, Error> {
-        Ok(Binary::from_request(self.into_request(), &()).await?.0)
+    pub fn bytes(self) -> BoxFuture<'static, Result<Bytes, Error>> {
+        Box::pin(async move { Ok(Binary::from_request(self.into_request(), &()).await?.0) })
     }
 
     /// Returns the request, for another extractor.

@@ -4,12 +4,12 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use database::{Attempt, BatchResults, Batcher, BoxFuture, Database, Transaction};
+use json::Json;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use super::{CLAIM_FREE, INSERT, Operation, Stored, keep, replay, write};
+use super::{CLAIM_FREE, INSERT, Operation, Response, Stored, keep, replay, write};
 use crate::error::Error;
 
 /// Batcher of idempotent requests. Each request is an [`Operation`] and its input.
@@ -82,7 +82,7 @@ async fn each_once<I, T, F>(
     effect: &F,
 ) -> BatchResults<T, Error>
 where
-    T: Serialize + DeserializeOwned,
+    T: Serialize + DeserializeOwned + Send + 'static,
     F: for<'a> Fn(&'a Transaction, Vec<I>, Attempt) -> BoxFuture<'a, BatchResults<T, Error>>,
 {
     let standings = standings(tx, operations).await?;
@@ -101,7 +101,9 @@ where
             KeyState::InFlight => None,
             KeyState::New => {
                 let response = made.next().flatten().map(|response| response.map_err(|error| operation.sign(error)));
-                records.extend(response.as_ref().map(|response| operation.record(response)).transpose()?.flatten());
+                if let Some(response) = &response {
+                    records.extend(operation.record(response.as_ref().map(|value| value as &dyn Response))?);
+                }
                 response
             }
         });

@@ -21,7 +21,7 @@ pub struct ReportQueries;
 #[Object]
 impl ReportQueries {
     /// Reports on carts, orders and revenue (ORDERS_READ). The figures are exact, but updated with a short delay.
-    async fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
+    fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
         AnalyticsClient::REPORT.authorise(&Scope::of(ctx).caller).map_err(fault)?;
         Ok(Reports)
     }
@@ -182,7 +182,7 @@ pub struct TopProduct(analytics_client::ProductSales);
 #[Object]
 impl TopProduct {
     /// The product's id.
-    async fn product_id(&self) -> ID {
+    fn product_id(&self) -> ID {
         self.0.product_id.to_string().into()
     }
 
@@ -193,22 +193,22 @@ impl TopProduct {
     }
 
     /// The product's name when it was last ordered.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// The number of confirmed orders that contain the product.
-    async fn orders(&self) -> i64 {
+    fn orders(&self) -> i64 {
         self.0.orders
     }
 
     /// The number of units sold.
-    async fn units(&self) -> i64 {
+    fn units(&self) -> i64 {
         self.0.units
     }
 
     /// The sum of the product's line totals after discounts, excluding cancelled orders and refunded units.
-    async fn revenue(&self) -> Money {
+    fn revenue(&self) -> Money {
         Money(self.0.revenue)
     }
 }

@@ -187,13 +187,13 @@ pub struct BuyXGetY {
     /// The maximum number of times that it applies to one order, 1 to 999.
     pub max_per_order: Option<i32>,
     /// Up to 500 qualifying products or single variants.
-    #[graphql(default)]
+    #[graphql(default = [])]
     pub product_ids: Vec<ID>,
     /// Up to 500 qualifying products with all their variants.
-    #[graphql(default)]
+    #[graphql(default = [])]
     pub product_group_ids: Vec<ID>,
     /// Up to 500 qualifying categories. Their subcategories qualify too.
-    #[graphql(default)]
+    #[graphql(default = [])]
     pub category_ids: Vec<ID>,
 }
 

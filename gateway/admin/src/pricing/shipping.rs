@@ -87,10 +87,10 @@ pub struct ShippingSurchargesInput {
     /// The price of each shipped unit.
     item_price: Option<MoneyInput>,
     /// The prices of up to 100 shipping classes. Each class in the cart is charged once.
-    #[graphql(default)]
+    #[graphql(default = [])]
     classes: Vec<ShippingClassPriceInput>,
     /// Whether only the most expensive class in the cart is charged.
-    #[graphql(default)]
+    #[graphql(default = false)]
     highest_class_only: bool,
 }
 

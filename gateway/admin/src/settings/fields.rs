@@ -79,7 +79,7 @@ pub struct FieldQueries;
 #[Object]
 impl FieldQueries {
     /// The custom fields, untranslated and in the order of their definition (SETTINGS_READ, or any other permission).
-    async fn field_definitions(
+    fn field_definitions(
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "Only the fields of this kind of object.")] owner: Option<FieldOwner>,

@@ -74,7 +74,7 @@ pub struct RenderEmailInput {
     /// The email and its wording, which is not saved.
     wording: EmailText,
     /// Whether to also send it to the caller's own address. A shop can send 20 test emails an hour.
-    #[graphql(default)]
+    #[graphql(default = false)]
     send: bool,
 }
 

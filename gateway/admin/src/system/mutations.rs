@@ -22,13 +22,13 @@ pub struct Letters {
     /// Dead letter ids or event ids, up to 500.
     ids: Option<Vec<ID>>,
     /// Selects all dead letters. One call handles a few hundred; repeat it while the result's `more` is true.
-    #[graphql(default)]
+    #[graphql(default = false)]
     all: bool,
     /// With `all`: selects only messages dead-lettered up to this time. When repeating the call, pass the `until` of
     /// the previous result.
     until: Option<DateTime>,
     /// Reports what would be done without changing anything.
-    #[graphql(default)]
+    #[graphql(default = false)]
     dry_run: bool,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,

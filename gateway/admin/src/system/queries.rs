@@ -31,7 +31,7 @@ pub struct OperationQueries;
 impl OperationQueries {
     /// The shop's problems as of the last check, which runs every 15 to 60 seconds by default; the most serious first
     /// (SYSTEM_READ).
-    async fn shop_problems(
+    fn shop_problems(
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "Language of title and advice: de for German, otherwise English.")] language: Option<String>,

@@ -48,28 +48,28 @@ impl User {
 #[Object]
 impl User {
     /// The user's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.user.id.to_string().into()
     }
 
     /// The email address, as the user entered it.
-    async fn email(&self) -> &str {
+    fn email(&self) -> &str {
         &self.user.email
     }
 
     /// The user's display name.
-    async fn username(&self) -> &str {
+    fn username(&self) -> &str {
         &self.user.username
     }
 
     /// The user's role; USER for staff.
-    async fn role(&self) -> Role {
+    fn role(&self) -> Role {
         self.user.role.into()
     }
 
     /// The user's permissions, including implied ones: all for an admin, those of their staff role for staff, and none
     /// for a customer.
-    async fn permissions(&self) -> Vec<Permission> {
+    fn permissions(&self) -> Vec<Permission> {
         let permissions = match self.user.role {
             service::Role::Admin => service::Permissions::ALL,
             service::Role::User => self.user.permissions.effective(),
@@ -91,17 +91,17 @@ impl User {
     }
 
     /// Whether the user has proved the email address, by a verification or password reset link.
-    async fn email_verified(&self) -> bool {
+    fn email_verified(&self) -> bool {
         self.user.email_verified
     }
 
     /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
-    async fn is_guest(&self) -> bool {
+    fn is_guest(&self) -> bool {
         self.user.is_guest
     }
 
     /// When the account was created.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.user.created_at)
     }
 

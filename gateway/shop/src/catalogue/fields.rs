@@ -27,12 +27,12 @@ pub struct ProductField {
 #[ComplexObject]
 impl ProductField {
     /// The value as plain text, in the request's language.
-    async fn text(&self) -> String {
+    fn text(&self) -> String {
         self.sanitized().map_or_else(|| self.translated.clone(), |clean| html::text_of_sanitized(&clean))
     }
 
     /// The value as sanitised HTML, in the request's language; null unless the type is RICH_TEXT.
-    async fn html(&self) -> Option<String> {
+    fn html(&self) -> Option<String> {
         self.sanitized()
     }
 }

@@ -30,52 +30,52 @@ impl From<products_client::ProductGroup> for ProductGroup {
 #[Object]
 impl ProductGroup {
     /// The group's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The product's name, without options.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// Unique name for URLs.
-    async fn slug(&self) -> &str {
+    fn slug(&self) -> &str {
         &self.0.slug
     }
 
     /// The description as sanitised HTML; null if there is only the plain text of Product.description.
-    async fn description_html(&self) -> Option<&str> {
+    fn description_html(&self) -> Option<&str> {
         self.0.description_html.as_deref()
     }
 
     /// The manufacturer's name and contact details, as plain text with line breaks.
-    async fn manufacturer(&self) -> Option<&str> {
+    fn manufacturer(&self) -> Option<&str> {
         self.0.manufacturer.as_deref()
     }
 
     /// Warnings and safety information, as plain text with line breaks.
-    async fn safety_information(&self) -> Option<&str> {
+    fn safety_information(&self) -> Option<&str> {
         self.0.safety_information.as_deref()
     }
 
     /// The page title for search engines; null if the name is used.
-    async fn seo_title(&self) -> Option<&str> {
+    fn seo_title(&self) -> Option<&str> {
         self.0.seo_title.as_deref()
     }
 
     /// The page description for search engines; null if the description is used.
-    async fn seo_description(&self) -> Option<&str> {
+    fn seo_description(&self) -> Option<&str> {
         self.0.seo_description.as_deref()
     }
 
     /// The alt texts of those images that have one.
-    async fn image_alts(&self) -> Vec<ImageAlt> {
+    fn image_alts(&self) -> Vec<ImageAlt> {
         self.0.image_alts.iter().cloned().map(|image| ImageAlt { url: image.url, alt: image.alt }).collect()
     }
 
     /// The colours of those option values that were given one.
-    async fn swatches(&self) -> Vec<Swatch> {
+    fn swatches(&self) -> Vec<Swatch> {
         self.0.swatches.iter().cloned().map(|swatch| Swatch { value: swatch.value, color: swatch.color }).collect()
     }
 
@@ -88,12 +88,12 @@ impl ProductGroup {
     }
 
     /// The gallery: paths on this server, or https URLs.
-    async fn images(&self) -> &[String] {
+    fn images(&self) -> &[String] {
         &self.0.images
     }
 
     /// The options with their values; empty for a simple product.
-    async fn options(&self) -> Vec<GroupOption> {
+    fn options(&self) -> Vec<GroupOption> {
         let options = self.0.options.iter().cloned();
         let labels = &self.0.option_labels;
         options
@@ -107,47 +107,47 @@ impl ProductGroup {
     }
 
     /// The inputs that shoppers fill in, such as an engraving.
-    async fn inputs(&self) -> Vec<ShopperInput> {
+    fn inputs(&self) -> Vec<ShopperInput> {
         self.0.inputs.iter().cloned().map(ShopperInput::from).collect()
     }
 
     /// The summary of the published reviews; null while reviews are off.
-    async fn rating(&self) -> Option<ProductRating> {
+    fn rating(&self) -> Option<ProductRating> {
         self.0.rating.map(|rating| ProductRating { average: rating.average, count: rating.count })
     }
 
     /// Number of variants.
-    async fn variant_count(&self) -> i32 {
+    fn variant_count(&self) -> i32 {
         self.0.variant_count
     }
 
     /// Number of variants that are drafts; 0 for shoppers.
-    async fn draft_count(&self) -> i32 {
+    fn draft_count(&self) -> i32 {
         self.0.draft_count
     }
 
     /// The price of the cheapest variant.
-    async fn min_price(&self) -> Money {
+    fn min_price(&self) -> Money {
         Money(self.0.min_price)
     }
 
     /// The price of the most expensive variant.
-    async fn max_price(&self) -> Money {
+    fn max_price(&self) -> Money {
         Money(self.0.max_price)
     }
 
     /// Whether any variant can be bought now.
-    async fn in_stock(&self) -> bool {
+    fn in_stock(&self) -> bool {
         self.0.in_stock
     }
 
     /// Total stock of the variants whose stock is counted; null if all are untracked.
-    async fn stock_quantity(&self) -> Option<i32> {
+    fn stock_quantity(&self) -> Option<i32> {
         self.0.stock_quantity
     }
 
     /// Increases with every change to the group as a whole; for updateProductGroup's expectedVersion.
-    async fn version(&self) -> Result<i32> {
+    fn version(&self) -> Result<i32> {
         Ok(i32::try_from(self.0.version)?)
     }
 

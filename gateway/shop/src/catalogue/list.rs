@@ -183,12 +183,12 @@ impl ProductConnection {
 #[Object]
 impl ProductConnection {
     /// The products on this page, in list order.
-    async fn edges(&self) -> &[Edge<Product>] {
+    fn edges(&self) -> &[Edge<Product>] {
         &self.page.edges
     }
 
     /// Pagination details for this page.
-    async fn page_info(&self) -> &PageInfo {
+    fn page_info(&self) -> &PageInfo {
         &self.page.page_info
     }
 
@@ -281,38 +281,38 @@ impl ProductFacets {
     }
 
     /// false if the category counts may be too low. Categories that are not listed may then have matching products too.
-    async fn categories_are_exact(&self) -> bool {
+    fn categories_are_exact(&self) -> bool {
         self.0.categories_are_exact
     }
 
     /// The number of products that can be bought now.
-    async fn in_stock(&self) -> i32 {
+    fn in_stock(&self) -> i32 {
         self.0.in_stock
     }
 
     /// The number of sold-out products.
-    async fn sold_out(&self) -> i32 {
+    fn sold_out(&self) -> i32 {
         self.0.sold_out
     }
 
     /// false if the inStock and soldOut counts may be too low.
-    async fn stock_is_exact(&self) -> bool {
+    fn stock_is_exact(&self) -> bool {
         self.0.stock_is_exact
     }
 
     /// ISO 4217 currency code of the price range: the filter's, the request's or else the shop's, even if the catalogue
     /// is empty.
-    async fn currency_code(&self) -> &str {
+    fn currency_code(&self) -> &str {
         self.0.currency.code()
     }
 
     /// The lowest price; null if no product matches.
-    async fn min_price(&self) -> Option<Money> {
+    fn min_price(&self) -> Option<Money> {
         self.0.min_price.map(Money)
     }
 
     /// The highest price; null if no product matches.
-    async fn max_price(&self) -> Option<Money> {
+    fn max_price(&self) -> Option<Money> {
         self.0.max_price.map(Money)
     }
 }

@@ -61,7 +61,7 @@ impl ProductQueries {
     }
 
     /// ISO 4217 codes of the supported currencies. The shop's own currency is `ProductFacets.currencyCode`.
-    async fn currencies(&self) -> Vec<&'static str> {
+    fn currencies(&self) -> Vec<&'static str> {
         let mut codes: Vec<_> = Currency::current().map(Currency::code).collect();
         codes.sort_unstable();
         codes

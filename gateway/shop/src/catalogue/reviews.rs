@@ -31,7 +31,7 @@ pub struct Review(pub reviews::Review);
 #[Object]
 impl Review {
     /// The review's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.into()
     }
 
@@ -42,47 +42,47 @@ impl Review {
     }
 
     /// The id of the order that bought the product; null for the public.
-    async fn order_id(&self) -> Option<ID> {
+    fn order_id(&self) -> Option<ID> {
         self.0.order_id.map(ID::from)
     }
 
     /// Whether an order of this shop proves the purchase. Otherwise the review is imported.
-    async fn verified(&self) -> bool {
+    fn verified(&self) -> bool {
         self.0.verified
     }
 
     /// 1 to 5 stars.
-    async fn rating(&self) -> i32 {
+    fn rating(&self) -> i32 {
         self.0.rating
     }
 
     /// Plain text with line breaks; may be empty.
-    async fn text(&self) -> &str {
+    fn text(&self) -> &str {
         &self.0.text
     }
 
     /// The name that the author chose to show; null for an anonymous review.
-    async fn author_name(&self) -> Option<&str> {
+    fn author_name(&self) -> Option<&str> {
         self.0.author_name.as_deref()
     }
 
     /// The moderation status.
-    async fn status(&self) -> ReviewStatus {
+    fn status(&self) -> ReviewStatus {
         self.0.status.into()
     }
 
     /// The reason why staff rejected the review.
-    async fn rejection_reason(&self) -> Option<&str> {
+    fn rejection_reason(&self) -> Option<&str> {
         self.0.rejection_reason.as_deref()
     }
 
     /// The shop's public reply, as plain text.
-    async fn reply(&self) -> Option<&str> {
+    fn reply(&self) -> Option<&str> {
         self.0.reply.as_deref()
     }
 
     /// When the review was written.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 }

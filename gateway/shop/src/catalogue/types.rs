@@ -35,27 +35,27 @@ impl From<products_client::Product> for Product {
 #[Object]
 impl Product {
     /// The product's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The name, including the values of its options.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// The description as plain text; see also ProductGroup.descriptionHtml.
-    async fn description(&self) -> Option<&str> {
+    fn description(&self) -> Option<&str> {
         self.0.description.as_deref()
     }
 
     /// Stock keeping unit, unique in the catalogue.
-    async fn sku(&self) -> &str {
+    fn sku(&self) -> &str {
         &self.0.sku
     }
 
     /// The price per unit, after the price lists of the caller's country, currency and customer group.
-    async fn price(&self) -> Money {
+    fn price(&self) -> Money {
         Money(self.0.price)
     }
 
@@ -69,7 +69,7 @@ impl Product {
     }
 
     /// Lower unit prices for larger quantities, smallest quantity first.
-    async fn price_tiers(&self) -> Vec<PriceTier> {
+    fn price_tiers(&self) -> Vec<PriceTier> {
         self.0
             .price_tiers
             .iter()
@@ -78,48 +78,48 @@ impl Product {
     }
 
     /// The price without price lists, which `updateProduct` sets.
-    async fn base_price(&self) -> Money {
+    fn base_price(&self) -> Money {
         Money(self.0.base_prices().price)
     }
 
     /// The struck-out price without price lists, which `updateProduct` sets.
-    async fn base_compare_at_price(&self) -> Option<Money> {
+    fn base_compare_at_price(&self) -> Option<Money> {
         self.0.base_prices().compare_at_price.map(Money)
     }
 
     /// The lowest base price of the 30 days before the current one began. Null without baseCompareAtPrice.
-    async fn base_lowest_prior_price(&self) -> Option<Money> {
+    fn base_lowest_prior_price(&self) -> Option<Money> {
         self.0.base_prices().lowest_prior_price.map(Money)
     }
 
     /// Units in stock that are not reserved; never negative. It limits sales only if stockPolicy is TRACKED.
-    async fn stock_quantity(&self) -> i32 {
+    fn stock_quantity(&self) -> i32 {
         self.0.stock_quantity
     }
 
     /// Whether at least one unit can be bought now.
-    async fn in_stock(&self) -> bool {
+    fn in_stock(&self) -> bool {
         self.0.in_stock
     }
 
     /// The main image: a path on this server, or an https URL.
-    async fn image_url(&self) -> Option<&str> {
+    fn image_url(&self) -> Option<&str> {
         self.0.image_url.as_deref()
     }
 
     /// All images of the product, starting with imageUrl.
-    async fn images(&self) -> &[String] {
+    fn images(&self) -> &[String] {
         &self.0.images
     }
 
     /// Increases with every change to the product except stock movements. Pass it to `updateProduct` as
     /// `expectedVersion`.
-    async fn version(&self) -> Result<i32> {
+    fn version(&self) -> Result<i32> {
         Ok(i32::try_from(self.0.version)?)
     }
 
     /// The id of the group that it shares with its other variants.
-    async fn group_id(&self) -> ID {
+    fn group_id(&self) -> ID {
         self.0.group_id.to_string().into()
     }
 
@@ -130,7 +130,7 @@ impl Product {
     }
 
     /// The choices that distinguish it within its group; empty for a simple product.
-    async fn options(&self) -> Vec<ProductOption> {
+    fn options(&self) -> Vec<ProductOption> {
         let options = self.0.options.iter().cloned();
         let labels = &self.0.option_labels;
         options
@@ -144,17 +144,17 @@ impl Product {
     }
 
     /// Whether the product is a draft. Shoppers cannot list, find or buy a draft.
-    async fn draft(&self) -> bool {
+    fn draft(&self) -> bool {
         self.0.draft
     }
 
     /// Whether the product sells only by its link, and is in no list, search, sitemap or feed.
-    async fn unlisted(&self) -> bool {
+    fn unlisted(&self) -> bool {
         self.0.unlisted
     }
 
     /// The quantities that a shopper can order; null if there is no rule.
-    async fn quantity_rule(&self) -> Option<QuantityRule> {
+    fn quantity_rule(&self) -> Option<QuantityRule> {
         self.0.rules.quantity.map(|rule| QuantityRule { min: rule.min, max: rule.max, step: rule.step })
     }
 
@@ -169,13 +169,13 @@ impl Product {
     }
 
     /// The struck-out price; always higher than the price.
-    async fn compare_at_price(&self) -> Option<Money> {
+    fn compare_at_price(&self) -> Option<Money> {
         self.0.compare_at_price.map(Money)
     }
 
     /// The lowest price of the 30 days before the current price began, which EU shops must show beside a reduction. Null
     /// without a compare-at price, or if the price has never changed.
-    async fn lowest_prior_price(&self) -> Option<Money> {
+    fn lowest_prior_price(&self) -> Option<Money> {
         self.0.lowest_prior_price.map(Money)
     }
 
@@ -193,84 +193,84 @@ impl Product {
     }
 
     /// The quantity in one unit, such as 750 ml.
-    async fn net_content(&self) -> Option<NetContent> {
+    fn net_content(&self) -> Option<NetContent> {
         let content = self.0.net_content?;
         Some(NetContent { amount: Decimal(content.amount.to_string()), unit: content.unit.into() })
     }
 
     /// The price per kilogram, litre, metre, square metre or item; null without a net content.
-    async fn unit_price(&self) -> Option<UnitPrice> {
+    fn unit_price(&self) -> Option<UnitPrice> {
         let (price, unit) = self.0.net_content?.unit_price(self.0.price)?;
         Some(UnitPrice { price: Money(price), unit: unit.into() })
     }
 
     /// Whether stock limits its sales.
-    async fn stock_policy(&self) -> StockPolicy {
+    fn stock_policy(&self) -> StockPolicy {
         self.0.stock_policy.into()
     }
 
     /// Units sold beyond the stock.
-    async fn backordered_quantity(&self) -> i32 {
+    fn backordered_quantity(&self) -> i32 {
         self.0.backordered_quantity
     }
 
     /// Shipping weight in grams.
-    async fn weight_grams(&self) -> Option<i32> {
+    fn weight_grams(&self) -> Option<i32> {
         self.0.weight_grams
     }
 
     /// Tax class, which selects the tax rate. Null is the standard class.
-    async fn tax_class(&self) -> Option<&str> {
+    fn tax_class(&self) -> Option<&str> {
         self.0.tax_class.as_deref()
     }
 
     /// Shipping class, for which shipping methods can have a price; null if the variant has none.
-    async fn shipping_class(&self) -> Option<&str> {
+    fn shipping_class(&self) -> Option<&str> {
         self.0.shipping_class.as_deref()
     }
 
     /// Whether each unit is a gift card worth its price. Such a product has the tax class prost-gift-card.
-    async fn gift_card(&self) -> bool {
+    fn gift_card(&self) -> bool {
         self.0.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS)
     }
 
     /// Whether the variant has files, which its buyers can download.
-    async fn download(&self) -> bool {
+    fn download(&self) -> bool {
         self.0.rules.download
     }
 
     /// False for a product that is not shipped, such as a download.
-    async fn requires_shipping(&self) -> bool {
+    fn requires_shipping(&self) -> bool {
         self.0.requires_shipping
     }
 
     /// GTIN, ISBN or another barcode.
-    async fn barcode(&self) -> Option<&str> {
+    fn barcode(&self) -> Option<&str> {
         self.0.barcode.as_deref()
     }
 
     /// Brand or vendor.
-    async fn brand(&self) -> Option<&str> {
+    fn brand(&self) -> Option<&str> {
         self.0.brand.as_deref()
     }
 
     /// Tags for search and filters.
-    async fn tags(&self) -> &[String] {
+    fn tags(&self) -> &[String] {
         &self.0.tags
     }
 
     /// The `tags` for display, in the same order, and in the request's language if they are translated.
-    async fn tag_labels(&self) -> Vec<String> {
+    fn tag_labels(&self) -> Vec<String> {
         self.0.tags.iter().map(|tag| label(&self.0.option_labels, tag)).collect()
     }
 
     /// The visible custom fields that have a value in `metadata`, in the order of their definitions.
-    async fn fields(&self, ctx: &Context<'_>) -> Vec<ProductField> {
+    fn fields(&self, ctx: &Context<'_>) -> Vec<ProductField> {
         ProductField::all(&Scope::of_catalogue(ctx), &self.0)
     }
 
     /// Public metadata, sorted by key.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         items(&self.0.metadata)
     }
 
@@ -328,12 +328,12 @@ impl Product {
     }
 
     /// When the product was created.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 
     /// When the product was last changed.
-    async fn updated_at(&self) -> DateTime {
+    fn updated_at(&self) -> DateTime {
         DateTime(self.0.updated_at)
     }
 }
@@ -352,12 +352,12 @@ impl From<products_client::Category> for Category {
 #[Object]
 impl Category {
     /// The category's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The id of the parent category; null at the top level.
-    async fn parent_id(&self) -> Option<ID> {
+    fn parent_id(&self) -> Option<ID> {
         self.0.parent_id.map(|id| id.to_string().into())
     }
 
@@ -368,27 +368,27 @@ impl Category {
     }
 
     /// The category's name, unique among its siblings, ignoring case.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// A short description of the category.
-    async fn description(&self) -> Option<&str> {
+    fn description(&self) -> Option<&str> {
         self.0.description.as_deref()
     }
 
     /// The description as sanitised HTML; null if there is only plain text.
-    async fn description_html(&self) -> Option<&str> {
+    fn description_html(&self) -> Option<&str> {
         self.0.description_html.as_deref()
     }
 
     /// Unique name for URLs, as in /collections/SLUG. A rename does not change it.
-    async fn slug(&self) -> &str {
+    fn slug(&self) -> &str {
         &self.0.slug
     }
 
     /// The category's own image: a path on this server, or an https URL.
-    async fn image_url(&self) -> Option<&str> {
+    fn image_url(&self) -> Option<&str> {
         self.0.image_url.as_deref()
     }
 
@@ -402,17 +402,17 @@ impl Category {
     }
 
     /// The order of the category's products in a list without a sort order or search text.
-    async fn sort(&self) -> Option<CategorySort> {
+    fn sort(&self) -> Option<CategorySort> {
         self.0.sort.map(Into::into)
     }
 
     /// The ids of the product groups that come first if the sort is MANUAL.
-    async fn product_order(&self) -> Vec<ID> {
+    fn product_order(&self) -> Vec<ID> {
         self.0.product_order.iter().map(|id| id.to_string().into()).collect()
     }
 
     /// Products that match these rules are in the category, besides those assigned by hand.
-    async fn rules(&self) -> Option<CategoryRules> {
+    fn rules(&self) -> Option<CategoryRules> {
         let products_client::CategoryRules { tags, brands, on_sale } = self.0.rules.clone()?;
         Some(CategoryRules { tags, brands, on_sale })
     }

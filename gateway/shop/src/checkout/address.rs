@@ -30,7 +30,7 @@ pub struct Address {
 #[ComplexObject]
 impl Address {
     /// The lines of the address in its country's layout, without the country's name and the phone number.
-    async fn formatted(&self) -> Vec<String> {
+    fn formatted(&self) -> Vec<String> {
         events::Address::from(self.clone()).lines()
     }
 }
@@ -93,17 +93,17 @@ pub struct Country(&'static addresses::Country);
 #[Object]
 impl Country {
     /// ISO 3166-1 alpha-2 country code, e.g. DE.
-    async fn code(&self) -> &str {
+    fn code(&self) -> &str {
         self.0.code
     }
 
     /// The English name.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         self.0.name
     }
 
     /// Those of city, region and postal code that the country's addresses have, in the order in which they are written.
-    async fn fields(&self) -> Vec<CountryField> {
+    fn fields(&self) -> Vec<CountryField> {
         let describe = |field: Field| CountryField {
             name: match field {
                 Field::City => CountryFieldName::City,
@@ -118,24 +118,24 @@ impl Country {
 
     /// The lines of an address, with placeholders: %N name, %O company, %A street lines, %C city, %S region, %Z postal
     /// code.
-    async fn layout(&self) -> Vec<String> {
+    fn layout(&self) -> Vec<String> {
         self.0.layout.split('|').map(str::to_owned).collect()
     }
 
     /// A regular expression that matches a valid postal code, once it is in upper case and has only letters and digits.
     /// Null if the country has no postal codes.
-    async fn postal_code_pattern(&self) -> Option<String> {
+    fn postal_code_pattern(&self) -> Option<String> {
         self.0.postal_code_pattern()
     }
 
     /// A valid postal code; null if the country has none.
-    async fn postal_code_example(&self) -> Option<&str> {
+    fn postal_code_example(&self) -> Option<&str> {
         Some(self.0.postal_code_example).filter(|example| !example.is_empty())
     }
 
     /// The states or provinces; empty if there is no list.
     #[graphql(complexity = "5 * child_complexity")]
-    async fn regions(&self) -> Vec<CountryRegion> {
+    fn regions(&self) -> Vec<CountryRegion> {
         let describe = |region: addresses::Region| CountryRegion {
             code: region.code.to_owned(),
             name: region.name.to_owned(),
@@ -154,12 +154,12 @@ pub struct CountryQueries;
 impl CountryQueries {
     /// All countries that an address can have, sorted by code. `destinations` says where the shop ships.
     #[graphql(complexity = "20 * child_complexity")]
-    async fn countries(&self) -> Vec<Country> {
+    fn countries(&self) -> Vec<Country> {
         addresses::countries().iter().map(Country).collect()
     }
 
     /// A country's address rules; null if there is no such country.
-    async fn country(
+    fn country(
         &self,
         #[graphql(desc = "ISO 3166-1 alpha-2 country code, in any case; UK means GB.")] code: String,
     ) -> Option<Country> {

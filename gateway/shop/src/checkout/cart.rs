@@ -47,47 +47,47 @@ pub struct Cart(pub cart_client::Cart);
 #[Object]
 impl Cart {
     /// The cart's id. Anyone who knows the id of an anonymous cart can use that cart.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The cart's status.
-    async fn status(&self) -> CartStatus {
+    fn status(&self) -> CartStatus {
         self.0.status.into()
     }
 
     /// The line items, in the order in which they were first added.
-    async fn items(&self) -> Vec<CartItem<'_>> {
+    fn items(&self) -> Vec<CartItem<'_>> {
         self.0.items.iter().map(|item| CartItem(item, self.0.id)).collect()
     }
 
     /// The sum of the line totals before discounts, without shipping or added tax.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.0.total)
     }
 
     /// The country whose prices the cart has; null if the shopper has chosen none.
-    async fn country_code(&self) -> Option<&str> {
+    fn country_code(&self) -> Option<&str> {
         self.0.market.country_code.as_deref()
     }
 
     /// The cart's currency, as an ISO 4217 code.
-    async fn currency_code(&self) -> &str {
+    fn currency_code(&self) -> &str {
         self.0.total.currency().code()
     }
 
     /// Whether a price list has priced the cart. Its items then take the current prices whenever its shopper reads it.
-    async fn has_list_prices(&self) -> bool {
+    fn has_list_prices(&self) -> bool {
         self.0.has_list_prices
     }
 
     /// The buyer's VAT ID and the result of its check; null without a VAT ID.
-    async fn vat_id_check(&self) -> Option<VatIdCheck> {
+    fn vat_id_check(&self) -> Option<VatIdCheck> {
         self.0.vat_id_check.clone().map(VatIdCheck::from)
     }
 
     /// Public metadata, sorted by key. Checkout copies it to the order.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.0.metadata)
     }
 
@@ -100,7 +100,7 @@ impl Cart {
     }
 
     /// The total quantity of all line items.
-    async fn item_count(&self) -> i64 {
+    fn item_count(&self) -> i64 {
         self.0.item_count
     }
 
@@ -219,7 +219,7 @@ pub struct CartItem<'a>(&'a cart_client::CartItem, CartId);
 #[Object]
 impl CartItem<'_> {
     /// The line item's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
@@ -241,12 +241,12 @@ impl CartItem<'_> {
     }
 
     /// The number of units.
-    async fn quantity(&self) -> i32 {
+    fn quantity(&self) -> i32 {
         self.0.quantity
     }
 
     /// Public metadata, sorted by key. Checkout copies it to the order item.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.0.metadata)
     }
 
@@ -278,12 +278,12 @@ impl CartItem<'_> {
     }
 
     /// The price per unit that the shopper was shown and will pay, including the surcharges of inputs.
-    async fn unit_price(&self) -> Money {
+    fn unit_price(&self) -> Money {
         Money(self.0.unit_price)
     }
 
     /// The unit price multiplied by the quantity.
-    async fn line_total(&self) -> Money {
+    fn line_total(&self) -> Money {
         Money(self.0.line_total)
     }
 }

@@ -31,99 +31,99 @@ impl CurrentOrder<'_> {
 impl CurrentOrder<'_> {
     /// The units that the customer gets. Returned units count until they are refunded or exchanged.
     #[graphql(complexity = "1 + 5 * child_complexity")]
-    async fn items(&self) -> Vec<CurrentOrderItem<'_>> {
+    fn items(&self) -> Vec<CurrentOrderItem<'_>> {
         self.with_lines(&self.current.items)
     }
 
     /// The units that were cancelled or refunded, and not exchanged for others.
-    async fn removed_items(&self) -> Vec<CurrentOrderItem<'_>> {
+    fn removed_items(&self) -> Vec<CurrentOrderItem<'_>> {
         self.with_lines(&self.current.removed_items)
     }
 
     /// The discounts, each with the amount that it still saves.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn discounts(&self) -> Vec<AppliedDiscount> {
+    fn discounts(&self) -> Vec<AppliedDiscount> {
         self.current.discounts.iter().cloned().map(Into::into).collect()
     }
 
     /// One line per tax and rate, after `adjustment`; empty if no rate was recorded.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn tax_lines(&self) -> Vec<TaxLine> {
+    fn tax_lines(&self) -> Vec<TaxLine> {
         self.current.tax_lines.iter().cloned().map(Into::into).collect()
     }
 
     /// The sum of the line totals of `items`, before discounts.
-    async fn items_total(&self) -> Money {
+    fn items_total(&self) -> Money {
         Money(self.current.items_total)
     }
 
     /// The sum of the product and order discounts on `items`.
-    async fn discount_total(&self) -> Money {
+    fn discount_total(&self) -> Money {
         Money(self.current.discount_total)
     }
 
     /// `itemsTotal` minus `discountTotal`.
-    async fn subtotal(&self) -> Money {
+    fn subtotal(&self) -> Money {
         Money(self.current.subtotal)
     }
 
     /// The shipping cost after discounts; zero once it is refunded.
-    async fn shipping_total(&self) -> Money {
+    fn shipping_total(&self) -> Money {
         Money(self.current.shipping_total)
     }
 
     /// The sum of the shipping discounts, which `shippingTotal` already reflects.
-    async fn shipping_discount(&self) -> Money {
+    fn shipping_discount(&self) -> Money {
         Money(self.current.shipping_discount)
     }
 
     /// Refunds without units, such as goodwill. Includes tax only if the prices do.
-    async fn adjustment(&self) -> Money {
+    fn adjustment(&self) -> Money {
         Money(self.current.adjustment)
     }
 
     /// Tax added on top of the prices, after `adjustment`.
-    async fn tax_total(&self) -> Money {
+    fn tax_total(&self) -> Money {
         Money(self.current.tax_total)
     }
 
     /// Tax included in the prices, after `adjustment`.
-    async fn included_tax(&self) -> Money {
+    fn included_tax(&self) -> Money {
         Money(self.current.included_tax)
     }
 
     /// `subtotal + shippingTotal - adjustment + taxTotal`, which equals `paid - refunded - refundPending + due`.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.current.total)
     }
 
     /// Money received, including gift cards. Zero for an order that ended before it was confirmed; see its `payments`.
-    async fn paid(&self) -> Money {
+    fn paid(&self) -> Money {
         Money(self.current.paid)
     }
 
     /// Money paid back, including store credit. Amounts deducted from the balance due do not count.
-    async fn refunded(&self) -> Money {
+    fn refunded(&self) -> Money {
         Money(self.current.refunded)
     }
 
     /// Money that the shop has yet to pay back, including failed refunds of units.
-    async fn refund_pending(&self) -> Money {
+    fn refund_pending(&self) -> Money {
         Money(self.current.refund_pending)
     }
 
     /// Money that the customer has yet to pay.
-    async fn due(&self) -> Money {
+    fn due(&self) -> Money {
         Money(self.current.due)
     }
 
     /// The amount to collect on delivery or at pickup for a parcel with all unshipped units; null if there is none.
-    async fn amount_to_collect(&self) -> Option<Money> {
+    fn amount_to_collect(&self) -> Option<Money> {
         self.current.amount_to_collect.map(Money)
     }
 
     /// Whether an edit or an exchange replaced units with others.
-    async fn exchanged(&self) -> bool {
+    fn exchanged(&self) -> bool {
         self.current.exchanged
     }
 }
@@ -139,32 +139,32 @@ pub struct CurrentOrderItem<'a> {
 #[Object]
 impl CurrentOrderItem<'_> {
     /// The line item, with the quantity and amounts that were ordered.
-    async fn item(&self) -> OrderItem<'_> {
+    fn item(&self) -> OrderItem<'_> {
         OrderItem(self.line, self.order_id)
     }
 
     /// The number of units.
-    async fn quantity(&self) -> u32 {
+    fn quantity(&self) -> u32 {
         self.units.quantity
     }
 
     /// The price of the units before discounts.
-    async fn line_total(&self) -> Money {
+    fn line_total(&self) -> Money {
         Money(self.units.line_total)
     }
 
     /// The units' share of the product and order discounts.
-    async fn discount(&self) -> Money {
+    fn discount(&self) -> Money {
         Money(self.units.discount)
     }
 
     /// The tax in `total`.
-    async fn tax(&self) -> Money {
+    fn tax(&self) -> Money {
         Money(self.units.tax)
     }
 
     /// The price of the units after discounts, including tax.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.units.total)
     }
 }

@@ -76,52 +76,52 @@ impl LinkedOrder {
 #[Object]
 impl LinkedOrder {
     /// The order's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The order's unique number, e.g. P-100001.
-    async fn number(&self) -> &str {
+    fn number(&self) -> &str {
         &self.0.number
     }
 
     /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with `terms`.
-    async fn terms_version(&self) -> Option<ID> {
+    fn terms_version(&self) -> Option<ID> {
         self.0.terms_version.map(|version| version.to_string().into())
     }
 
     /// The order's status.
-    async fn status(&self) -> OrderStatus {
+    fn status(&self) -> OrderStatus {
         self.0.status.into()
     }
 
     /// How much of the order has been shipped.
-    async fn fulfillment_status(&self) -> FulfillmentStatus {
+    fn fulfillment_status(&self) -> FulfillmentStatus {
         FulfillmentStatus::of(self.0.status, &self.0.items)
     }
 
     /// The order's parcels, oldest first, including cancelled ones.
-    async fn fulfillments(&self) -> Vec<Fulfillment> {
+    fn fulfillments(&self) -> Vec<Fulfillment> {
         self.0.fulfillments.iter().map(|it| Fulfillment::new(it.clone(), self.0.shipping_address.as_ref())).collect()
     }
 
     /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED.
-    async fn failure_code(&self) -> Option<&str> {
+    fn failure_code(&self) -> Option<&str> {
         self.0.failure_code.as_deref()
     }
 
     /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
-    async fn awaiting_payment(&self) -> bool {
+    fn awaiting_payment(&self) -> bool {
         self.0.payment_due_at.is_some()
     }
 
     /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
-    async fn payment_due_at(&self) -> Option<DateTime> {
+    fn payment_due_at(&self) -> Option<DateTime> {
         self.0.payment_due_at.map(DateTime)
     }
 
     /// How to pay; null unless a bank transfer is awaited.
-    async fn bank_transfer(&self) -> Option<BankTransferInstructions> {
+    fn bank_transfer(&self) -> Option<BankTransferInstructions> {
         self.0.bank_transfer.clone().map(Into::into)
     }
 
@@ -145,108 +145,108 @@ impl LinkedOrder {
     }
 
     /// The visible custom fields that have a public value, except rich text and pages.
-    async fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+    fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
         OrderField::list(Scope::of(ctx), &self.0.metadata)
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.0.metadata)
     }
 
     /// The order after its edits, cancellations and refunds: its items, its totals, and the amounts paid and due.
-    async fn current(&self) -> CurrentOrder<'_> {
+    fn current(&self) -> CurrentOrder<'_> {
         CurrentOrder { id: self.0.id, lines: &self.0.items, current: self.0.current() }
     }
 
     /// The order's line items, including cancelled and replaced ones; see `current`.
     #[graphql(complexity = "1 + 5 * child_complexity")]
-    async fn items(&self) -> Vec<OrderItem<'_>> {
+    fn items(&self) -> Vec<OrderItem<'_>> {
         self.0.items.iter().map(|item| OrderItem(item, self.0.id)).collect()
     }
 
     /// The sum of the line totals, before discounts.
-    async fn items_total(&self) -> Money {
+    fn items_total(&self) -> Money {
         Money(self.0.items_total.unwrap_or(self.0.subtotal))
     }
 
     /// The sum of the product and order discounts.
-    async fn discount_total(&self) -> Money {
+    fn discount_total(&self) -> Money {
         or_zero(self.0.discount_total, self.0.total.currency())
     }
 
     /// The sum of the shipping discounts, which `shippingTotal` already reflects.
-    async fn shipping_discount(&self) -> Money {
+    fn shipping_discount(&self) -> Money {
         or_zero(self.0.shipping_discount, self.0.total.currency())
     }
 
     /// The discounts, in the order in which they were applied.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn discounts(&self) -> Vec<AppliedDiscount> {
+    fn discounts(&self) -> Vec<AppliedDiscount> {
         self.0.discounts.iter().cloned().map(Into::into).collect()
     }
 
     /// One line per tax and rate; empty if no rate was recorded.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn tax_lines(&self) -> Vec<TaxLine> {
+    fn tax_lines(&self) -> Vec<TaxLine> {
         self.0.tax_lines.iter().cloned().map(Into::into).collect()
     }
 
     /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
-    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+    fn shipping_method(&self) -> Option<ChosenShippingMethod> {
         self.0.shipping_method.clone().map(Into::into)
     }
 
     /// Whether any line item is shipped or picked up.
-    async fn requires_shipping(&self) -> bool {
+    fn requires_shipping(&self) -> bool {
         self.0.requires_shipping
     }
 
     /// The sum of the line totals, after product and order discounts.
-    async fn subtotal(&self) -> Money {
+    fn subtotal(&self) -> Money {
         Money(self.0.subtotal)
     }
 
     /// The shipping cost after discounts; zero if shipping was free.
-    async fn shipping_total(&self) -> Money {
+    fn shipping_total(&self) -> Money {
         Money(self.0.shipping_total)
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
-    async fn tax_total(&self) -> Money {
+    fn tax_total(&self) -> Money {
         Money(self.0.tax_total)
     }
 
     /// Tax included in the prices; zero if tax was added on top.
-    async fn included_tax(&self) -> Money {
+    fn included_tax(&self) -> Money {
         Money(self.0.included_tax)
     }
 
     /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.0.total)
     }
 
     /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
-    async fn balance_due(&self) -> Money {
+    fn balance_due(&self) -> Money {
         or_zero(self.0.balance_due, self.0.total.currency())
     }
 
     /// The total less the pending and succeeded refunds, which include the units that edits removed.
     #[graphql(deprecation = "Use `current.total`.")]
-    async fn current_total(&self) -> Result<Money> {
+    fn current_total(&self) -> Result<Money> {
         current_total(self.0.total, &self.0.refunds)
     }
 
     /// The amount that gift cards pay.
-    async fn gift_card_total(&self) -> Money {
+    fn gift_card_total(&self) -> Money {
         or_zero(self.0.gift_card_total, self.0.total.currency())
     }
 
     /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
     /// gift_card (if gift cards cover the total), paid (as entered by staff), none, or a payment app's app_….
     /// Later releases may add methods.
-    async fn payment_method(&self) -> &str {
+    fn payment_method(&self) -> &str {
         &self.0.payment_method
     }
 
@@ -266,7 +266,7 @@ impl LinkedOrder {
     }
 
     /// The order's edits and exchanges, oldest first.
-    async fn edits(&self) -> Vec<OrderEdit> {
+    fn edits(&self) -> Vec<OrderEdit> {
         self.0.edits.iter().cloned().map(Into::into).collect()
     }
 
@@ -278,7 +278,7 @@ impl LinkedOrder {
     }
 
     /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
-    async fn download_consent_at(&self) -> Option<DateTime> {
+    fn download_consent_at(&self) -> Option<DateTime> {
         self.0.download_consent_at.map(DateTime)
     }
 
@@ -300,44 +300,44 @@ impl LinkedOrder {
     }
 
     /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
-    async fn refunds(&self) -> Vec<OrderRefund> {
+    fn refunds(&self) -> Vec<OrderRefund> {
         self.0.refunds.iter().cloned().map(OrderRefund::from).collect()
     }
 
     /// The shipping address; null once it is erased.
-    async fn shipping_address(&self) -> Option<Address> {
+    fn shipping_address(&self) -> Option<Address> {
         self.0.shipping_address.clone().map(Address::from)
     }
 
     /// The order's returns, oldest first.
-    async fn returns(&self) -> Vec<Return> {
+    fn returns(&self) -> Vec<Return> {
         self.0.returns.iter().cloned().map(Return::from).collect()
     }
 
     /// The end of the return period; null unless the shopper can request a return now.
-    async fn returnable_until(&self) -> Option<DateTime> {
+    fn returnable_until(&self) -> Option<DateTime> {
         self.0.returnable_until.map(DateTime)
     }
 
     /// The billing address; null if the shopper gave none, or once it is erased.
-    async fn billing_address(&self) -> Option<Address> {
+    fn billing_address(&self) -> Option<Address> {
         self.0.billing_address.clone().map(Address::from)
     }
 
     /// The newest parcel's tracking details; null if none were given, and once they are erased.
     #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
-    async fn tracking(&self) -> Option<Tracking> {
+    fn tracking(&self) -> Option<Tracking> {
         self.0.tracking.clone().map(|it| Tracking::linked(it, self.0.shipping_address.as_ref()))
     }
 
     /// The order's invoice and credit notes, oldest first.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn invoices(&self) -> Vec<Invoice> {
+    fn invoices(&self) -> Vec<Invoice> {
         self.0.invoices.iter().cloned().map(Invoice::from).collect()
     }
 
     /// When the order was placed.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 }

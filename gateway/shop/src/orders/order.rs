@@ -93,52 +93,52 @@ impl Order {
 #[Object]
 impl Order {
     /// The order's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.order.id.to_string().into()
     }
 
     /// The order's unique number, for people to quote, e.g. P-100001. Older orders have one like 420BB03E.
-    async fn number(&self) -> String {
+    fn number(&self) -> String {
         self.order.number_or_short()
     }
 
     /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with `terms`.
-    async fn terms_version(&self) -> Option<ID> {
+    fn terms_version(&self) -> Option<ID> {
         self.order.terms_version.map(|version| version.to_string().into())
     }
 
     /// The shopper's note from the checkout; null if there is none, or once the order's address is erased.
-    async fn customer_note(&self) -> Option<&str> {
+    fn customer_note(&self) -> Option<&str> {
         self.order.customer_note.as_deref()
     }
 
     /// When the shopper agreed at checkout to receive the newsletter; null without consent.
-    async fn newsletter_consent_at(&self) -> Option<DateTime> {
+    fn newsletter_consent_at(&self) -> Option<DateTime> {
         self.order.newsletter_consent_at.map(DateTime)
     }
 
     /// The buyer's VAT ID and its check; null if there is none.
-    async fn vat_id_check(&self) -> Option<VatIdCheck> {
+    fn vat_id_check(&self) -> Option<VatIdCheck> {
         self.order.vat_id_check.as_deref().cloned().map(VatIdCheck::from)
     }
 
     /// Whether the buyer accounts for the VAT on the goods, the services or both. Their amounts are then net.
-    async fn reverse_charge(&self) -> bool {
+    fn reverse_charge(&self) -> bool {
         self.order.is_reverse_charged()
     }
 
     /// The order's status.
-    async fn status(&self) -> OrderStatus {
+    fn status(&self) -> OrderStatus {
         self.order.status.into()
     }
 
     /// Whether no real money moved: a provider's test mode or a test gift card paid, or staff used `markOrderAsTest`.
-    async fn test(&self) -> bool {
+    fn test(&self) -> bool {
         self.order.test
     }
 
     /// How much of the order has been shipped.
-    async fn fulfillment_status(&self) -> FulfillmentStatus {
+    fn fulfillment_status(&self) -> FulfillmentStatus {
         FulfillmentStatus::of(self.order.status, &self.order.items)
     }
 
@@ -179,17 +179,17 @@ impl Order {
 
     /// Whether staff entered the order as already paid. Its paymentMethodKind is BANK_TRANSFER, because staff also send
     /// its refunds.
-    async fn paid_to_staff(&self) -> bool {
+    fn paid_to_staff(&self) -> bool {
         self.order.paid_to_staff
     }
 
     /// The visible custom fields that have a public value, except rich text and pages.
-    async fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+    fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
         OrderField::list(Scope::of(ctx), &self.order.metadata)
     }
 
     /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.order.metadata)
     }
 
@@ -202,80 +202,80 @@ impl Order {
     }
 
     /// The order after its edits, cancellations and refunds: its items, its totals, and the amounts paid and due.
-    async fn current(&self) -> CurrentOrder<'_> {
+    fn current(&self) -> CurrentOrder<'_> {
         CurrentOrder { id: self.order.id, lines: &self.order.items, current: self.order.current() }
     }
 
     /// The order's line items, including cancelled and replaced ones; see `current`.
     #[graphql(complexity = "1 + 5 * child_complexity")]
-    async fn items(&self) -> Vec<OrderItem<'_>> {
+    fn items(&self) -> Vec<OrderItem<'_>> {
         self.order.items.iter().map(|item| OrderItem(item, self.order.id)).collect()
     }
 
     /// The sum of the line totals, before discounts.
-    async fn items_total(&self) -> Money {
+    fn items_total(&self) -> Money {
         Money(self.order.items_total.unwrap_or(self.order.subtotal))
     }
 
     /// The sum of the product and order discounts.
-    async fn discount_total(&self) -> Money {
+    fn discount_total(&self) -> Money {
         or_zero(self.order.discount_total, self.order.total.currency())
     }
 
     /// The sum of the shipping discounts, which `shippingTotal` already reflects.
-    async fn shipping_discount(&self) -> Money {
+    fn shipping_discount(&self) -> Money {
         or_zero(self.order.shipping_discount, self.order.total.currency())
     }
 
     /// The discounts, in the order in which they were applied.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn discounts(&self) -> Vec<AppliedDiscount> {
+    fn discounts(&self) -> Vec<AppliedDiscount> {
         self.order.discounts.iter().cloned().map(Into::into).collect()
     }
 
     /// One line per tax and rate; empty if no rate was recorded.
     #[graphql(complexity = "1 + 2 * child_complexity")]
-    async fn tax_lines(&self) -> Vec<TaxLine> {
+    fn tax_lines(&self) -> Vec<TaxLine> {
         self.order.tax_lines.iter().cloned().map(Into::into).collect()
     }
 
     /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
-    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+    fn shipping_method(&self) -> Option<ChosenShippingMethod> {
         self.order.shipping_method.clone().map(Into::into)
     }
 
     /// Whether any line item is shipped or picked up.
-    async fn requires_shipping(&self) -> bool {
+    fn requires_shipping(&self) -> bool {
         self.order.requires_shipping
     }
 
     /// The sum of the line totals, after product and order discounts.
-    async fn subtotal(&self) -> Money {
+    fn subtotal(&self) -> Money {
         Money(self.order.subtotal)
     }
 
     /// The shipping cost after discounts; zero if shipping was free.
-    async fn shipping_total(&self) -> Money {
+    fn shipping_total(&self) -> Money {
         Money(self.order.shipping_total)
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
-    async fn tax_total(&self) -> Money {
+    fn tax_total(&self) -> Money {
         Money(self.order.tax_total)
     }
 
     /// Tax included in the prices; zero if tax was added on top.
-    async fn included_tax(&self) -> Money {
+    fn included_tax(&self) -> Money {
         Money(self.order.included_tax.unwrap_or_else(|| events::Money::zero(self.order.total.currency())))
     }
 
     /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.order.total)
     }
 
     /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
-    async fn balance_due(&self) -> Money {
+    fn balance_due(&self) -> Money {
         Money(self.order.amount_due())
     }
 
@@ -290,14 +290,14 @@ impl Order {
     }
 
     /// The amount that gift cards pay.
-    async fn gift_card_total(&self) -> Money {
+    fn gift_card_total(&self) -> Money {
         or_zero(self.order.gift_card_total, self.order.total.currency())
     }
 
     /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
     /// gift_card (if gift cards cover the total), paid (as entered by staff), none, or a payment app's app_….
     /// Later releases may add methods.
-    async fn payment_method(&self) -> &str {
+    fn payment_method(&self) -> &str {
         self.order.payment_method_name()
     }
 
@@ -339,7 +339,7 @@ impl Order {
     }
 
     /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
-    async fn download_consent_at(&self) -> Option<DateTime> {
+    fn download_consent_at(&self) -> Option<DateTime> {
         self.order.download_consent_at.map(DateTime)
     }
 
@@ -354,48 +354,48 @@ impl Order {
     }
 
     /// Whether `editOrder` can add and remove units. A return can be exchanged later, too.
-    async fn editable(&self) -> bool {
+    fn editable(&self) -> bool {
         self.order.is_editable()
     }
 
     /// The shipping address.
-    async fn shipping_address(&self) -> Option<Address> {
+    fn shipping_address(&self) -> Option<Address> {
         self.order.shipping_address.clone().map(Address::from)
     }
 
     /// The billing address; null if the shopper gave none, or once it is erased.
-    async fn billing_address(&self) -> Option<Address> {
+    fn billing_address(&self) -> Option<Address> {
         self.order.billing_address.clone().map(Address::from)
     }
 
     /// A fingerprint of the shipping address. Pass it to `shipOrder` as `expectedAddressStamp` to detect a changed
     /// address.
-    async fn address_stamp(&self) -> Option<&str> {
+    fn address_stamp(&self) -> Option<&str> {
         self.order.address_stamp.as_deref()
     }
 
     /// The correlation id of the order's saga, which appears in every event and log line about the order.
-    async fn correlation_id(&self) -> ID {
+    fn correlation_id(&self) -> ID {
         self.order.correlation_id.to_string().into()
     }
 
     /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED or EXPIRED.
-    async fn failure_code(&self) -> Option<&str> {
+    fn failure_code(&self) -> Option<&str> {
         self.order.failure_code.as_deref()
     }
 
     /// Why the order failed, in words for the shopper.
-    async fn failure_reason(&self) -> Option<&str> {
+    fn failure_reason(&self) -> Option<&str> {
         self.order.failure_reason.as_deref()
     }
 
     /// Whether the order can still be cancelled; false once a parcel has left.
-    async fn cancellable(&self) -> bool {
+    fn cancellable(&self) -> bool {
         self.order.cancellable
     }
 
     /// The kind of payment method chosen at checkout.
-    async fn payment_method_kind(&self) -> PaymentMethodKind {
+    fn payment_method_kind(&self) -> PaymentMethodKind {
         self.order.payment_method_kind.into()
     }
 
@@ -405,12 +405,12 @@ impl Order {
     }
 
     /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
-    async fn payment_due_at(&self) -> Option<DateTime> {
+    fn payment_due_at(&self) -> Option<DateTime> {
         self.order.payment_due_at.map(DateTime)
     }
 
     /// How to pay; null unless a bank transfer is awaited.
-    async fn bank_transfer(&self) -> Option<BankTransferInstructions> {
+    fn bank_transfer(&self) -> Option<BankTransferInstructions> {
         self.order.bank_transfer.clone().map(Into::into)
     }
 
@@ -476,28 +476,28 @@ impl Order {
     }
 
     /// When the order was placed.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.order.created_at)
     }
 
     /// When the order last changed.
-    async fn updated_at(&self) -> DateTime {
+    fn updated_at(&self) -> DateTime {
         DateTime(self.order.updated_at)
     }
 
     /// When the order became SHIPPED, with no unit left to ship.
-    async fn shipped_at(&self) -> Option<DateTime> {
+    fn shipped_at(&self) -> Option<DateTime> {
         self.order.shipped_at.map(DateTime)
     }
 
     /// The tracking details of the newest parcel, if any were given.
     #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
-    async fn tracking(&self) -> Option<Tracking> {
+    fn tracking(&self) -> Option<Tracking> {
         self.order.tracking.clone().map(|it| Tracking::linked(it, self.order.shipping_address.as_ref()))
     }
 
     /// When the order was delivered.
-    async fn delivered_at(&self) -> Option<DateTime> {
+    fn delivered_at(&self) -> Option<DateTime> {
         self.order.delivered_at.map(DateTime)
     }
 
@@ -531,12 +531,12 @@ pub struct OrderItem<'a>(pub(crate) &'a orders_client::OrderItem, pub(crate) Ord
 #[Object]
 impl OrderItem<'_> {
     /// The line item's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.unwrap_or_else(|| OrderItemId::of(self.1, self.0.product_id)).to_string().into()
     }
 
     /// The product's id, even if the product is no longer in the catalogue.
-    async fn product_id(&self) -> ID {
+    fn product_id(&self) -> ID {
         self.0.product_id.to_string().into()
     }
 
@@ -547,43 +547,43 @@ impl OrderItem<'_> {
     }
 
     /// The product's name when it was ordered.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// The product's SKU when it was ordered; null in older orders.
-    async fn sku(&self) -> Option<&str> {
+    fn sku(&self) -> Option<&str> {
         self.0.sku.as_deref()
     }
 
     /// Whether the variant had files when it was ordered.
-    async fn download(&self) -> bool {
+    fn download(&self) -> bool {
         self.0.download
     }
 
     /// Whether each unit is a gift card.
-    async fn gift_card(&self) -> bool {
+    fn gift_card(&self) -> bool {
         self.0.gift_card
     }
 
     /// The id of the edit that added the line; null for a line of the checkout.
-    async fn edit_id(&self) -> Option<ID> {
+    fn edit_id(&self) -> Option<ID> {
         self.0.edit_id.map(Into::into)
     }
 
     /// The number of units.
-    async fn quantity(&self) -> u32 {
+    fn quantity(&self) -> u32 {
         self.0.quantity
     }
 
     /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.
-    async fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
+    fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
         let scope = Scope::of(ctx);
         product_inputs::details(&self.0.inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
     }
 
     /// Public metadata, sorted by key; at first that of the cart line. Erased with the address.
-    async fn metadata(&self) -> Vec<MetadataItem> {
+    fn metadata(&self) -> Vec<MetadataItem> {
         metadata::items(&self.0.metadata)
     }
 
@@ -596,83 +596,83 @@ impl OrderItem<'_> {
     }
 
     /// The number of units in fulfilments that are not cancelled.
-    async fn shipped_quantity(&self) -> u32 {
+    fn shipped_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().shipped
     }
 
     /// The number of units that can be shipped now; 0 until the order is confirmed.
-    async fn unshipped_quantity(&self) -> u32 {
+    fn unshipped_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().unshipped
     }
 
     /// The number of units that were cancelled by line before they shipped.
-    async fn cancelled_quantity(&self) -> u32 {
+    fn cancelled_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().cancelled
     }
 
     /// The number of units that were received back.
-    async fn returned_quantity(&self) -> u32 {
+    fn returned_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().returned
     }
 
     /// The number of units that were refunded by line or exchanged, including pending refunds.
-    async fn refunded_quantity(&self) -> u32 {
+    fn refunded_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().refunded
     }
 
     /// The number of units that `refundOrderItems` can refund now.
-    async fn refundable_quantity(&self) -> u32 {
+    fn refundable_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().refundable
     }
 
     /// The number of units that a new return can include.
-    async fn returnable_quantity(&self) -> u32 {
+    fn returnable_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().returnable
     }
 
     /// The number of units whose refund failed and has not been repeated.
-    async fn refund_failed_quantity(&self) -> u32 {
+    fn refund_failed_quantity(&self) -> u32 {
         self.0.units.unwrap_or_default().refund_failed
     }
 
     /// The price per unit when the order was placed.
-    async fn unit_price(&self) -> Money {
+    fn unit_price(&self) -> Money {
         Money(self.0.unit_price)
     }
 
     /// The struck-out price per unit at checkout, such as the regular price during a sale. Null if there was none, if
     /// the shop had no price lists, or if staff added the line.
-    async fn compare_at_price(&self) -> Option<Money> {
+    fn compare_at_price(&self) -> Option<Money> {
         self.0.compare_at_price.map(Money)
     }
 
     /// The unit price multiplied by the quantity, before discounts.
-    async fn line_total(&self) -> Money {
+    fn line_total(&self) -> Money {
         Money(self.0.line_total)
     }
 
     /// The line's share of the product and order discounts.
-    async fn discount(&self) -> Money {
+    fn discount(&self) -> Money {
         or_zero(self.0.discount, self.0.line_total.currency())
     }
 
     /// The tax in `total`.
-    async fn tax(&self) -> Money {
+    fn tax(&self) -> Money {
         or_zero(self.0.tax, self.0.line_total.currency())
     }
 
     /// The amount paid for the line: after discounts, including tax.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.0.total.unwrap_or(self.0.line_total))
     }
 
     /// The line's tax rate in percent, e.g. "19"; null if no rate was recorded.
-    async fn tax_percent(&self) -> Option<Decimal> {
+    fn tax_percent(&self) -> Option<Decimal> {
         self.0.tax_rate.as_ref().map(|rate| Decimal(rate.percent.to_string()))
     }
 
     /// Whether the product is shipped or picked up.
-    async fn requires_shipping(&self) -> bool {
+    fn requires_shipping(&self) -> bool {
         self.0.requires_shipping
     }
 }

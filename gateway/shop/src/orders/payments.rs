@@ -153,94 +153,94 @@ pub(crate) async fn name_of_method(
 #[Object]
 impl Payment {
     /// The payment's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The id of the payment's order.
-    async fn order_id(&self) -> ID {
+    fn order_id(&self) -> ID {
         self.0.order_id.to_string().into()
     }
 
     /// The number of the payment's order; null for a card token.
-    async fn order_number(&self) -> Option<&str> {
+    fn order_number(&self) -> Option<&str> {
         self.0.order_number.as_deref()
     }
 
     /// The payment's status.
-    async fn status(&self) -> PaymentStatus {
+    fn status(&self) -> PaymentStatus {
         self.0.status.into()
     }
 
     /// The amount requested.
-    async fn amount(&self) -> Money {
+    fn amount(&self) -> Money {
         Money(self.0.amount)
     }
 
     /// The amount captured.
-    async fn captured(&self) -> Money {
+    fn captured(&self) -> Money {
         Money(self.0.captured)
     }
 
     /// The amount refunded.
-    async fn refunded(&self) -> Money {
+    fn refunded(&self) -> Money {
         Money(self.0.refunded)
     }
 
     /// The payment method, e.g. hosted, paypal, gift_card or pm_card_visa.
-    async fn method(&self) -> &str {
+    fn method(&self) -> &str {
         &self.0.payment_method
     }
 
     /// The method's name for people, if it is PayPal or a payment app.
-    async fn method_name(&self) -> Option<&str> {
+    fn method_name(&self) -> Option<&str> {
         self.0.method_name()
     }
 
     /// The provider's name, e.g. stripe, paypal, gift_card or manual. For a payment app it equals `method`.
-    async fn provider(&self) -> &str {
+    fn provider(&self) -> &str {
         &self.0.provider
     }
 
     /// Payment method used: the provider's name for the method, e.g. sepa_debit, or the last four characters of a gift
     /// card's code.
-    async fn method_used(&self) -> Option<&str> {
+    fn method_used(&self) -> Option<&str> {
         self.0.method_used.as_deref()
     }
 
     /// Whether the result of a delayed method, such as a SEPA debit, is awaited.
-    async fn processing(&self) -> bool {
+    fn processing(&self) -> bool {
         self.0.processing
     }
 
     /// Whether this is a bank transfer or cash. `refundPayment` then only records a refund that staff made by hand.
-    async fn manual(&self) -> bool {
+    fn manual(&self) -> bool {
         self.0.is_manual()
     }
 
     /// The amount that staff must send back by hand: its PENDING refunds, or all that is not refunded
     /// once its order was cancelled or has expired.
-    async fn refund_due(&self) -> Option<Money> {
+    fn refund_due(&self) -> Option<Money> {
         self.0.refund_due.map(Money)
     }
 
     /// Machine-readable reason why the payment failed, e.g. PAYMENT_DECLINED.
-    async fn failure_code(&self) -> Option<&str> {
+    fn failure_code(&self) -> Option<&str> {
         self.0.failure_code.as_deref()
     }
 
     /// Why the payment failed, in words for the shopper.
-    async fn failure_reason(&self) -> Option<&str> {
+    fn failure_reason(&self) -> Option<&str> {
         self.0.failure_reason.as_deref()
     }
 
     /// The payment's refunds, including pending ones, oldest first.
-    async fn refunds(&self) -> Vec<Refund<'_>> {
+    fn refunds(&self) -> Vec<Refund<'_>> {
         self.0.refunds.iter().map(Refund).collect()
     }
 
     /// The payment's disputes, oldest first. Money that a dispute withdrew is also listed in `refunds`.
-    async fn disputes(&self) -> Vec<Dispute> {
+    fn disputes(&self) -> Vec<Dispute> {
         let shown = |dispute: &payments_client::Dispute| Dispute {
             reference: dispute.reference.clone(),
             amount: Money(dispute.amount),
@@ -252,28 +252,28 @@ impl Payment {
     }
 
     /// Reasons to review the payment before shipping its order; usually empty. `shipOrder` does not check them.
-    async fn flags(&self) -> Vec<PaymentFlag> {
+    fn flags(&self) -> Vec<PaymentFlag> {
         self.0.flags().into_iter().map(Into::into).collect()
     }
 
     /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only APPROVE_AGAIN.
-    async fn notices(&self) -> Vec<PaymentNotice> {
+    fn notices(&self) -> Vec<PaymentNotice> {
         self.0.notices.iter().copied().map(Into::into).collect()
     }
 
     /// The provider's code for why the payment is held or was refused, e.g. ECHECK; null without ORDERS_READ.
-    async fn provider_reason(&self) -> Option<&str> {
+    fn provider_reason(&self) -> Option<&str> {
         self.0.provider_reason.as_deref()
     }
 
     /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts, such as
     /// whole forints; null if they agree.
-    async fn rounding(&self) -> Option<Money> {
+    fn rounding(&self) -> Option<Money> {
         self.0.rounding.map(Money)
     }
 
     /// When the payment was requested.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 }
@@ -285,58 +285,58 @@ pub struct Refund<'a>(&'a payments_client::Refund);
 #[Object]
 impl Refund<'_> {
     /// The refund's id.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         self.0.id.to_string().into()
     }
 
     /// The refund's amount.
-    async fn amount(&self) -> Money {
+    fn amount(&self) -> Money {
         Money(self.0.amount)
     }
 
     /// PENDING until the provider has completed the refund, or staff have recorded that of a bank transfer; then
     /// SUCCEEDED. FAILED if nothing was refunded.
-    async fn status(&self) -> String {
+    fn status(&self) -> String {
         self.0.status.as_str().to_uppercase()
     }
 
     /// The reason for the refund; null without ORDERS_READ.
-    async fn reason(&self) -> Option<&str> {
+    fn reason(&self) -> Option<&str> {
         Some(self.0.reason.as_str()).filter(|reason| !reason.is_empty())
     }
 
     /// Why the refund failed; null without ORDERS_READ.
-    async fn failure_reason(&self) -> Option<&str> {
+    fn failure_reason(&self) -> Option<&str> {
         self.0.failure_reason.as_deref()
     }
 
     /// Whether an admin recorded this refund as made outside the shop. `takeBackRefund` can reverse such a refund.
-    async fn returned_elsewhere(&self) -> bool {
+    fn returned_elsewhere(&self) -> bool {
         self.0.returned_elsewhere
     }
 
     /// Whether it returns money that arrived beyond the order's total.
-    async fn overpayment(&self) -> bool {
+    fn overpayment(&self) -> bool {
         self.0.overpayment
     }
 
     /// Whether the amount went to a new gift card.
-    async fn store_credit(&self) -> bool {
+    fn store_credit(&self) -> bool {
         self.0.store_credit
     }
 
     /// Where the refund started.
-    async fn origin(&self) -> RefundOrigin {
+    fn origin(&self) -> RefundOrigin {
         self.0.origin.into()
     }
 
     /// Whether the refund's outcome is still unknown after several attempts. `resolveRefund` can resend or abandon it.
-    async fn stalled(&self) -> bool {
+    fn stalled(&self) -> bool {
         self.0.stalled
     }
 
     /// When the refund was requested.
-    async fn created_at(&self) -> DateTime {
+    fn created_at(&self) -> DateTime {
         DateTime(self.0.created_at)
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_graphql::{Context, ID, Result, Subscription};
+use async_graphql::{Adapter, Context, ID, Result, Subscription};
 use events::{OrderId, OrderStatus};
 use futures_util::stream;
 use futures_util::stream::Stream;
@@ -37,7 +37,7 @@ impl Subscriptions {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The order's id.")] order_id: ID,
-    ) -> Result<impl Stream<Item = Result<Order>> + use<>> {
+    ) -> Result<impl Stream<Item = Result<Adapter<Order>>> + use<>> {
         let scope = Scope::of(ctx).clone();
         scope.caller.authenticated().map_err(fault)?;
         let not_found = || Error::not_found("order_not_found", "order not found");
@@ -50,7 +50,7 @@ impl Subscriptions {
         Ok(stream::unfold(Some(subscriber), async |subscriber| {
             let mut subscriber = subscriber?;
             match subscriber.next().await.transpose() {
-                Some(Ok(order)) => Some((Ok(order), Some(subscriber))),
+                Some(Ok(order)) => Some((Ok(Adapter(order)), Some(subscriber))),
                 Some(Err(error)) => Some((Err(fault(error)), None)),
                 None => None,
             }

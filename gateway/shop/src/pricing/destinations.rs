@@ -19,79 +19,79 @@ pub struct Destination(pub cart_client::Destination);
 #[Object]
 impl Destination {
     /// ISO 3166-1 alpha-2 country code, e.g. DE; null for the rest of the world.
-    async fn country_code(&self) -> Option<String> {
+    fn country_code(&self) -> Option<String> {
         let region = self.0.country_code;
         (region != Region::Elsewhere).then(|| region.to_string())
     }
 
     /// The id that the countries of one zone share; null unless `setDestinations` saved the country.
-    async fn zone_id(&self) -> Option<ID> {
+    fn zone_id(&self) -> Option<ID> {
         self.0.zone_id.map(|id| id.to_string().into())
     }
 
     /// The name of the zone of many countries; null if it has none.
-    async fn zone_name(&self) -> Option<&str> {
+    fn zone_name(&self) -> Option<&str> {
         self.0.zone_name.as_deref()
     }
 
     /// The shipping rate. The zone applies to carts in this currency. One in the shop's currency is also converted for
     /// other carts.
-    async fn shipping(&self) -> Money {
+    fn shipping(&self) -> Money {
         Money(self.0.rate.shipping)
     }
 
     /// Whether the default method adds prices per item or shipping class to `shipping`.
-    async fn has_surcharges(&self) -> bool {
+    fn has_surcharges(&self) -> bool {
         self.0.has_surcharges
     }
 
     /// The minimum subtotal for free shipping; null if there is no such threshold.
-    async fn free_from(&self) -> Option<Money> {
+    fn free_from(&self) -> Option<Money> {
         self.0.rate.free_from.map(Money)
     }
 
     /// The tax rate in percent, e.g. "19".
-    async fn tax_percent(&self) -> Decimal {
+    fn tax_percent(&self) -> Decimal {
         Decimal(self.0.rate.tax_percent.to_string())
     }
 
     /// Whether `taxPercent`, or a tax rate that applies somewhere in the zone, is above 0.
-    async fn charges_tax(&self) -> bool {
+    fn charges_tax(&self) -> bool {
         self.0.rate.tax_percent != Percent::ZERO || self.0.taxed_by_rates
     }
 
     /// Whether prices include tax. If false, tax is added to the prices and to shipping.
-    async fn tax_included(&self) -> bool {
+    fn tax_included(&self) -> bool {
         self.0.rate.tax_included
     }
 
     /// How shipping is taxed.
-    async fn shipping_tax(&self) -> ShippingTax {
+    fn shipping_tax(&self) -> ShippingTax {
         self.0.rate.shipping_tax.unwrap_or_default().into()
     }
 
     /// Whether tax is added to shipping prices although `taxIncluded` is true.
-    async fn shipping_excludes_tax(&self) -> bool {
+    fn shipping_excludes_tax(&self) -> bool {
         self.0.rate.shipping_excludes_tax == Some(true)
     }
 
     /// The tax class whose rate all shipping has, unless it is UNTAXED; null if the goods decide the rate.
-    async fn shipping_tax_class(&self) -> Option<&str> {
+    fn shipping_tax_class(&self) -> Option<&str> {
         self.0.rate.shipping_tax_class.as_deref()
     }
 
     /// Why `taxPercent` is 0; null if it is above 0, or no reason is recorded.
-    async fn tax_category(&self) -> Option<TaxCategory> {
+    fn tax_category(&self) -> Option<TaxCategory> {
         self.0.rate.tax_category.map(Into::into)
     }
 
     /// The legal reason for charging no tax, which invoices state.
-    async fn exemption_reason(&self) -> Option<&str> {
+    fn exemption_reason(&self) -> Option<&str> {
         self.0.rate.exemption_reason.as_deref()
     }
 
     /// When the zone was last updated.
-    async fn updated_at(&self) -> DateTime {
+    fn updated_at(&self) -> DateTime {
         DateTime(self.0.updated_at)
     }
 }
@@ -119,7 +119,10 @@ impl DestinationQueries {
     async fn destinations(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default, desc = "Whether to append the zones that serve other currencies, with converted amounts.")]
+        #[graphql(
+            default = false,
+            desc = "Whether to append the zones that serve other currencies, with converted amounts."
+        )]
         converted: bool,
     ) -> Result<Vec<Destination>> {
         let scope = Scope::of(ctx);

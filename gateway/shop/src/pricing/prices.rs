@@ -52,7 +52,7 @@ pub struct AppliedDiscount {
 #[ComplexObject]
 impl AppliedDiscount {
     /// The name shown to the shopper; null if the shop gave none.
-    async fn name(&self, ctx: &Context<'_>) -> Option<String> {
+    fn name(&self, ctx: &Context<'_>) -> Option<String> {
         translated_name(ctx, self.name.as_deref())
     }
 }
@@ -94,12 +94,12 @@ pub struct TaxLine {
 #[ComplexObject]
 impl TaxLine {
     /// The name of the tax, e.g. VAT; null if the shop gave none.
-    async fn name(&self, ctx: &Context<'_>) -> Option<String> {
+    fn name(&self, ctx: &Context<'_>) -> Option<String> {
         translated_name(ctx, self.name.as_deref())
     }
 
     /// The legal reason for an exemption.
-    async fn exemption_reason(&self, ctx: &Context<'_>) -> Option<String> {
+    fn exemption_reason(&self, ctx: &Context<'_>) -> Option<String> {
         translated_name(ctx, self.exemption_reason.as_deref())
     }
 }

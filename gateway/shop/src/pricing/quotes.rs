@@ -31,68 +31,68 @@ impl Charges {
 #[Object]
 impl Charges {
     /// The sum of the line items before discounts.
-    async fn items_total(&self) -> Money {
+    fn items_total(&self) -> Money {
         self.amount(|breakdown| breakdown.items_total, self.cart_total)
     }
 
     /// The sum of the product and order discounts.
-    async fn discount_total(&self) -> Money {
+    fn discount_total(&self) -> Money {
         self.amount(|breakdown| breakdown.discount_total, self.zero())
     }
 
     /// The sum of the line items after discounts: itemsTotal minus discountTotal.
-    async fn subtotal(&self) -> Money {
+    fn subtotal(&self) -> Money {
         self.amount(|breakdown| breakdown.subtotal, self.cart_total)
     }
 
     /// The sum of the shipping discounts.
-    async fn shipping_discount(&self) -> Money {
+    fn shipping_discount(&self) -> Money {
         self.amount(|breakdown| breakdown.shipping_discount, self.zero())
     }
 
     /// The shipping cost after shipping discounts; zero if shipping is free.
-    async fn shipping_total(&self) -> Money {
+    fn shipping_total(&self) -> Money {
         Money(self.quote.charges.shipping_total)
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
-    async fn tax_total(&self) -> Money {
+    fn tax_total(&self) -> Money {
         Money(self.quote.charges.tax_total)
     }
 
     /// Tax included in the prices; zero if tax is added on top.
-    async fn included_tax(&self) -> Money {
+    fn included_tax(&self) -> Money {
         Money(self.quote.charges.included_tax)
     }
 
     /// The amount to pay: subtotal, shipping and added tax. Pass it to `checkout` as `expectedTotal`.
-    async fn total(&self) -> Money {
+    fn total(&self) -> Money {
         Money(self.quote.total)
     }
 
     /// The discounts, in the order in which they apply.
-    async fn discounts(&self) -> Vec<AppliedDiscount> {
+    fn discounts(&self) -> Vec<AppliedDiscount> {
         self.quote.breakdown.iter().flat_map(|it| &it.discounts).cloned().map(AppliedDiscount::from).collect()
     }
 
     /// The effect of the cart's discount codes at this address, in the order in which they were entered.
-    async fn discount_codes(&self) -> Vec<CartDiscountCode> {
+    fn discount_codes(&self) -> Vec<CartDiscountCode> {
         self.quote.discount_codes.iter().cloned().map(CartDiscountCode::from).collect()
     }
 
     /// One line per tax and rate; empty if the shop has no shipping zones.
-    async fn tax_lines(&self) -> Vec<TaxLine> {
+    fn tax_lines(&self) -> Vec<TaxLine> {
         let taxes = self.quote.breakdown.iter().flat_map(|it| events::TaxLine::per_tax(&it.tax_lines));
         taxes.map(TaxLine::from).collect()
     }
 
     /// The shipping method; null if nothing is shipped, or for a default method without a name or other details.
-    async fn shipping_method(&self) -> Option<ChosenShippingMethod> {
+    fn shipping_method(&self) -> Option<ChosenShippingMethod> {
         self.quote.breakdown.as_ref().and_then(|it| it.shipping_method.clone()).map(ChosenShippingMethod::from)
     }
 
     /// The price of each line item, in the cart's order.
-    async fn lines(&self) -> Vec<ChargedLine> {
+    fn lines(&self) -> Vec<ChargedLine> {
         let Some(price) = &self.quote.breakdown else { return Vec::new() };
         self.quote.item_ids.iter().zip(&price.lines).map(|(id, line)| ChargedLine::new(*id, line, price)).collect()
     }

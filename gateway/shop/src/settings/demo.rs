@@ -4,10 +4,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_graphql::{Context, Object, Result};
+use cache::{Bounds, MemoryCache};
 use events::UserId;
 use futures_util::future::BoxFuture;
 use messaging::Poison;
-use moka::future::Cache;
 use service::{Caller, Error, Permission};
 
 use crate::accounts::user::Role;
@@ -23,13 +23,13 @@ pub struct Demo {
     logins: Vec<DemoLogin>,
     poison: SendPoison,
     /// Sent messages by admin and idempotency key. Kept only in memory, since nothing depends on them.
-    sent: Cache<(UserId, String), Poison>,
+    sent: MemoryCache<(UserId, String), Poison>,
 }
 
 impl Demo {
     /// Creates the demo features from the public logins and a function that sends a poison message.
     pub fn new(logins: Vec<DemoLogin>, poison: SendPoison) -> Arc<Demo> {
-        let sent = Cache::builder().max_capacity(MOST_KEYS).time_to_live(KEPT).build();
+        let sent = MemoryCache::new(Bounds::of(MOST_KEYS).aged(KEPT));
         Arc::new(Demo { logins, poison, sent })
     }
 
@@ -40,10 +40,9 @@ impl Demo {
         self.sent
             // Spawned, so that a client that disconnects and retries does not send a second message.
             .try_get_with((admin, key.as_str().to_owned()), async {
-                tokio::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
+                erased::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
             })
             .await
-            .map_err(Arc::unwrap_or_clone)
     }
 }
 
@@ -74,7 +73,7 @@ pub struct DemoQueries;
 #[Object]
 impl DemoQueries {
     /// The shop's demo features; null unless it runs with demo data and is not live.
-    async fn demo(&self, ctx: &Context<'_>) -> Option<Arc<Demo>> {
+    fn demo(&self, ctx: &Context<'_>) -> Option<Arc<Demo>> {
         offered(Scope::of(ctx)).cloned()
     }
 }
@@ -83,7 +82,7 @@ impl DemoQueries {
 #[Object]
 impl Demo {
     /// Public logins for the demo accounts.
-    async fn logins(&self) -> &[DemoLogin] {
+    fn logins(&self) -> &[DemoLogin] {
         &self.logins
     }
 }
@@ -92,17 +91,17 @@ impl Demo {
 #[Object]
 impl DemoLogin {
     /// The account's email address.
-    async fn email(&self) -> &str {
+    fn email(&self) -> &str {
         &self.email
     }
 
     /// The account's password.
-    async fn password(&self) -> &str {
+    fn password(&self) -> &str {
         &self.password
     }
 
     /// The account's role.
-    async fn role(&self) -> Role {
+    fn role(&self) -> Role {
         self.role.into()
     }
 }

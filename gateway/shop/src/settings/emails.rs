@@ -12,10 +12,10 @@ pub struct EmailText {
     /// The language tag, e.g. en.
     language: String,
     /// The subject, up to 150 characters; empty for the template's.
-    #[graphql(default)]
+    #[graphql(default = "")]
     subject: String,
     /// The text in place of the greeting, up to 2,000 characters; empty for the template's.
-    #[graphql(default)]
+    #[graphql(default = "")]
     opening: String,
 }
 

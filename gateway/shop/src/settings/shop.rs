@@ -16,12 +16,12 @@ pub struct ShopQueries;
 #[Object]
 impl ShopQueries {
     /// The shop's settings. With several gateways, a change can take a second to appear.
-    async fn shop(&self, ctx: &Context<'_>) -> ShopType {
+    fn shop(&self, ctx: &Context<'_>) -> ShopType {
         ShopType(translated_shop(Scope::of(ctx)))
     }
 
     /// The custom fields that checkout asks for, translated. Set their values with `updateCartMetadata`.
-    async fn checkout_fields(&self, ctx: &Context<'_>) -> Vec<FieldDefinition> {
+    fn checkout_fields(&self, ctx: &Context<'_>) -> Vec<FieldDefinition> {
         let (shop, language) = (Scope::of(ctx).shop(), Scope::of(ctx).caller.language);
         let asked = shop.fields.iter().filter(|field| field.ask_at_checkout);
         asked.map(|field| FieldDefinition::new(&shop, language, field)).collect()

@@ -23,95 +23,95 @@ pub struct ShopType(pub Arc<Shop>);
 #[Object(name = "Shop")]
 impl ShopType {
     /// A constant id, for client caches.
-    async fn id(&self) -> ID {
+    fn id(&self) -> ID {
         ID::from("shop")
     }
 
     /// The number of changes so far. Pass it to `updateShop` as `expectedRevision`.
-    async fn revision(&self) -> i64 {
+    fn revision(&self) -> i64 {
         self.0.revision
     }
 
     /// The shop's name.
-    async fn name(&self) -> &str {
+    fn name(&self) -> &str {
         &self.0.name
     }
 
     /// Whether the shop takes real money. A live shop refuses the test provider and the demo logins.
-    async fn live(&self) -> bool {
+    fn live(&self) -> bool {
         self.0.live
     }
 
     /// Whether this is a demo shop that is not live and still has its demo data.
-    async fn demo(&self, ctx: &Context<'_>) -> bool {
+    fn demo(&self, ctx: &Context<'_>) -> bool {
         Scope::of(ctx).demo.is_some() && !self.0.live && !self.0.demo_removed
     }
 
     /// The logo's URL.
-    async fn logo_url(&self) -> Option<&str> {
+    fn logo_url(&self) -> Option<&str> {
         self.0.logo_url.as_deref()
     }
 
     /// The accent colour, e.g. #1a7f5a.
-    async fn accent_color(&self) -> Option<&str> {
+    fn accent_color(&self) -> Option<&str> {
         self.0.accent_color.as_deref()
     }
 
     /// The business that runs the shop.
-    async fn seller(&self) -> SellerType<'_> {
+    fn seller(&self) -> SellerType<'_> {
         SellerType(&self.0.seller)
     }
 
     /// The default currency, as an ISO 4217 code. Products in other currencies still sell.
-    async fn currency(&self) -> &str {
+    fn currency(&self) -> &str {
         self.0.currency.code()
     }
 
     /// The languages of the storefront and emails. The first is the default.
-    async fn languages(&self) -> Vec<&str> {
+    fn languages(&self) -> Vec<&str> {
         self.0.languages.iter().map(|language| language.as_str()).collect()
     }
 
     /// The locale for amounts and dates, e.g. en-US; null to follow the shopper's language.
-    async fn locale(&self) -> Option<&str> {
+    fn locale(&self) -> Option<&str> {
         self.0.locale.as_deref()
     }
 
     /// The IANA time zone of reports and emails, e.g. America/New_York.
-    async fn time_zone(&self) -> &str {
+    fn time_zone(&self) -> &str {
         self.0.time_zone.name()
     }
 
     /// The storefront's appearance.
-    async fn theme(&self) -> Theme {
+    fn theme(&self) -> Theme {
         self.0.theme.clone().into()
     }
 
     /// The page that hides the storefront from the public.
-    async fn password_page(&self) -> PasswordPage<'_> {
+    fn password_page(&self) -> PasswordPage<'_> {
         PasswordPage(&self.0.password_page)
     }
 
     /// The analytics and advertising providers.
-    async fn tracking(&self) -> TrackingSettings {
+    fn tracking(&self) -> TrackingSettings {
         let shop_settings::TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain } =
             self.0.tracking.clone();
         TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain }
     }
 
     /// The filters and tags that the storefront shows.
-    async fn filters(&self) -> FilterSettings {
+    fn filters(&self) -> FilterSettings {
         let shop_settings::FilterSettings { limit_tags, tags, hidden } = self.0.filters.clone();
         FilterSettings { limit_tags, tags, hidden }
     }
 
     /// The content of the home page's default sections, which apply until `saveSections` publishes others.
-    async fn home(&self) -> HomeType<'_> {
+    fn home(&self) -> HomeType<'_> {
         HomeType(&self.0.home)
     }
 
     /// The settings for payment by bank transfer.
-    async fn bank_transfer(&self) -> BankTransferType<'_> {
+    fn bank_transfer(&self) -> BankTransferType<'_> {
         BankTransferType(&self.0.bank_transfer)
     }
 
@@ -124,97 +124,97 @@ impl ShopType {
     }
 
     /// The settings for cash on delivery.
-    async fn cash_on_delivery(&self) -> CashOnDeliverySettings {
+    fn cash_on_delivery(&self) -> CashOnDeliverySettings {
         let CashOnDelivery { enabled, country_codes, max_total } = self.0.cash_on_delivery.clone();
         CashOnDeliverySettings { enabled, country_codes, max_total: max_total.map(Money) }
     }
 
     /// Whether shoppers who collect their order can pay then.
-    async fn pay_at_pickup(&self) -> bool {
+    fn pay_at_pickup(&self) -> bool {
         self.0.pay_at_pickup
     }
 
     /// The reminders that shoppers can ask for.
-    async fn reminders(&self) -> ReminderSettings {
+    fn reminders(&self) -> ReminderSettings {
         let shop_settings::ReminderSettings { abandoned_checkout, delay_minutes, back_in_stock } = self.0.reminders;
         ReminderSettings { abandoned_checkout, delay_minutes: delay_minutes.into(), back_in_stock }
     }
 
     /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
-    async fn stripe_dashboard_methods(&self) -> bool {
+    fn stripe_dashboard_methods(&self) -> bool {
         self.0.stripe_dashboard_methods
     }
 
     /// Whether the storefront offers the withdrawal form.
-    async fn withdrawal_form(&self) -> bool {
+    fn withdrawal_form(&self) -> bool {
         self.0.withdrawal_form
     }
 
     /// Whether the checkout accepts EU VAT IDs, and charges no VAT to businesses in other member states.
-    async fn reverse_charge(&self) -> bool {
+    fn reverse_charge(&self) -> bool {
         self.0.reverse_charge
     }
 
     /// Whether consumers in other EU states pay the seller's VAT rates, which is allowed up to 10,000 EUR a year.
-    async fn home_vat(&self) -> bool {
+    fn home_vat(&self) -> bool {
         self.0.home_vat
     }
 
     /// Whether prices that include tax lose the seller's rate and get the buyer's, so that net prices are the same everywhere.
-    async fn same_net_prices(&self) -> bool {
+    fn same_net_prices(&self) -> bool {
         self.0.same_net_prices
     }
 
     /// Product reviews.
-    async fn reviews(&self) -> ReviewSettings {
+    fn reviews(&self) -> ReviewSettings {
         let shop_settings::ReviewSettings { enabled, invite, invitation_days } = self.0.reviews;
         ReviewSettings { enabled, invite: invite.into(), invitation_days }
     }
 
     /// The settings for returns.
-    async fn returns(&self) -> ReturnSettingsType<'_> {
+    fn returns(&self) -> ReturnSettingsType<'_> {
         ReturnSettingsType(&self.0.returns)
     }
 
     /// The settings for invoices and credit notes.
-    async fn invoices(&self) -> InvoiceSettingsType<'_> {
+    fn invoices(&self) -> InvoiceSettingsType<'_> {
         InvoiceSettingsType(&self.0)
     }
 
     /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
-    async fn max_open_orders(&self) -> u32 {
+    fn max_open_orders(&self) -> u32 {
         self.0.max_open_orders
     }
 
     /// The lowest `Cart.subtotal` that checkout accepts; null for no minimum. In other currencies it is converted.
-    async fn minimum_order_value(&self) -> Option<Money> {
+    fn minimum_order_value(&self) -> Option<Money> {
         self.0.minimum_order_value.map(Money)
     }
 
     /// The stock level at or below which the console lists a variant as low.
-    async fn low_stock_threshold(&self) -> u32 {
+    fn low_stock_threshold(&self) -> u32 {
         self.0.low_stock_threshold
     }
 
     /// Groups of words or phrases that find the same products, such as "sofa, couch".
-    async fn search_synonyms(&self) -> &[String] {
+    fn search_synonyms(&self) -> &[String] {
         &self.0.search_synonyms
     }
 
     /// The estimated number of days until a backorder ships; 14 by default.
-    async fn backorder_days(&self) -> u32 {
+    fn backorder_days(&self) -> u32 {
         self.0.backorder_days()
     }
 
     /// The customer emails that the merchant has reworded (SETTINGS_READ).
-    async fn email_texts(&self, ctx: &Context<'_>) -> Option<Vec<EmailText>> {
+    fn email_texts(&self, ctx: &Context<'_>) -> Option<Vec<EmailText>> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead))?;
         Some(self.0.email_texts.iter().cloned().map(EmailText::from).collect())
     }
 
     /// The addresses that get an email for each new order and withdrawal (SETTINGS_READ). If empty, the seller's is
     /// used.
-    async fn notification_emails(&self, ctx: &Context<'_>) -> Option<&Vec<String>> {
+    fn notification_emails(&self, ctx: &Context<'_>) -> Option<&Vec<String>> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead).map(|_| &self.0.notification_emails))
     }
 }
@@ -226,42 +226,42 @@ pub struct SellerType<'a>(&'a Seller);
 #[Object(name = "Seller")]
 impl SellerType<'_> {
     /// Legal name.
-    async fn company(&self) -> Option<&str> {
+    fn company(&self) -> Option<&str> {
         self.0.company.as_deref()
     }
 
     /// Street and house number.
-    async fn line1(&self) -> Option<&str> {
+    fn line1(&self) -> Option<&str> {
         self.0.line1.as_deref()
     }
 
     /// Second address line.
-    async fn line2(&self) -> Option<&str> {
+    fn line2(&self) -> Option<&str> {
         self.0.line2.as_deref()
     }
 
     /// City or town.
-    async fn city(&self) -> Option<&str> {
+    fn city(&self) -> Option<&str> {
         self.0.city.as_deref()
     }
 
     /// State or province, e.g. OR.
-    async fn region_code(&self) -> Option<&str> {
+    fn region_code(&self) -> Option<&str> {
         self.0.region_code.as_deref()
     }
 
     /// Postal code.
-    async fn postal_code(&self) -> Option<&str> {
+    fn postal_code(&self) -> Option<&str> {
         self.0.postal_code.as_deref()
     }
 
     /// ISO 3166-1 alpha-2 country code.
-    async fn country_code(&self) -> Option<&str> {
+    fn country_code(&self) -> Option<&str> {
         self.0.country_code.as_deref()
     }
 
     /// The legal name and the address in its country's layout, without the country's name.
-    async fn formatted(&self) -> Vec<String> {
+    fn formatted(&self) -> Vec<String> {
         addresses::format(&addresses::Parts {
             name: "",
             company: self.0.company.as_deref().unwrap_or_default(),
@@ -275,22 +275,22 @@ impl SellerType<'_> {
     }
 
     /// Contact email address.
-    async fn email(&self) -> Option<&str> {
+    fn email(&self) -> Option<&str> {
         self.0.email.as_deref()
     }
 
     /// Contact phone number.
-    async fn phone(&self) -> Option<&str> {
+    fn phone(&self) -> Option<&str> {
         self.0.phone.as_deref()
     }
 
     /// VAT or tax number.
-    async fn vat_id(&self) -> Option<&str> {
+    fn vat_id(&self) -> Option<&str> {
         self.0.vat_id.as_deref()
     }
 
     /// Entry in a company register.
-    async fn registration(&self) -> Option<&str> {
+    fn registration(&self) -> Option<&str> {
         self.0.registration.as_deref()
     }
 }
@@ -302,27 +302,27 @@ pub struct HomeType<'a>(&'a Home);
 #[Object(name = "HomePage")]
 impl HomeType<'_> {
     /// The headline.
-    async fn headline(&self) -> Option<&str> {
+    fn headline(&self) -> Option<&str> {
         self.0.headline.as_deref()
     }
 
     /// The text below the headline.
-    async fn text(&self) -> Option<&str> {
+    fn text(&self) -> Option<&str> {
         self.0.text.as_deref()
     }
 
     /// The image's URL.
-    async fn image_url(&self) -> Option<&str> {
+    fn image_url(&self) -> Option<&str> {
         self.0.image_url.as_deref()
     }
 
     /// The ids of the featured categories, in order. They may include deleted ones.
-    async fn featured_category_ids(&self) -> Vec<ID> {
+    fn featured_category_ids(&self) -> Vec<ID> {
         self.0.featured_category_ids.iter().map(ID::from).collect()
     }
 
     /// The ids of the featured products, in order. They may include deleted ones.
-    async fn featured_product_ids(&self) -> Vec<ID> {
+    fn featured_product_ids(&self) -> Vec<ID> {
         self.0.featured_product_ids.iter().map(ID::from).collect()
     }
 }
@@ -366,17 +366,17 @@ pub struct BankTransferType<'a>(&'a BankTransfer);
 #[Object(name = "BankTransferSettings")]
 impl BankTransferType<'_> {
     /// Whether checkout offers bank transfer.
-    async fn enabled(&self) -> bool {
+    fn enabled(&self) -> bool {
         self.0.enabled
     }
 
     /// The number of days that stock stays reserved for an unpaid order.
-    async fn days(&self) -> u32 {
+    fn days(&self) -> u32 {
         self.0.days
     }
 
     /// The bank account and other instructions (SETTINGS_READ). Shoppers see them on their order.
-    async fn instructions(&self, ctx: &Context<'_>) -> Option<&str> {
+    fn instructions(&self, ctx: &Context<'_>) -> Option<&str> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead).map(|_| self.0.instructions.as_str()))
     }
 }
@@ -389,12 +389,12 @@ pub struct ReturnSettingsType<'a>(&'a ReturnSettings);
 impl ReturnSettingsType<'_> {
     /// The number of days after delivery, or else after the last parcel, in which a shopper can request a return.
     /// 0 turns requests off.
-    async fn days(&self) -> u32 {
+    fn days(&self) -> u32 {
         self.0.days
     }
 
     /// Instructions for sending items back. The approval email includes this text.
-    async fn instructions(&self) -> &str {
+    fn instructions(&self) -> &str {
         &self.0.instructions
     }
 }
@@ -418,32 +418,32 @@ pub struct InvoiceSettingsType<'a>(&'a Shop);
 #[Object(name = "InvoiceSettings")]
 impl InvoiceSettingsType<'_> {
     /// When an order gets its invoice.
-    async fn timing(&self) -> InvoiceTiming {
+    fn timing(&self) -> InvoiceTiming {
         self.0.invoices.timing.into()
     }
 
     /// The start of invoice numbers, e.g. INV for INV-2026-000001.
-    async fn invoice_prefix(&self) -> &str {
+    fn invoice_prefix(&self) -> &str {
         &self.0.invoices.invoice_prefix
     }
 
     /// The start of credit note numbers, e.g. CN for CN-2026-000001.
-    async fn credit_note_prefix(&self) -> &str {
+    fn credit_note_prefix(&self) -> &str {
         &self.0.invoices.credit_note_prefix
     }
 
     /// The closing text of each document.
-    async fn footer(&self) -> Option<&str> {
+    fn footer(&self) -> Option<&str> {
         self.0.invoices.footer.as_deref()
     }
 
     /// Whether new orders get an invoice: no seller field is missing, and `timing` is not NEVER.
-    async fn active(&self) -> bool {
+    fn active(&self) -> bool {
         self.0.issues_invoices()
     }
 
     /// The fields of `Seller` that invoices need and that are not set: company, line1, city, countryCode or vatId.
-    async fn missing_seller_fields(&self) -> Vec<&str> {
+    fn missing_seller_fields(&self) -> Vec<&str> {
         self.0.seller.missing_for_invoices()
     }
 }

@@ -42,7 +42,7 @@ pub async fn of(scope: &Scope, query: &LayoutQuery) -> Result<Vec<RenderedSectio
 }
 
 async fn of_demo(scope: &Scope) -> Result<Vec<RenderedSection>, Error> {
-    let samples: Vec<Sample> = serde_json::from_str(include_str!("demo_sections.json")).map_err(Error::internal)?;
+    let samples: Vec<Sample> = json::from_str(include_str!("demo_sections.json")).map_err(Error::internal)?;
     let mut sections = Vec::new();
     for Sample { mut section, html, category } in samples {
         if let Some(slug) = category {

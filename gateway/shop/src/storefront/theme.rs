@@ -61,17 +61,17 @@ pub struct PasswordPage<'a>(pub &'a shop_settings::PasswordPage);
 #[Object]
 impl PasswordPage<'_> {
     /// Whether visitors need the password. Without it, requests for the catalogue fail with STOREFRONT_LOCKED.
-    async fn enabled(&self) -> bool {
+    fn enabled(&self) -> bool {
         self.0.enabled
     }
 
     /// The text for visitors.
-    async fn message(&self) -> Option<&str> {
+    fn message(&self) -> Option<&str> {
         self.0.message.as_deref()
     }
 
     /// The password (SETTINGS_READ).
-    async fn password(&self, ctx: &Context<'_>) -> Option<&str> {
+    fn password(&self, ctx: &Context<'_>) -> Option<&str> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead)).and(self.0.password.as_deref())
     }
 }

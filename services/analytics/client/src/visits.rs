@@ -3,10 +3,10 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use events::OrderId;
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use shop_settings::rules;
-use utoipa::ToSchema;
 
 use crate::{AnalyticsClient, ReportQuery};
 

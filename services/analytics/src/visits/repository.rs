@@ -85,5 +85,5 @@ pub async fn missing_paths(db: &Connection) -> Result<Vec<MissingPath>, Error> {
 }
 
 fn source(row: &Row) -> Result<VisitSource, Error> {
-    serde_json::from_value(row.get("source")).map_err(Error::internal)
+    json::from_value(row.get("source")).map_err(Error::internal)
 }

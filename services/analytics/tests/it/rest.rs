@@ -17,7 +17,7 @@ fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
 #[tokio::test]
 async fn reports_are_for_admins() {
     let world = World::new().await;
-    let (router, _openapi) = analytics::api(world.analytics.clone()).into_parts();
+    let router = analytics::api(world.analytics.clone()).into_router();
     let router = app(router, AppConfig::new(analytics::SERVICE, world.keys.clone()));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let client = AnalyticsClient::http(&format!("http://{}", listener.local_addr().unwrap())).unwrap();

@@ -8,9 +8,9 @@ use events::{
     Address, CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory,
 };
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Error;
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::quotes::CodeStatus;

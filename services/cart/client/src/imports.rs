@@ -1,10 +1,10 @@
 //! Discounts from another shop, and their uses there (ADR 64).
 
 use chrono::{DateTime, Utc};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::CartClient;
 use crate::discounts::DiscountTerms;

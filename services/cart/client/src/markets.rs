@@ -2,9 +2,9 @@
 
 use events::{CartId, Currency, Percent};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{Cart, CartClient, Destination, DestinationList};
 

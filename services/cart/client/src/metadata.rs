@@ -1,9 +1,9 @@
 //! Metadata of carts and their lines.
 
 use events::{CartId, CartItemId, MetadataChange, MetadataWithLines, ProductId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::markets::MarketChoice;
 use crate::{Cart, CartClient, ListCarts};

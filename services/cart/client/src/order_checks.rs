@@ -5,9 +5,9 @@ use events::{
     PricedLine, ProductId, StaffLine, UserId,
 };
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{CartClient, SendTo};
 

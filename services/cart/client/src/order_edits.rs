@@ -6,9 +6,9 @@ use events::{
     ShippingMethodId,
 };
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::CartClient;
 use crate::order_checks::OrderSummary;
@@ -20,7 +20,6 @@ use crate::taxes::Place;
 #[garde(allow_unvalidated)]
 pub struct EditTerms {
     /// The order's market, customer group and percentage discounts.
-    #[serde(deserialize_with = "service::extract::object")]
     #[garde(dive)]
     pub context: PricingContext,
     /// True if the order did not record the eligible products of its discounts, so that today's apply.
@@ -176,10 +175,10 @@ mod tests {
 
     #[test]
     fn the_context_must_be_an_object() {
-        let read = |context| serde_json::from_str::<EditTerms>(&format!(r#"{{"context": {context}, "variants": []}}"#));
+        let read = |context| json::from_str::<EditTerms>(&format!(r#"{{"context": {context}, "variants": []}}"#));
         assert!(read(r#"{"home_vat": true}"#).unwrap().context.home_vat);
         for list in ["[]", "[[]]"] {
-            assert!(read(list).unwrap_err().to_string().contains("expected an object"));
+            assert!(read(list).unwrap_err().to_string().contains("invalid type: sequence"));
         }
     }
 }

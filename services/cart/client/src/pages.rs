@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::CartClient;

@@ -2,10 +2,10 @@
 
 use chrono::{DateTime, Datelike, Utc};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use shop_settings::rules;
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::CartClient;

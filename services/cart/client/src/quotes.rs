@@ -1,9 +1,9 @@
 //! Prices of carts before the address is complete: their discounts, and their shipping options.
 
 use events::{AppliedDiscount, CartId, Money, OrderId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::shipping::ShippingMethod;
 use crate::{CartClient, ListCarts, Quote, SendTo};

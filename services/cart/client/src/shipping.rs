@@ -1,9 +1,9 @@
 //! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
 
 use events::{Money, MoneyError, ShippingMethodId, tax_class_key};
+use openapi::ToSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::taxes::Place;
 use crate::{CartClient, Region};

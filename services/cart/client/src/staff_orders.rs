@@ -5,9 +5,9 @@ use events::{
     OrderId, Percent, PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
 };
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::CartClient;
 use crate::shipping::ShippingMethod;

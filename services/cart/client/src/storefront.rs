@@ -2,10 +2,10 @@
 
 use events::{CategoryId, ProductGroupId, ProductId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use shop_settings::rules;
-use utoipa::{IntoParams, ToSchema};
 
 use crate::CartClient;
 

@@ -5,10 +5,10 @@ use std::time::Duration;
 use axum::body::Bytes;
 use events::{Address, Currency, Percent, TaxCategory, TaxRateId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::server::UploadRoute;
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{CartClient, Region};
 

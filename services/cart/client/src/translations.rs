@@ -1,9 +1,9 @@
 //! Translations of pages, menus, sections, shipping methods and the texts in the settings.
 
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use translation::{SaveTranslations, SavedTranslations, TranslatedLanguages, Translation, TranslationFilter};
-use utoipa::ToSchema;
 
 use crate::CartClient;
 

@@ -2,9 +2,9 @@
 
 use events::{AppliedRate, Money};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::CartClient;
 use crate::taxes::Place;

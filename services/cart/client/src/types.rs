@@ -9,8 +9,8 @@ use events::{
     ShippingMethodId, UserId, VatIdCheck,
 };
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 /// Maximum quantity of one product in a cart.
 pub const MAX_QUANTITY: i32 = 999;

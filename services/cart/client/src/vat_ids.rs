@@ -1,9 +1,9 @@
 //! The VAT ID of a business buyer.
 
 use events::CartId;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Cart, CartClient};
 

@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction};
 use events::{Currency, Money, ProductId};
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::{CatalogueProduct, ProductDetails};
 

@@ -141,8 +141,7 @@ impl Vies {
                 return Err("the response is too large".into());
             }
         }
-        serde_json::from_slice(&bytes)
-            .map_err(|_| format!("unexpected response with status {}", response.status()).into())
+        json::from_slice(&bytes).map_err(|_| format!("unexpected response with status {}", response.status()).into())
     }
 }
 

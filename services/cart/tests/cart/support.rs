@@ -107,7 +107,7 @@ impl Shop {
 
     /// Serves the same service over HTTP and returns a client.
     pub async fn over_http(&self) -> cart_client::CartClient {
-        let (router, _) = cart::api(Arc::clone(&self.carts)).into_parts();
+        let router = cart::api(Arc::clone(&self.carts)).into_router();
         let address = listen(app(router, AppConfig::new(cart::SERVICE, self.keys.clone()))).await;
         cart_client::CartClient::http(&format!("http://{address}")).expect("a URL")
     }

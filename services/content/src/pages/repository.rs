@@ -73,7 +73,7 @@ pub async fn delete(tx: &Transaction, slug: &str) -> Result<Option<Uuid>, Error>
 }
 
 fn summary(row: &Row) -> Result<PageSummary, Error> {
-    let kind: PageKind = serde_json::from_value(Value::String(row.get("kind"))).map_err(Error::internal)?;
+    let kind: PageKind = json::from_value(Value::String(row.get("kind"))).map_err(Error::internal)?;
     Ok(PageSummary {
         slug: row.get("slug"),
         title: row.get("title"),

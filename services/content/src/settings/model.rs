@@ -24,7 +24,7 @@ impl Stored {
     pub fn shop(&self, defaults: &Shop) -> Result<Shop, Error> {
         let mut shop = serde_json::to_value(defaults).map_err(Error::internal)?;
         merge(&mut shop, &self.settings);
-        let shop: Shop = serde_json::from_value(shop).map_err(Error::internal)?;
+        let shop: Shop = json::from_value(shop).map_err(Error::internal)?;
         Ok(Shop { revision: self.revision, translations: by_original(&shop, &self.translations), ..shop })
     }
 

@@ -41,6 +41,6 @@ pub(crate) async fn revise(tx: &Transaction) -> Result<(), Error> {
 }
 
 fn stored(row: &Row) -> Result<Stored, Error> {
-    let translations = serde_json::from_value(row.get("translations")).map_err(Error::internal)?;
+    let translations = json::from_value(row.get("translations")).map_err(Error::internal)?;
     Ok(Stored { revision: row.get("revision"), settings: row.get("settings"), translations })
 }

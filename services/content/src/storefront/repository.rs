@@ -89,5 +89,5 @@ pub async fn list_uploads_in_settings(tx: &Transaction) -> Result<i32, Error> {
 }
 
 fn parsed<T: DeserializeOwned>(row: &Row, column: &str) -> Result<T, Error> {
-    serde_json::from_value(row.get(column)).map_err(Error::internal)
+    json::from_value(row.get(column)).map_err(Error::internal)
 }

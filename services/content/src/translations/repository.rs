@@ -40,7 +40,7 @@ pub async fn pages(db: &Connection) -> Result<Vec<Translation>, Error> {
 /// Reads the texts of all pages' sections.
 pub async fn layouts(db: &Connection) -> Result<Vec<Translation>, Error> {
     let layout = |row: &Row| {
-        Ok(model::sections(row.get("page"), serde_json::from_value(row.get("sections")).map_err(Error::internal)?))
+        Ok(model::sections(row.get("page"), json::from_value(row.get("sections")).map_err(Error::internal)?))
     };
     db.query(SECTION_TEXTS, &[]).await?.iter().map(layout).collect()
 }

@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use events::Money;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::OrdersClient;

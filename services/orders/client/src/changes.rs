@@ -1,9 +1,9 @@
 //! The change feed of orders.
 
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Order, OrdersClient};
 

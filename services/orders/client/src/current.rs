@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use events::{AppliedDiscount, Money, OrderItemId, OrderStatus, TaxLine, payment_method};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{LinkedOrder, Order, OrderItem};
 

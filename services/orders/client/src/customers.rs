@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::OrdersClient;
 use crate::drafts::DraftContent;

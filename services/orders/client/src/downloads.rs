@@ -3,9 +3,9 @@
 use std::fmt;
 
 use events::{OrderId, OrderItemId, ProductFileId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{OrderItem, OrdersClient};
 

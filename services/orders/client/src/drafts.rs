@@ -3,9 +3,9 @@
 use cart_client::staff_orders::{OrderTerms, PricedOrder};
 use chrono::{DateTime, Utc};
 use events::{CustomerId, DraftOrderId, Language, Money, OrderId, OrderStatus};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::ToSchema;
 
 use crate::{Order, OrdersClient};
 

@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{MetadataChange, Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{ItemQuantity, ListTimelines, Order, OrdersClient};
 

@@ -2,10 +2,10 @@
 
 use events::Language;
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use shop_settings::rules;
-use utoipa::ToSchema;
 
 use crate::OrdersClient;
 

@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{FulfillmentId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody};
-use utoipa::ToSchema;
 
 use crate::{ItemQuantity, ListTimelines, Order, OrderItem, OrdersClient};
 

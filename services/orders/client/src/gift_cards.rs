@@ -4,9 +4,9 @@ use std::fmt;
 
 use events::{GiftCardId, Language, OrderId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::OrdersClient;
 

@@ -3,10 +3,10 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{Address, CustomerId, ImportedOrderId, Money};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes, Source};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::OrdersClient;
 use crate::customers::is_line;

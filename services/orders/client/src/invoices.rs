@@ -5,12 +5,12 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::NaiveDate;
 use events::{InvoiceId, Money, OrderId, RefundId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::server::ORDER_TOKEN;
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::OrdersClient;
 

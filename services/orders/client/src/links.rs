@@ -4,9 +4,9 @@ use std::fmt;
 
 use chrono::{DateTime, Utc};
 use events::{Address, AppliedDiscount, ChosenShipping, Metadata, Money, OrderId, OrderStatus, TaxLine, Tracking};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::current::CurrentOrder;
 use crate::fulfillments::{Fulfillment, FulfillmentStatus};

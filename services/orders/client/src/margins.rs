@@ -1,9 +1,9 @@
 //! The margin report: net sales less the cost of the goods.
 
 use events::{Money, ProductId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::OrdersClient;
 use crate::tax_report::TaxPeriod;

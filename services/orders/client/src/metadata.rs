@@ -1,9 +1,9 @@
 //! Metadata of orders and their items.
 
 use events::{MetadataChange, MetadataWithLines, OrderId, OrderItemId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{ListTimelines, Order, OrdersClient};
 

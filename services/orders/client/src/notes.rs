@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::OrderId;
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::{ListTimelines, OrdersClient};

@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{Money, payment_method};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The kind of payment method that the shopper chose at checkout.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

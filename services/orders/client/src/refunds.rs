@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{ItemQuantity, Order, OrdersClient};
 

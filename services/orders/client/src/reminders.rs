@@ -4,9 +4,9 @@ use cart_client::Cart;
 use chrono::{DateTime, Utc};
 use events::{CartId, Language, Money, OrderId, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::OrdersClient;

@@ -4,11 +4,11 @@ use std::fmt;
 
 use events::{OrderId, ProductGroupId, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use products_client::reviews::Review;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use shop_settings::rules;
-use utoipa::ToSchema;
 
 use crate::OrdersClient;
 

@@ -2,9 +2,9 @@
 
 use events::{CustomerId, OrderId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{ListTimelines, OrdersClient};
 

@@ -2,9 +2,9 @@
 
 use axum::body::Bytes;
 use events::{OrderId, Tracking};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::OrdersClient;
 

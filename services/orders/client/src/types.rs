@@ -7,9 +7,9 @@ use events::{
     payment_method,
 };
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::current::CurrentOrder;

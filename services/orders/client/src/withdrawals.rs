@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{Language, OrderId, ReturnId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::OrdersClient;

@@ -147,7 +147,7 @@ impl Orders {
     /// Returns the template data of a gift card's email; `None` if the card has been disabled. The email is meant to be
     /// forwarded, so it has no link to the order.
     pub(crate) async fn gift_card_email(&self, email: &Due) -> Result<Option<Value>, Error> {
-        let id = serde_json::from_value(email.data["gift_card_id"].clone()).map_err(Error::internal)?;
+        let id = json::from_value(email.data["gift_card_id"].clone()).map_err(Error::internal)?;
         let GiftCardWithCode { gift_card: card, code } = match self.gift_card_code(id).await {
             Err(error) if error.code == DISABLED => return Ok(None),
             result => result?,
@@ -163,7 +163,7 @@ impl Orders {
     /// its erasure leaves no copy.
     pub(crate) async fn gift_inputs(&self, email: &Due) -> Result<Metadata, Error> {
         let Some(key) = email.data["line_key"].as_str() else { return Ok(Metadata::default()) };
-        let id = serde_json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
+        let id = json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let mut items = self.by_id.find(id).await?.into_iter().flat_map(|order| order.items);
         Ok(items.find(|item| item.line_key().to_string() == key).map(|item| item.metadata).unwrap_or_default())
     }

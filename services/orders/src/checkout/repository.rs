@@ -6,7 +6,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Error, Row, Transaction};
 use events::{CartCheckoutInitiated, Envelope, Money, OrderId, StockLine, StockReserved};
-use tokio_postgres::types::Json;
+use json::Json;
 
 use super::model::{self, Cause, Stored};
 use super::saga::State;

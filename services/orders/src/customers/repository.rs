@@ -2,9 +2,9 @@
 
 use database::{Connection, Error, Row, Transaction};
 use events::{Address, CustomerId, Metadata, Money, OrderId, UserId};
+use json::Json;
 use orders_client::customers::{Customer, CustomerFields, CustomerFilter};
 use service::email_address;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::summaries::repository::trimmed;

@@ -36,7 +36,6 @@ pub(super) async fn correspondence(
     db: &Connection,
     ids: &[OrderId],
 ) -> Result<HashMap<OrderId, Correspondence>, Error> {
-    let read =
-        |row: &Row| Ok((row.get("id"), serde_json::from_value(row.get("correspondence")).map_err(Error::internal)?));
+    let read = |row: &Row| Ok((row.get("id"), json::from_value(row.get("correspondence")).map_err(Error::internal)?));
     db.query(CORRESPONDENCE, &[&ids]).await?.iter().map(read).collect()
 }

@@ -18,9 +18,9 @@ use events::{
     Address, AppliedRate, Charges, Currency, Language, Money, OrderId, OrderLine, OrderStatus, Percent, PricedLine,
     TaxCategory, Tracking, UserId,
 };
+use json::Json;
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{Order, OrderFilter, PaymentMethodKind, is_cancellable};
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::prices::{self, LineDetails, OrderDetails, Prices};
@@ -119,7 +119,7 @@ database::statements! {
 
 /// Reads a column whose text names a variant of an enum.
 pub fn variant<T: serde::de::DeserializeOwned>(row: &Row, column: &str) -> T {
-    serde_json::from_value(row.get::<_, &str>(column).into()).expect("the statement returns only known names")
+    json::from_value(row.get::<_, &str>(column).into()).expect("the statement returns only known names")
 }
 
 /// Loads one order with its items. Errors: `order_not_found`.

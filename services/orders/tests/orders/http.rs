@@ -318,19 +318,3 @@ async fn the_http_client_behaves_like_the_service() {
     assert_eq!(sagas.items, [shop.saga(&earlier).await.saga]);
     assert_eq!(refusal(http.retry_saga(admin, saga.saga.id).await), "saga_not_stuck");
 }
-
-#[tokio::test]
-async fn the_openapi_document_is_complete() {
-    let shop = Shop::open().await;
-    let api = orders::api(shop.orders.clone()).into_parts().1;
-    let text = serde_json::to_string(&api).unwrap();
-    let json: Value = serde_json::from_str(&text).unwrap();
-    for operation in json["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values()) {
-        assert_eq!(operation["security"], json!([{ "bearer": [] }]), "{}", operation["operationId"]);
-        assert!(operation["responses"]["401"].is_object(), "{}", operation["operationId"]);
-    }
-    let schemas = api.components.unwrap().schemas;
-    for name in ["Order", "OrderStatus", "PlaceOrder", "Address", "SagaDetail", "ErrorBody"] {
-        assert!(schemas.contains_key(name), "{name} is not described: {:?}", schemas.keys());
-    }
-}

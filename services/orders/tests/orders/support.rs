@@ -381,7 +381,7 @@ impl Shop {
     }
 
     fn app_of(&self, orders: &Arc<Orders>) -> Router {
-        let (router, _) = orders::api(Arc::clone(orders)).into_parts();
+        let router = orders::api(Arc::clone(orders)).into_router();
         app(router, AppConfig::new("orders", self.keys.clone()))
     }
 

@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{Address, Language, Money, OrderId, RefundId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Payment, PaymentsClient, Refund, RefundOrigin, RefundStatus};
 

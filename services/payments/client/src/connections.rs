@@ -1,10 +1,10 @@
 //! Connections to Stripe and PayPal that an admin saves in the console. See ADR 69 in `docs/adr`.
 
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use users_client::Secret;
 use users_client::connections::{CONNECT_TIMEOUT, ConnectionStatus};
-use utoipa::ToSchema;
 
 use crate::PaymentsClient;
 

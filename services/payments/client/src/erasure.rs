@@ -1,9 +1,9 @@
 //! Erasure of the personal data in an order's payments.
 
 use events::OrderId;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::PaymentsClient;
 

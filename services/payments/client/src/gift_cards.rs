@@ -4,10 +4,10 @@ use std::fmt;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{GiftCardId, GiftCardUse, Money, OrderId, UserId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{OfOrders, PaymentsClient};
 

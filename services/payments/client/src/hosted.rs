@@ -2,9 +2,9 @@
 
 use events::payment_method::{self, HOSTED, PAYPAL};
 use events::{Currency, Money, OrderId, PaymentId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Payment, PaymentsClient};
 

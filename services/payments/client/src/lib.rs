@@ -19,12 +19,12 @@ use axum::http::HeaderName;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::{Caller, Error, Page};
 pub use stalled::{RefundResolution, ResolveRefund, StalledRefundsApi};
-use utoipa::{IntoParams, ToSchema};
 
 service::client! {
     /// Calls the payments service, in this process or over HTTP.

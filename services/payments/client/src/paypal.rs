@@ -3,11 +3,11 @@
 use axum::body::Bytes;
 use axum::http::{HeaderMap, HeaderName};
 use axum::response::{IntoResponse, Response};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::PaymentsClient;
 

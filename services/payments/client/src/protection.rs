@@ -1,9 +1,9 @@
 //! Seller protection: the delivery details that a provider needs, and the payments that need the merchant's attention.
 
 use events::{Address, OrderId, Tracking};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Payment, PaymentsClient};
 

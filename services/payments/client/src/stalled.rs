@@ -1,9 +1,9 @@
 //! Stalled refunds: those whose outcome is still unknown after several attempts, and which an admin can resolve.
 
 use events::{PaymentId, RefundId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{PaymentsClient, Refund};
 

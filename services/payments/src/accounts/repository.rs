@@ -7,9 +7,9 @@ use events::{
     BalanceChanged, Draft, Event, EventId, GiftCardLine, Language, Money, MoneyError, OrderId, PaymentFailed,
     PaymentId, PaymentProcessed, PaymentRefunded, RefundId,
 };
+use json::Json;
 use payments_client::RefundStatus;
 use payments_client::accounts::{Credit, OrderAccount};
-use tokio_postgres::types::Json;
 
 use super::model::{Account, Effect, Stage};
 use crate::gift_cards::{self, Owner, cover};

@@ -70,7 +70,7 @@ impl Console {
     pub(super) fn open(&self, saved: &Saved) -> Result<Variables, Error> {
         let opened = self.keyring.open(&SEALED, name_of(saved.kind), saved.sealed.as_bytes());
         let json = opened.map_err(|error| failed(saved.kind, &error))?;
-        serde_json::from_slice(&json).map_err(|_| failed(saved.kind, &secrets::Unreadable))
+        json::from_slice(&json).map_err(|_| failed(saved.kind, &secrets::Unreadable))
     }
 
     pub(super) fn provider(

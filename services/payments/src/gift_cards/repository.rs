@@ -370,5 +370,5 @@ fn money(row: &Row, column: &str) -> Result<Money, StoreError> {
 
 /// Parses an enum whose stored name is its name in JSON.
 fn named<T: DeserializeOwned>(name: &str) -> Result<T, UnknownStatus> {
-    serde_json::from_value(name.into()).map_err(|_| UnknownStatus(name.to_owned()))
+    json::from_value(name.into()).map_err(|_| UnknownStatus(name.to_owned()))
 }

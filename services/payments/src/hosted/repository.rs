@@ -6,9 +6,9 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Database, Error, Transaction};
 use events::{Address, Language, PaymentId};
+use json::Json;
 use payments_client::hosted::BACK_TO_CART;
 use shop_settings::Shop;
-use tokio_postgres::types::Json;
 
 use crate::model::Payment;
 use crate::provider::PageRequest;

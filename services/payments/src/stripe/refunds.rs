@@ -112,7 +112,7 @@ impl Stripe {
             let is_last = !page.has_more || page.data.is_empty();
             all.extend(page.data);
             if is_last {
-                return serde_json::from_value(Value::Array(all))
+                return json::from_value(Value::Array(all))
                     .map(Reply::Object)
                     .map_err(|error| UnknownOutcome(format!("cannot parse {path} of {intent}: {error}")));
             }

@@ -141,7 +141,7 @@ impl TestProvider {
     /// `pm_test_slow`. Must be called inside a tokio runtime.
     pub fn new(database: Database, slow_delay: Duration) -> TestProvider {
         let (till, requests) = mpsc::channel(BATCH);
-        tokio::spawn(write_ledger(database.clone(), requests));
+        erased::spawn(write_ledger(database.clone(), requests));
         TestProvider { database, slow_delay, till }
     }
 

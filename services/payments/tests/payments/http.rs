@@ -17,7 +17,7 @@ fn caller(user: UserId, role: Role) -> Caller {
 }
 
 async fn client(shop: &Shop, shutdown: &CancellationToken) -> PaymentsClient {
-    let (router, _) = payments::api(shop.service.clone()).into_parts();
+    let router = payments::api(shop.service.clone()).into_router();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     tokio::spawn(serve(listener, app(router, AppConfig::new("payments", keys())), shutdown.clone(), DRAIN_TIMEOUT));

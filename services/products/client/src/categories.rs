@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{CategoryId, ProductGroupId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::Page;
-use utoipa::ToSchema;
 
 use crate::Product;
 use crate::rules::{is_label, is_picture_url, is_slug, named, not_blank};

@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{Money, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{MAX_IDS, ProductsClient};
 

@@ -2,9 +2,9 @@
 
 use events::{CustomerGroupId, UserId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 use crate::rules::{is_line, not_blank};

@@ -1,8 +1,8 @@
 //! Removal of the demo catalogue.
 
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 

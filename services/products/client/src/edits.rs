@@ -4,8 +4,8 @@
 
 use events::{CategoryId, MetadataChange, Money, ProductGroupId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::rules::{

@@ -7,13 +7,12 @@ use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::{FileUploadId, ProductFileId, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
-use service::ids::UpTo100;
 use service::server::UploadRoute;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 
@@ -43,7 +42,7 @@ pub trait FilesApi: Send + Sync {
     async fn product_files(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated product ids, at most 100")] ids: &[ProductId],
+        #[param(service::ids::UpTo100, description = "Comma-separated product ids, at most 100")] ids: &[ProductId],
     ) -> Result<Vec<ProductFile>, Error>;
 
     /// Returns a file's details ({access}).

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use events::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use service::ids::UpTo100;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::reviews::Rating;
 use crate::rules::{
@@ -25,7 +24,7 @@ pub trait GroupsApi: Send + Sync {
     async fn groups_by_ids(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductGroupId],
+        #[param(service::ids::UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductGroupId],
     ) -> Result<Vec<ProductGroup>, Error>;
 
     /// The product group with a slug.
@@ -55,7 +54,7 @@ pub trait GroupsApi: Send + Sync {
     async fn past_prices(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductId],
+        #[param(service::ids::UpTo100, description = "Up to 100 ids, separated by commas")] ids: &[ProductId],
     ) -> Result<Vec<PastPrice>, Error>;
 
     /// Changes a group and all its variants ({access}).

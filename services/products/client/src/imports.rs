@@ -14,9 +14,9 @@ use axum::body::Bytes;
 use chrono::{DateTime, Utc};
 use events::{Currency, Money};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 pub use self::kinds::{ImportKind, RecordKind};

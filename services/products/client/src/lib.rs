@@ -43,7 +43,6 @@ pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,
     RelatedProducts, RelatedQuery, SuggestionQuery, ValueCount,
 };
-use service::ids::{UpTo100, UpTo1000};
 use service::{Caller, Error, Page, PageQuery};
 pub use types::{
     BasePrices, CatalogueVersion, NewPicture, Picture, Precondition, Product, StockAdjustment, StockEntry,
@@ -92,7 +91,7 @@ pub trait ProductsApi: Send + Sync {
     async fn facets_by_categories(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
+        #[param(service::ids::UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
     ) -> Result<Vec<CategoryFacets>, Error>;
 
     /// Returns search suggestions for partly typed text, best first. Tolerates small typos.
@@ -103,7 +102,7 @@ pub trait ProductsApi: Send + Sync {
     /// Returns related products for each given product: the hand-picked ones, then others of its category.
     // Omits products that do not exist. Errors: 422 if the limit is invalid.
     #[get("/products/related", public,
-        params(("ids" = inline(UpTo100), Query, description = "Comma-separated ids, at most 100"),
+        params(("ids" = inline(service::ids::UpTo100), Query, description = "Comma-separated ids, at most 100"),
             ("limit" = Option<i64>, Query, minimum = 1, maximum = 24, description = "Maximum per product, 1 to 24. Defaults to 4.")))]
     async fn related_products(&self, caller: &Caller, query: &RelatedQuery) -> Result<Vec<RelatedProducts>, Error>;
 
@@ -117,7 +116,7 @@ pub trait ProductsApi: Send + Sync {
     async fn products_by_ids(
         &self,
         caller: &Caller,
-        #[param(UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[ProductId],
+        #[param(service::ids::UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[ProductId],
     ) -> Result<Vec<Product>, Error>;
 
     /// Returns one page of products for each of several categories, in its default order or else by name.
@@ -125,7 +124,7 @@ pub trait ProductsApi: Send + Sync {
     async fn products_by_categories(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
+        #[param(service::ids::UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
         page: &PageQuery,
     ) -> Result<Vec<CategoryProducts>, Error>;
 
@@ -193,7 +192,7 @@ pub trait ProductsApi: Send + Sync {
     async fn category_covers(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
+        #[param(service::ids::UpTo100, description = "Comma-separated category ids, at most 100")] ids: &[CategoryId],
     ) -> Result<Vec<CategoryCover>, Error>;
 
     /// Returns several categories by id, omitting those that do not exist.
@@ -201,7 +200,7 @@ pub trait ProductsApi: Send + Sync {
     async fn categories_by_ids(
         &self,
         caller: &Caller,
-        #[param(UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[CategoryId],
+        #[param(service::ids::UpTo1000, description = "Comma-separated ids, at most 1000")] ids: &[CategoryId],
     ) -> Result<Vec<Category>, Error>;
 
     /// Creates a category ({access}).
@@ -268,7 +267,7 @@ pub trait ProductsApi: Send + Sync {
     async fn stock_histories(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
+        #[param(service::ids::UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
         page: &PageQuery,
     ) -> Result<Vec<StockHistory>, Error>;
 

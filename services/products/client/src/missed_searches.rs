@@ -1,9 +1,9 @@
 //! Searches that found no product.
 
 use chrono::{DateTime, Utc};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 

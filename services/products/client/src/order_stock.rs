@@ -2,9 +2,9 @@
 
 use events::{OrderEditId, OrderId, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 

@@ -6,10 +6,10 @@ use axum::body::Bytes;
 use chrono::{DateTime, Utc};
 use events::{CategoryId, Currency, CustomerGroupId, Money, Percent, PriceListId, ProductId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::ProductsClient;
 use crate::rules::{is_line, named, not_blank};

@@ -6,9 +6,9 @@ use events::{
     SellerRate, UserId,
 };
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 use crate::price_lists::Number;

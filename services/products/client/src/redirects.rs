@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::ProductsClient;

@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use events::{OrderId, ProductGroupId, ProductId, ReviewId, UserId};
 use garde::Validate;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::rules::is_line;
 use crate::{MAX_IDS, ProductsClient};

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use events::{CategoryId, Currency, MetadataItem, Money, ProductId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Error;
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{Product, ProductOption};
 
@@ -94,7 +94,7 @@ mod json_text {
     }
 
     pub fn deserialize<'de, T: DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
-        serde_json::from_str(&String::deserialize(deserializer)?).map_err(de::Error::custom)
+        json::from_str(&String::deserialize(deserializer)?).map_err(de::Error::custom)
     }
 }
 

@@ -2,11 +2,10 @@
 
 use events::{Metadata, Money, ProductId};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
-use service::ids::UpTo100;
 use service::{Caller, Error, ErrorBody};
-use utoipa::ToSchema;
 
 use crate::rules::{named, not_blank};
 use crate::{Product, ProductsClient};
@@ -140,6 +139,6 @@ pub trait ProductSyncApi: Send + Sync {
     async fn private_metadata(
         &self,
         caller: &Caller,
-        #[param(UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
+        #[param(service::ids::UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
     ) -> Result<Vec<ProductPrivateMetadata>, Error>;
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use chrono::{DateTime, Utc};
 use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::Page;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::prices::PriceTier;

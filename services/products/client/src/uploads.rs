@@ -5,10 +5,10 @@ use std::time::Duration;
 use axum::extract::{FromRequest, Request};
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
+use openapi::IntoParams;
 use serde::{Deserialize, Serialize};
 use service::server::UploadRoute;
 use service::{Binary, Error};
-use utoipa::IntoParams;
 
 use crate::{NewPicture, is_picture_name};
 

@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{Money, ProductId};
+use openapi::ToSchema;
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::rules::{MAX_OPTIONS, is_label};
 

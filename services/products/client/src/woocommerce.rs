@@ -4,10 +4,10 @@ use std::fmt;
 use std::time::Duration;
 
 use garde::Validate;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::imports::Source;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::ProductsClient;
 use crate::imports::{Import, RecordKind};

@@ -2,7 +2,7 @@
 
 use database::{Command, Error, Transaction};
 use events::{OrderEditId, OrderId, StockLine};
-use tokio_postgres::types::Json;
+use json::Json;
 use uuid::Uuid;
 
 use super::model::Taken;

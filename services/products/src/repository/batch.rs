@@ -2,10 +2,10 @@
 
 use database::{Row, Transaction};
 use events::{CategoryId, ProductGroupId, ProductId, PurchaseRules};
+use json::Json;
 use products_client::{NetContent, Product, ProductOption, StockPolicy};
 use serde::Serialize;
 use service::{Error, OnConstraint};
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::{product, product_columns};

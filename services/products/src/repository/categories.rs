@@ -2,10 +2,10 @@
 
 use database::{Connection, Row, Transaction};
 use events::CategoryId;
+use json::Json;
 use products_client::Category;
 use serde::{Deserialize, Serialize};
 use service::{Error, OnConstraint, Page, PageQuery};
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::model::list::{CategorySet, Membership};

@@ -1,8 +1,8 @@
 //! The `FROM` and `WHERE` clauses of product lists and facets.
 
 use events::{Language, MetadataItem};
+use json::Json;
 use sha2::{Digest, Sha256};
-use tokio_postgres::types::Json;
 
 use super::statement::Statement;
 use crate::model::list::{CategorySet, Membership, Search};

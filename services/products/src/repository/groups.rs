@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, HashMap};
 
 use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ProductGroupId, ProductId, PurchaseRules};
+use json::Json;
 use products_client::{GroupOption, PastPrice, Product, ProductGroup, ProductOption, UpdateGroup};
 use service::{Error, OnConstraint};
-use tokio_postgres::types::Json;
 
 use super::{price, product, product_columns};
 use crate::model::entry;

@@ -9,10 +9,10 @@ use events::{
     OrderDeleted, OrderId, ProductGroupId, ProductId, PurchaseRules, RefusedLine, ReservationExtensionRequested,
     StockLine,
 };
+use json::Json;
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::{price, stock_policy};

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use database::{AsSql, Connection, Row, Transaction};
 use events::Language;
+use json::Json;
 use products_client::missed_searches::MissedSearch;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::spelling::Entry;
 use super::terms::{Spelling, Term, Tokenised};

@@ -3,10 +3,10 @@
 use database::{Connection, Row};
 use events::PurchaseRules;
 use events::{FieldType, Metadata};
+use json::Json;
 use products_client::{ImageAlt, MAX_DESCRIPTION_CHARS};
 use service::Error;
 use shop_settings::{FieldOwner, Shop};
-use tokio_postgres::types::Json;
 use translation::TextFormat::{Html, Line, Text};
 use translation::{TranslatableKind, Translation};
 use uuid::Uuid;

@@ -18,7 +18,7 @@ use tower::ServiceExt;
 use crate::support::{Shop, new_product};
 
 fn routes(shop: &Shop) -> Router {
-    let (router, _) = products::api(shop.products.clone()).into_parts();
+    let router = products::api(shop.products.clone()).into_router();
     let config = AppConfig::new(products::SERVICE, shop.keys.clone());
     app(router, AppConfig { upload_routes: &[products_client::PICTURE_UPLOAD], ..config })
 }

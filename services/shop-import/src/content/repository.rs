@@ -4,11 +4,11 @@ use std::collections::{HashMap, HashSet};
 
 use database::{Connection, Transaction};
 use events::{CategoryId, ProductGroupId, ProductId};
+use json::Json;
 use products::importing::lookup_key;
 use products_client::imports::ImportId;
 use service::Error;
 use service::guarded_client::Hosts;
-use tokio_postgres::types::Json;
 
 use crate::model::baseline::Baseline;
 

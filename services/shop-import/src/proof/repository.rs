@@ -7,9 +7,9 @@ use cart_client::trials::MAX_LINES;
 use catalogue_files::PastSale;
 use database::{Command, Connection, Transaction};
 use events::ProductId;
+use json::Json;
 use products::importing;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::model::{Variants, is_priceable};
 use crate::model::records::Row;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use database::{Command, Connection, Transaction};
+use json::Json;
 use products_client::UPLOADS;
 use products_client::imports::{ImportId, ImportSummary};
 use service::Error;
 use service::guarded_client::Hosts;
-use tokio_postgres::types::Json;
 
 use crate::model::images::{Download, Stored, https_form};
 

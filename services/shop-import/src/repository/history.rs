@@ -3,9 +3,9 @@
 use catalogue_files::{self as file, StockLevel};
 use database::{Command, Connection, Transaction};
 use events::{CategoryId, ProductId};
+use json::Json;
 use serde_json::json;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::shop;
 use crate::model::baseline::{self, Baseline};

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use database::{Connection, Row, Transaction};
+use json::Json;
 use products_client::imports::{Import, ImportId, ImportOptions, ImportStatus, RecordKind};
 use service::guarded_client::Hosts;
 use service::{Error, Page, PageQuery};
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::model::records;

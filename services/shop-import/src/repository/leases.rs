@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use chrono::NaiveDate;
 use database::Transaction;
+use json::Json;
 use products_client::imports::{Import, ImportFailure, ImportId, ImportSummary, RecordKind};
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::jobs::{import, import_columns};

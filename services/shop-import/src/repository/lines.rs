@@ -1,9 +1,9 @@
 //! The entries of a preview or report.
 
 use database::{Command, Connection, Transaction};
+use json::Json;
 use products_client::imports::{ImportId, ImportLine, LineKind};
 use service::{Error, Page, PageQuery};
-use tokio_postgres::types::Json;
 
 database::statements! {
     INSERT_LINES = "INSERT INTO import_lines (import_id, kind, line, details)

@@ -2,9 +2,9 @@
 
 use database::{Command, Connection, Row, Transaction};
 use events::ProductId;
+use json::Json;
 use products::importing::price_lists;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::snapshot::Pass;
 use crate::model::sales::{Lists, Period, Sales};

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use catalogue_files::Category;
 use database::{Command, Connection, Transaction};
 use events::{CategoryId, ProductGroupId, ProductId};
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::{downloads, shop};

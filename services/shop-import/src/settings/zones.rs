@@ -198,7 +198,7 @@ fn request<T: serde::de::DeserializeOwned>(terms: &ShippingTerms, country: Optio
     if let Some(country) = country {
         fields["country_code"] = country.to_string().into();
     }
-    serde_json::from_value(fields).map_err(Error::internal)
+    json::from_value(fields).map_err(Error::internal)
 }
 
 fn codes(countries: &[Region]) -> String {

@@ -1,9 +1,9 @@
 //! Customers' address books.
 
 use events::{Address, SavedAddressId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::UsersClient;
 

@@ -5,11 +5,11 @@ use std::time::Duration;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::ApiKeyId;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::{Caller, Error, Json, Page, PageQuery, Permission};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::{Secret, UsersClient};
 

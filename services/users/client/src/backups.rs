@@ -1,9 +1,9 @@
 //! The state of scheduled backups, and the bucket that an admin connects for them.
 
 use chrono::{DateTime, Utc};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::connections::{CONNECT_TIMEOUT, Confirmation, ConnectionStatus};
 use crate::{Secret, UsersClient};

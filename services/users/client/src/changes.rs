@@ -1,10 +1,10 @@
 //! The change feed of users, which the customer records follow.
 
 use events::UserId;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::UsersClient;
 

@@ -6,10 +6,10 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, ConfigError, Env, Error};
 use url::Url;
-use utoipa::ToSchema;
 
 use crate::{Secret, UsersClient};
 

@@ -1,9 +1,9 @@
 //! The limit on guests who have not ordered.
 
 use events::UserId;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::UsersClient;
 

@@ -1,10 +1,10 @@
 //! Customers and passwords from another shop (ADR 64).
 
 use events::{Address, UserId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Secret, UsersClient};
 

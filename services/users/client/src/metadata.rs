@@ -1,9 +1,9 @@
 //! Metadata of customers.
 
 use events::{Metadata, UpdateMetadata, UserId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{ByIds, UsersClient};
 

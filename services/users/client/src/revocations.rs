@@ -1,8 +1,8 @@
 //! The feed of token revocations, which every process polls.
 
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Revocation};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::UsersClient;
 

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use events::UserId;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{LoginAnswer, Secret, UsersClient};
 

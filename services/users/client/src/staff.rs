@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{Language, UserId};
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Permission, Permissions};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::{LoginAnswer, Secret, UsersClient};

@@ -1,8 +1,8 @@
 //! Two-factor authentication with time-based one-time passwords (TOTP) and recovery codes.
 
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{ChangePassword, LoginAnswer, Secret, UsersClient};
 

@@ -4,9 +4,9 @@ use std::fmt;
 
 use chrono::{DateTime, Utc};
 use events::{Language, UserId};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
-use service::{Permission, Permissions, Role};
-use utoipa::{IntoParams, ToSchema};
+use service::{Permissions, Role};
 use uuid::Uuid;
 
 /// Maximum number of ids in one [`crate::UsersApi::users_by_ids`] call.
@@ -229,7 +229,7 @@ pub struct User {
     pub is_guest: bool,
     /// The permissions of the account's staff role. Absent for customers, and for admins, who have them all.
     #[serde(default, skip_serializing_if = "Permissions::is_empty")]
-    #[schema(value_type = Vec<Permission>)]
+    #[schema(value_type = Vec<service::Permission>)]
     pub permissions: Permissions,
     /// Whether logging in needs a second factor. Absent if it does not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

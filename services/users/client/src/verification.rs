@@ -1,9 +1,9 @@
 //! Email verification: a user proves their address by a link that is sent to it.
 
 use events::Language;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use utoipa::ToSchema;
 
 use crate::{Secret, User, UsersClient};
 

@@ -19,7 +19,7 @@ database::statements! {
 
 pub(crate) async fn read(db: &Connection, user: UserId) -> Result<Vec<SavedAddress>, Error> {
     let Some(row) = db.query_opt(READ_ADDRESSES, &[&user]).await? else { return Ok(Vec::new()) };
-    serde_json::from_value(row.get("addresses")).map_err(Error::internal)
+    json::from_value(row.get("addresses")).map_err(Error::internal)
 }
 
 /// Replaces the address book of a locked account.

@@ -64,7 +64,7 @@ impl Console {
 
     fn decrypt(&self, saved: &Saved) -> Result<Variables, Error> {
         let json = self.keyring.open(&SEALED, NAME, saved.sealed.as_bytes()).map_err(failed)?;
-        serde_json::from_slice(&json).map_err(|_| failed(secrets::Unreadable))
+        json::from_slice(&json).map_err(|_| failed(secrets::Unreadable))
     }
 
     /// Parses settings, and sends no request. Every use of them passes the checks of the host here.
@@ -85,7 +85,7 @@ impl Console {
         }
         let public_key = model::required(variables, model::PUBLIC_KEY, "public_key")?;
         // It reads certificates.
-        let opened = tokio::task::spawn_blocking(move || Bucket::open(&url, &access)).await.map_err(Error::internal)?;
+        let opened = erased::spawn_blocking(move || Bucket::open(&url, &access)).await.map_err(Error::internal)?;
         let bucket = opened.map_err(|error| match error {
             storage::Error::Invalid(_) => model::invalid_url(),
             other => failed(other),

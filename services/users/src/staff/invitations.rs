@@ -75,7 +75,7 @@ impl Users {
 
     /// Returns the data of an invitation email that is about to be sent. `None` if the invitation is no longer open.
     pub(crate) async fn invitation_email(&self, email: &Due) -> Result<Option<Value>, Error> {
-        let id: Uuid = serde_json::from_value(email.data["invitation"].clone()).map_err(Error::internal)?;
+        let id: Uuid = json::from_value(email.data["invitation"].clone()).map_err(Error::internal)?;
         let token = self.invitation_token(id);
         let hash = token_hash(&token);
         let open = self.database.write(move |tx| {

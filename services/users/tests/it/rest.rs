@@ -17,7 +17,7 @@ use users_client::{
 use crate::support::{PASSWORD, World, anonymous, change, code, guest, is, login, registration};
 
 fn router(world: &World) -> Router {
-    let (router, _openapi) = users::api(world.users.clone()).into_parts();
+    let router = users::api(world.users.clone()).into_router();
     app(router, AppConfig::new(users::SERVICE, world.keys.clone()))
 }
 

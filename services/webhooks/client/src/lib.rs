@@ -4,9 +4,9 @@
 use std::fmt;
 
 use chrono::{DateTime, Utc};
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery, Permission};
-use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 service::client! {

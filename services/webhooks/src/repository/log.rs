@@ -118,6 +118,6 @@ fn delivery(row: &Row) -> Result<WebhookDelivery, service::Error> {
         next_attempt_at: row.get("next_attempt_at"),
         waiting_reason: row.get("load_error"),
         payload: row.get("body"),
-        attempts: serde_json::from_str(row.get::<_, &str>("attempts")).map_err(service::Error::internal)?,
+        attempts: json::from_str(row.get::<_, &str>("attempts")).map_err(service::Error::internal)?,
     })
 }

@@ -189,7 +189,7 @@ pub async fn unloaded(
             kind: EventType::named(name).ok_or_else(|| service::Error::internal(format!("unknown event {name}")))?,
             object_id: row.get("object_id"),
             occurred_at: row.get::<_, DateTime<Utc>>("occurred_at"),
-            refund: refund.map(serde_json::from_str).transpose().map_err(service::Error::internal)?,
+            refund: refund.map(json::from_str).transpose().map_err(service::Error::internal)?,
             body: None,
         })
     };

@@ -167,7 +167,7 @@ impl Shop {
         };
         let webhooks = Webhooks::new(database.clone(), WebhooksConfig { hosts, max_webhooks: 3 }, keyring(), sources);
         tokio::spawn(webhooks::work(webhooks.clone(), Jobs::new("analytics", CancellationToken::new())));
-        let (router, _openapi) = Api::default().with::<dyn WebhooksApi>(webhooks.clone()).into_parts();
+        let router = Api::default().with::<dyn WebhooksApi>(webhooks.clone()).into_router();
         let router = app(router, AppConfig::new(analytics::SERVICE, keys.clone()));
         let (listener, url) = bind().await;
         tokio::spawn(serve(listener, router, CancellationToken::new(), DRAIN_TIMEOUT));

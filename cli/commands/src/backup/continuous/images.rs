@@ -36,7 +36,7 @@ pub async fn sync(
 
     // A lost list only delays the deletion.
     let known: BTreeMap<String, DateTime<Utc>> =
-        serde_json::from_slice(&copies.place.get(UNUSED).await?.unwrap_or_default()).unwrap_or_default();
+        json::from_slice(&copies.place.get(UNUSED).await?.unwrap_or_default()).unwrap_or_default();
     let mut unused = BTreeMap::new();
     for (_, file) in stored.into_iter().filter(|(object, _)| !used.contains(*object)) {
         let since = known.get(file).copied().unwrap_or_else(Utc::now);

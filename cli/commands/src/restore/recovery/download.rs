@@ -138,7 +138,7 @@ impl<'a> Reader<'a> {
             let Piece(zip, path) = &mut piece;
             zip.index_for_name(&format!("pg_wal/{segment}")).ok_or("it has another file").map_err(damaged(path))?;
             let context = read_small(zip, CONTEXT).map_err(damaged(path))?;
-            let context: Context = serde_json::from_str(&context).map_err(damaged(path))?;
+            let context: Context = json::from_str(&context).map_err(damaged(path))?;
             unpack(&mut piece, &data).await?;
             *reached = context.mark.filter(|mark| mark.at >= base.from).or(*reached);
             if let Some(at) = at.filter(|at| reached.is_some_and(|mark| *at <= mark.at)) {

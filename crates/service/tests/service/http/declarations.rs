@@ -1,7 +1,6 @@
-//! Tests of `#[service::api]`: the routes, the OpenAPI document and the client that follow from a declaration.
+//! Tests of `#[service::api]`: the routes and the client that follow from a declaration.
 
 use events::{CorrelationId, ProductId, UserId};
-use serde_json::{Value, json};
 use service::server::{DRAIN_TIMEOUT, app, serve};
 use service::{Api, Caller, Claims, Error, Permission, Permissions, Role};
 use tokio::net::TcpListener;
@@ -80,55 +79,4 @@ async fn a_long_list_of_ids_is_sent_in_batches() {
 async fn calling_an_operation_that_is_not_served_is_an_internal_error() {
     let things: ThingsClient = Api::default().client();
     assert_eq!(things.thing(&anonymous(), ProductId::new()).await.unwrap_err().code, "internal_error");
-}
-
-fn described(path: &str, method: &str) -> Value {
-    serde_json::to_value(api().into_parts().1).unwrap()["paths"][path][method].clone()
-}
-
-#[test]
-fn security_and_error_responses_follow_from_access_and_inputs() {
-    let (none, optional, required) = (json!([]), json!([{}, {"bearer": []}]), json!([{"bearer": []}]));
-    for (path, method, security, expected) in [
-        ("/maybe", "post", &none, "200 400 412 413 415 422 500 503"),
-        ("/things", "get", &optional, "200 400 401 422 500 503"),
-        ("/things/{id}", "get", &optional, "200 400 401 404 500 503"),
-        ("/mine", "get", &required, "200 400 401 403 500 503"),
-        ("/count", "get", &required, "200 400 401 403 500 503"),
-        ("/images/{name}", "put", &required, "200 400 401 403 409 412 413 422 500 503"),
-        ("/things", "post", &required, "201 400 401 403 409 412 413 415 422 500 503"),
-    ] {
-        let operation = described(path, method);
-        let statuses: Vec<String> = operation["responses"].as_object().unwrap().keys().cloned().collect();
-        assert_eq!((&operation["security"], statuses.join(" ").as_str()), (security, expected), "{method} {path}");
-    }
-}
-
-#[test]
-fn a_staff_operation_names_its_permission() {
-    let operation = described("/count", "get");
-    assert_eq!(operation["summary"], "Counts things (ORDERS_READ).");
-    assert_eq!(operation["x-permissions"], json!(["ORDERS_READ"]));
-    assert_eq!(
-        operation["responses"]["403"]["description"],
-        "Returned if the caller lacks the permission ORDERS_READ."
-    );
-}
-
-#[test]
-fn an_operation_keeps_its_own_id_and_responses() {
-    assert_eq!(described("/things/{id}", "get")["operationId"], "get_thing");
-    let responses = &described("/things", "post")["responses"];
-    assert_eq!(responses["201"]["description"], "Created");
-    assert_eq!(
-        responses["409"]["description"],
-        "The name is taken. Also returned if a request with the same idempotency key is still in progress."
-    );
-    assert_eq!(responses["403"]["content"], responses["409"]["content"]);
-}
-
-#[test]
-fn a_file_is_described_as_binary() {
-    let content = &described("/images/{name}", "put")["requestBody"]["content"];
-    assert_eq!(content["image/*"]["schema"], json!({"type": "string", "format": "binary"}));
 }

@@ -19,8 +19,7 @@ use super::support::{SECRET, a_correlation_id, call, config, get_with, request, 
 
 fn standard(shutdown: &Shutdown, checks: Vec<Check>) -> Router {
     let standard = Standard { service: "things", version: "1.2.3", checks, shutdown: shutdown.token() };
-    let openapi = utoipa::openapi::OpenApiBuilder::new().build();
-    app(routes().merge(standard_routes(standard, openapi)), config())
+    app(routes().merge(standard_routes(standard, r#"{"openapi": "3.1.0"}"#)), config())
 }
 
 fn up() -> Check {
@@ -185,19 +184,7 @@ async fn not_ready_without_a_dependency_and_while_draining_but_alive() {
 async fn the_api_documentation_needs_no_external_resources() {
     let shutdown = Shutdown::new();
     let response = call(standard(&shutdown, vec![]), request(Method::GET, "/openapi.json", &[], "")).await;
-    let info = &response.json["info"];
-    assert_eq!((&info["title"], &info["version"]), (&json!("Prost: things"), &json!("1.2.3")));
-    assert_eq!(
-        (&info["license"]["name"], &info["contact"]),
-        (&json!("Apache-2.0"), &json!(null)),
-        "a library's defaults: {info}"
-    );
-    assert!(info["description"].as_str().is_some_and(|text| text.contains("POST /login")), "{info}");
-    assert_eq!(response.json["tags"], json!([{"name": "process"}]));
-    assert_eq!(response.json["components"]["securitySchemes"]["bearer"]["scheme"], "bearer");
-    assert!(response.json["components"]["schemas"]["ErrorBody"]["properties"]["error"].is_object());
-    assert!(response.json["components"]["schemas"]["FieldError"].is_object());
-    assert!(response.json["paths"]["/readyz"]["get"]["responses"]["503"].is_object());
+    assert_eq!(response.json, json!({"openapi": "3.1.0"}));
     let page = call(standard(&shutdown, vec![]), request(Method::GET, "/docs/", &[], "")).await;
     assert_eq!(page.status.as_u16(), 200);
     let script = call(standard(&shutdown, vec![]), request(Method::GET, "/docs/swagger-ui-bundle.js", &[], "")).await;

@@ -32,7 +32,7 @@ pub fn token(role: Role) -> String {
 }
 
 pub fn routes() -> Router {
-    let (things, _) = super::things::api().into_parts();
+    let things = super::things::api().into_router();
     things
         .route("/who", get(who).post(who).patch(who).delete(who))
         .route("/panic", get(panics))

@@ -5,18 +5,16 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use events::{ProductId, UserId};
 use serde::{Deserialize, Serialize};
-use service::ids::UpTo1000;
 use service::{Api, Caller, Error, Page, PageQuery, async_methods};
-use utoipa::ToSchema;
 
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Thing {
     pub name: String,
     pub count: u32,
     pub place: Place,
 }
 
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Place {
     pub city: String,
 }
@@ -38,7 +36,7 @@ pub trait ThingsApi: Send + Sync {
     async fn thing(&self, caller: &Caller, id: ProductId) -> Result<ProductId, Error>;
 
     #[get("/batch", public)]
-    async fn batch_sizes(&self, caller: &Caller, #[param(UpTo1000)] ids: &[ProductId]) -> Result<Vec<usize>, Error>;
+    async fn batch_sizes(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<usize>, Error>;
 
     #[get("/mine", signed_in)]
     async fn mine(&self, caller: &Caller) -> Result<Option<UserId>, Error>;

@@ -91,7 +91,7 @@ async fn a_read_is_repeated_up_to_three_times_in_process_and_over_http() {
     assert_eq!(outcome(&test, client.read(&caller, 99).await).await, (503, 4, 0));
 
     let keys = TokenKeys::new("a secret that is 32 bytes long or more", None).unwrap();
-    let routes = app(api.into_parts().0, AppConfig::new("things", keys));
+    let routes = app(api.into_router(), AppConfig::new("things", keys));
     let response = routes.oneshot(Request::get("/things/1").body(Body::empty()).unwrap()).await.unwrap();
     assert_eq!(response.status(), 204);
 }

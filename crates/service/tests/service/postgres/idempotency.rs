@@ -48,7 +48,16 @@ fn keyed(caller: &Caller, key: &str) -> Caller {
 
 fn endpoint(action: &'static str) -> Endpoint {
     let (method, access, success) = (Method::POST, Access::Public, StatusCode::CREATED);
-    Endpoint { service: "things", method, path: "/things", action, access, success, ignores_key: false }
+    Endpoint {
+        service: "things",
+        method,
+        path: "/things",
+        action,
+        access,
+        success,
+        ignores_key: false,
+        checks_if_match: false,
+    }
 }
 
 fn operation(caller: &Caller, name: &str) -> Operation {

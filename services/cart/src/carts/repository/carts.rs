@@ -11,8 +11,8 @@ use events::{
     CartId, CartItemId, Currency, Draft, LineInput, Market, MetadataWithLines, Money, ProductId, TraceParent, UserId,
 };
 use futures_util::try_join;
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use crate::carts::model::StoredCart;

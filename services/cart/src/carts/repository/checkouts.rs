@@ -5,7 +5,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction, WriteSql};
 use events::{CartCheckoutInitiated, CartId, EventId, OrderId, ProductId, ReservationId};
-use tokio_postgres::types::Json;
+use json::Json;
 use uuid::Uuid;
 
 use crate::carts::model::{CartState, Shopper};

@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use apps::{Apps, CallError, Capability};
+use cache::{Bounds, MemoryCache, SyncCache};
 use cart_client::order_checks::is_from_app;
 use database::BoxFuture;
 use events::{AppId, CartId};
+use futures_util::TryFutureExt;
 use futures_util::future::join_all;
-use moka::future::Cache;
 use service::Error;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
@@ -30,19 +31,19 @@ const LAST_ROUND_AFTER: Duration = Duration::from_secs(8);
 /// The cart service's calls to apps. Never use it in a transaction or while holding a connection.
 pub struct AppCalls {
     apps: Arc<Apps>,
-    quoted: Cache<Uuid, Reply>,
-    quote_permits: moka::sync::Cache<(AppId, Capability), Arc<Semaphore>>,
+    quoted: MemoryCache<Uuid, Reply>,
+    quote_permits: SyncCache<(AppId, Capability), Arc<Semaphore>>,
     /// The carts whose checkout has seen newer replies than the cache may have.
-    checked_out: moka::sync::Cache<CartId, ()>,
+    checked_out: SyncCache<CartId, ()>,
 }
 
 impl AppCalls {
     pub fn new(apps: Arc<Apps>) -> AppCalls {
         AppCalls {
             apps,
-            quoted: Cache::builder().max_capacity(2000).time_to_live(CACHED_FOR).build(),
-            quote_permits: moka::sync::Cache::builder().time_to_idle(CACHED_FOR).build(),
-            checked_out: moka::sync::Cache::builder().max_capacity(10_000).time_to_live(CACHED_FOR).build(),
+            quoted: MemoryCache::new(Bounds::of(2000).aged(CACHED_FOR)),
+            quote_permits: SyncCache::new(Bounds { idle: Some(CACHED_FOR), ..Bounds::default() }),
+            checked_out: SyncCache::new(Bounds::of(10_000).aged(CACHED_FOR)),
         }
     }
 
@@ -94,10 +95,10 @@ impl AppCalls {
             reply.await
         };
         Box::pin(async move {
-            if quoted.is_some_and(|cart| !self.checked_out.contains_key(&cart)) {
-                return (key, self.quoted.try_get_with(key, call).await.ok());
+            if quoted.is_some_and(|cart| self.checked_out.get(cart).is_none()) {
+                return (key, self.quoted.try_get_with(key, call.map_err(drop)).await.ok());
             }
-            self.quoted.invalidate(&key).await;
+            self.quoted.invalidate(key).await;
             (key, call.await.ok())
         })
     }

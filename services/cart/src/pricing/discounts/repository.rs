@@ -4,9 +4,9 @@ use cart_client::discounts::{Discount, DiscountTerms, SingleUseCode};
 use chrono::NaiveDate;
 use database::{Connection, Row, Transaction};
 use events::{Currency, DiscountId, Money};
+use json::Json;
 use rust_decimal::Decimal;
 use service::{Error, OnConstraint};
-use tokio_postgres::types::Json;
 
 use super::model::{Rule, code_key};
 

@@ -92,7 +92,7 @@ impl TaxesApi for Pricing {
         options: TaxImportOptions,
     ) -> Result<TaxImport, Error> {
         let operation = Operation::new(CartClient::IMPORT_TAX_RATES, caller, None, &(options, &file[..]))?;
-        let file = tokio::task::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
+        let file = erased::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
         let reason = format!("{} rates{}", file.rates.len(), if options.replace { ", replacing all" } else { "" });
         let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
         idempotency::write(&self.database, operation, move |tx| {
@@ -182,7 +182,7 @@ async fn import(tx: &Transaction, file: RateFile, options: TaxImportOptions) -> 
     }
     let imported = u32::try_from(rates.len()).map_err(Error::internal)?;
     let (all, zones) = (repository::all(tx).await?, destinations::read(tx).await?);
-    let checks = tokio::task::spawn_blocking(move || {
+    let checks = erased::spawn_blocking(move || {
         let table = TaxTable::new(all);
         (review::compounded_line(&table, &compound), tax_warnings(&table, &rates, &zones))
     });

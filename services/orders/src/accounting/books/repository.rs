@@ -4,10 +4,10 @@ use chrono::{DateTime, NaiveDate, Utc};
 use database::{Connection, Row};
 use events::{Currency, Money, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
 use invoice::{Invoice, Kind};
+use json::Json;
 use orders_client::OrderNumber;
 use rust_decimal::Decimal;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::model::{Entry, Period, Sums, Taxed, per_place, split_exchange};

@@ -52,7 +52,7 @@ fn refunded(document: &Invoice) -> Option<Money> {
 
 /// Renders the PDF of the document that an email names, if it names one.
 pub async fn attachment(orders: &Orders, email: &Due) -> Result<Option<Attachment>, Error> {
-    let id: Option<InvoiceId> = serde_json::from_value(email.data["invoice"]["id"].clone()).map_err(Error::internal)?;
+    let id: Option<InvoiceId> = json::from_value(email.data["invoice"]["id"].clone()).map_err(Error::internal)?;
     let Some(id) = id else { return Ok(None) };
     let stored = repository::find(&orders.database, id).await?;
     let stored = stored.ok_or_else(|| Error::internal(format!("invoice {id} does not exist")))?;

@@ -6,10 +6,10 @@ use chrono::NaiveDate;
 use database::{Command, Connection, Database, Row, Transaction};
 use events::{InvoiceId, OrderId, UserId};
 use invoice::{Kind, Logo, Reference, Totals};
+use json::Json;
 use mail::Mail;
 use orders_client::invoices::{Invoice, InvoiceKind};
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::model::{Books, Draft, Reserved, Selection, Subject};
 use crate::after_sale::sale::repository::{refunds_of, shipping_parts};

@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use database::{Connection, Row};
 use events::Currency;
+use json::Json;
 use products_client::costs::CostKey;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::model::SoldLine;

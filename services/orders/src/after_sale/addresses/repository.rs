@@ -2,7 +2,7 @@
 
 use database::{Connection, Error, Row, Transaction};
 use events::{Address, CartCheckoutInitiated, EventId, OrderId};
-use tokio_postgres::types::Json;
+use json::Json;
 
 database::statements! {
     /// Also updates the saga snapshot, so that the old address is not kept. The timeline entry contains no address,

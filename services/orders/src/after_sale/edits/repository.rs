@@ -2,9 +2,9 @@
 
 use database::{Command, Connection, Error, Transaction};
 use events::{Money, OrderEditId, OrderId, TaxLine, UserId};
+use json::Json;
 use orders_client::edits::OrderEdit;
 use orders_client::{Order, OrderItem};
-use tokio_postgres::types::Json;
 
 use super::price::Stored;
 use crate::after_sale::sale::{Addition, Sale};

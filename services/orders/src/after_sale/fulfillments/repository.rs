@@ -4,10 +4,10 @@
 
 use database::{Command, Connection, Error, Row, Transaction};
 use events::{FulfillmentId, Money, OrderId, OrderItemId, Tracking, UserId};
+use json::Json;
 use orders_client::fulfillments::{Fulfillment, FulfillmentItem};
 use orders_client::{Order, OrderItem};
 use rust_decimal::Decimal;
-use tokio_postgres::types::Json;
 
 use crate::record::repository::money;
 

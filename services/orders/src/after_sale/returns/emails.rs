@@ -40,7 +40,7 @@ pub async fn add_data(orders: &Orders, email: &Due, data: &mut Value) -> Result<
     if !email.template.starts_with("return_") && email.template != STAFF {
         return Ok(());
     }
-    let id: ReturnId = serde_json::from_value(email.data["return_id"].clone()).map_err(Error::internal)?;
+    let id: ReturnId = json::from_value(email.data["return_id"].clone()).map_err(Error::internal)?;
     let db = orders.database.read().await?;
     let about = repository::find(&db, id).await?.ok_or_else(super::no_return)?;
     data["message"] = json!(about.staff_message.as_ref().filter(|_| email.data["has_message"] == true));

@@ -2,10 +2,10 @@
 
 use database::{Command, Connection, Error, OldRows, Row, Transaction};
 use events::{OrderId, OrderItemId, ProductId, ReturnId, UserId};
+use json::Json;
 use orders_client::returns::{OrderReturns, Return, ReturnItem, ReturnStatus};
 use orders_client::{Order, OrderItem};
 use shop_settings::Shop;
-use tokio_postgres::types::Json;
 
 use super::model::Eligibility;
 

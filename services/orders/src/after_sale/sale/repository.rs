@@ -4,12 +4,12 @@ use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction, outbox};
 use events::{Charges, Money, OrderId, OrderLine, ShippingPart, StockRestocked};
+use json::Json;
 use mail::Mail;
 use orders_client::{Order, OrderItem};
 use pricing::refunds::Share;
 use serde_json::json;
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::model::Changes;
 use super::{Line, PaymentView, Refund, RefundKind, RefundPart, Sale};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Error, Row, Transaction};
 use events::{CartCheckoutInitiated, Money, OrderId, OrderLine, PricedLine};
-use tokio_postgres::types::Json;
+use json::Json;
 use uuid::Uuid;
 
 use super::model;

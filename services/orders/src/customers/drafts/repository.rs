@@ -3,8 +3,8 @@
 use cart_client::staff_orders::PricedOrder;
 use database::{Connection, Error, OldRows, Row, Transaction};
 use events::{DraftOrderId, OrderId, UserId};
+use json::Json;
 use orders_client::drafts::{DraftContent, DraftOrder};
-use tokio_postgres::types::Json;
 
 macro_rules! columns {
     () => {

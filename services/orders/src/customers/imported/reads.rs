@@ -3,9 +3,9 @@
 use chrono::{Datelike, NaiveDate, TimeZone, Utc};
 use database::{Connection, Row};
 use events::{ImportedOrderId, Money, MoneyError, UserId};
+use json::Json;
 use orders_client::imported::{ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedSales};
 use service::{Error, email_address};
-use tokio_postgres::types::Json;
 use users_client::User;
 use uuid::Uuid;
 

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 
 use database::{Command, Connection, Error, Row, Transaction};
 use events::CustomerId;
+use json::Json;
 use orders_client::imported::{CustomerRecord, OrderRecord};
 use service::imports::{Batch, Effect};
-use tokio_postgres::types::Json;
 
 use super::model::{Account, Buyer, Entry, StoredOrder, derived_id, digits, is_sold, key_in};
 use crate::customers::projection::{self, id_at};

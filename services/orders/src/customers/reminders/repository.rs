@@ -6,12 +6,12 @@ use cart_client::Cart;
 use chrono::{DateTime, Utc};
 use database::{Connection, Error, Row, Transaction};
 use events::{CartId, Language, Money, NetworkId, ProductId, UserId};
+use json::Json;
 use mail::{Mail, REMINDER};
 use orders_client::customers::FormSubmission;
 use orders_client::reminders::{AbandonedCheckout, AbandonedCheckoutSummary, ReminderStatus};
 use serde_json::json;
 use shop_settings::Shop;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::model::{self, Kind, Recent};

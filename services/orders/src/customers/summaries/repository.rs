@@ -3,8 +3,8 @@
 use database::audit::Subject;
 use database::{Connection, Error, Row, Transaction};
 use events::{OrderId, UserId};
+use json::Json;
 use orders_client::summaries::{OrderSummary, TagOrders};
-use tokio_postgres::types::Json;
 
 use crate::record::repository::{payment_status, variant};
 

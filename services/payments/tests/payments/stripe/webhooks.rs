@@ -16,7 +16,7 @@ use crate::support::{Order, SOON, Shop, admin};
 
 /// Serves the webhook endpoint until the token is cancelled, and returns its URL.
 pub(crate) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {
-    let (router, _) = payments::api(shop.service.clone()).into_parts();
+    let router = payments::api(shop.service.clone()).into_router();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/webhooks/stripe", listener.local_addr().unwrap());
     let keys = TokenKeys::new("a secret of the tests, long enough for HS256", None).unwrap();

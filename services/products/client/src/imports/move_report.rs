@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::Money;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{ImportKind, RecordKind};
 

@@ -1,8 +1,8 @@
 //! The proof of a move: whether the old shop's orders would cost the same.
 
 use events::Money;
+use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The result of pricing the latest imported orders again, at their own unit prices.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

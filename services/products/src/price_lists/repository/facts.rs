@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use database::{Connection, Error, Row};
 use events::{CategoryId, GIFT_CARD_TAX_CLASS, PriceListId, ProductGroupId, ProductId};
+use json::Json;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
-use tokio_postgres::types::Json;
 
 use crate::price_lists::book::{List, categories_of};
 use crate::price_lists::history::History;

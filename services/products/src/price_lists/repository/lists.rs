@@ -3,9 +3,9 @@
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
 use events::PriceListId;
+use json::Json;
 use products_client::price_lists::{PriceList, PriceListTerms};
 use service::{Error, OnConstraint};
-use tokio_postgres::types::Json;
 
 use crate::price_lists::book::Book;
 

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use cart_client::Cart;
 use database::{Database, Transaction};
+use json::Json;
 use service::{Caller, Error, network_of};
-use tokio_postgres::types::Json;
 
 use crate::pricing::discounts::wrong_codes;
 

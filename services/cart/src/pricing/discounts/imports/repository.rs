@@ -5,8 +5,8 @@ use std::collections::HashMap;
 use cart_client::imports::CodeUse;
 use database::{Command, Connection, Row, Transaction};
 use events::DiscountId;
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::model::{Change, Known, Snapshot, Version};

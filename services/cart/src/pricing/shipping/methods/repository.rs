@@ -3,8 +3,8 @@
 use cart_client::shipping::ShippingMethod;
 use database::{Command, Transaction};
 use events::{Money, ShippingMethodId};
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 database::statements! {

@@ -4,8 +4,8 @@ use cart_client::shipping::{ShippingMethod, ShippingTerms, Surcharges};
 use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Connection, Row, Transaction};
 use events::{Currency, Money, ShippingMethodId, TaxCategory};
+use json::Json;
 use service::Error;
-use tokio_postgres::types::Json;
 use uuid::Uuid;
 
 use super::Zone;

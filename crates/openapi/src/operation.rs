@@ -16,41 +16,52 @@
 use std::collections::BTreeMap;
 
 use axum::http::{Method, StatusCode};
+use service::idempotency::MAX_KEY_BYTES;
+use service::{Access, Endpoint, ErrorBody, either};
 use utoipa::__dev::SchemaReferences;
 use utoipa::ToSchema;
-use utoipa::openapi::path::{HttpMethod, Operation, ParameterIn, PathItem};
+use utoipa::openapi::path::{HttpMethod, Operation, Parameter, ParameterBuilder, ParameterIn, PathItem};
 use utoipa::openapi::security::SecurityRequirement;
 use utoipa::openapi::{
-    Content, KnownFormat, ObjectBuilder, OpenApi, Ref, RefOr, ResponseBuilder, Schema, SchemaFormat, Type,
+    Content, KnownFormat, ObjectBuilder, OpenApi, Ref, RefOr, Required, ResponseBuilder, Schema, SchemaFormat, Type,
 };
 
-use crate::caller::either;
-use crate::description::BEARER;
-use crate::endpoint::{Access, Endpoint};
-use crate::error::ErrorBody;
-use crate::idempotency;
+use crate::document::BEARER;
 
 pub(crate) const JSON: &str = "application/json";
 
+/// Extension that marks an operation as ignoring idempotency keys: it runs on every request.
+const IGNORES_KEY: &str = "x-carried-out-anew";
+
+/// An operation that `#[service::api]` has declared.
+pub struct Declared {
+    /// Method, path and access.
+    pub endpoint: &'static Endpoint,
+    /// Returns the description, without the parts that follow from the endpoint.
+    pub describe: fn() -> Description,
+}
+
+inventory::collect!(Declared);
+
 /// An operation as `utoipa::path` describes it.
-pub struct Document {
-    pub(super) operation: Operation,
+pub struct Description {
+    operation: Operation,
     methods: Vec<HttpMethod>,
     schemas: Vec<(String, RefOr<Schema>)>,
 }
 
-impl Document {
+impl Description {
     /// Collects the description, and the schemas that it refers to.
     pub fn of<P: utoipa::Path + SchemaReferences>(tag: Option<&str>) -> Self {
-        let mut document = Self { operation: P::operation(), methods: P::methods(), schemas: Vec::new() };
-        document.operation.tags = tag.map(|tag| vec![tag.to_owned()]);
-        P::schemas(&mut document.schemas);
-        document
+        let mut description = Self { operation: P::operation(), methods: P::methods(), schemas: Vec::new() };
+        description.operation.tags = tag.map(|tag| vec![tag.to_owned()]);
+        P::schemas(&mut description.schemas);
+        description
     }
 
-    pub(super) fn add_to(mut self, openapi: &mut OpenApi, endpoint: &Endpoint) {
+    pub(crate) fn add_to(mut self, openapi: &mut OpenApi, endpoint: &Endpoint) {
         if endpoint.ignores_key {
-            self.operation.extensions.get_or_insert_default().insert(idempotency::IGNORES_KEY.to_owned(), true.into());
+            self.operation.extensions.get_or_insert_default().insert(IGNORES_KEY.to_owned(), true.into());
         }
         describe(endpoint.access, &endpoint.method, &mut self.operation);
         openapi.paths.add_path_operation(endpoint.path, self.methods, self.operation);
@@ -60,7 +71,7 @@ impl Document {
 
 /// Adds the standard error responses to the gateway's handwritten document, in which each operation's `security` gives
 /// its access. Only the gateway limits the rate of requests.
-pub fn add_gateway_errors(openapi: &mut OpenApi) {
+pub(crate) fn add_gateway_errors(openapi: &mut OpenApi) {
     for (method, operation) in openapi.paths.paths.values_mut().flat_map(operations) {
         let access = match operation.security.as_deref().unwrap_or_default() {
             [] => Access::Anonymous,
@@ -73,11 +84,14 @@ pub fn add_gateway_errors(openapi: &mut OpenApi) {
 }
 
 fn describe(access: Access, method: &Method, operation: &mut Operation) {
-    operation.security = Some(access.security());
+    operation.security = Some(security(access));
     name_responses(operation);
     describe_files(operation);
     for (status, causes) in standard_errors(access, method, operation) {
         add_error(operation, status, &causes);
+    }
+    if accepts_key(method, operation) {
+        operation.parameters.get_or_insert_default().push(RefOr::T(key_header()));
     }
     if let Access::Staff(permissions) = access {
         let cause = format!("the caller lacks the permission {}", either(permissions));
@@ -86,32 +100,49 @@ fn describe(access: Access, method: &Method, operation: &mut Operation) {
     }
 }
 
-impl Access {
-    /// Returns the alternative ways to authenticate. In OpenAPI, an empty requirement makes the others optional.
-    fn security(self) -> Vec<SecurityRequirement> {
-        let bearer = SecurityRequirement::new(BEARER, Vec::<String>::new());
-        match self {
-            Self::Anonymous => vec![],
-            Self::Public | Self::OwnCredentials => vec![SecurityRequirement::default(), bearer],
-            Self::SignedIn | Self::Staff(_) | Self::Admin => vec![bearer],
-        }
+/// Returns the alternative ways to authenticate. In OpenAPI, an empty requirement makes the others optional.
+fn security(access: Access) -> Vec<SecurityRequirement> {
+    let bearer = SecurityRequirement::new(BEARER, Vec::<String>::new());
+    match access {
+        Access::Anonymous => vec![],
+        Access::Public | Access::OwnCredentials => vec![SecurityRequirement::default(), bearer],
+        Access::SignedIn | Access::Staff(_) | Access::Admin => vec![bearer],
     }
+}
 
-    fn errors(self) -> Vec<(StatusCode, &'static str)> {
-        let unauthenticated = (StatusCode::UNAUTHORIZED, "the bearer token is missing, invalid or expired");
-        match self {
-            Self::Anonymous => vec![],
-            Self::Public | Self::OwnCredentials => {
-                vec![(StatusCode::UNAUTHORIZED, "a bearer token is sent that is invalid or expired")]
-            }
-            Self::SignedIn => vec![
-                unauthenticated,
-                (StatusCode::FORBIDDEN, "the caller is an API key that is not allowed to do this"),
-            ],
-            Self::Staff(_) => vec![unauthenticated],
-            Self::Admin => vec![unauthenticated, (StatusCode::FORBIDDEN, "the caller is not an admin")],
+fn access_errors(access: Access) -> Vec<(StatusCode, &'static str)> {
+    let unauthenticated = (StatusCode::UNAUTHORIZED, "the bearer token is missing, invalid or expired");
+    match access {
+        Access::Anonymous => vec![],
+        Access::Public | Access::OwnCredentials => {
+            vec![(StatusCode::UNAUTHORIZED, "a bearer token is sent that is invalid or expired")]
         }
+        Access::SignedIn => {
+            vec![unauthenticated, (StatusCode::FORBIDDEN, "the caller is an API key that is not allowed to do this")]
+        }
+        Access::Staff(_) => vec![unauthenticated],
+        Access::Admin => vec![unauthenticated, (StatusCode::FORBIDDEN, "the caller is not an admin")],
     }
+}
+
+/// Whether an operation accepts an idempotency key: it is mutating and not marked [`IGNORES_KEY`].
+fn accepts_key(method: &Method, operation: &Operation) -> bool {
+    let ignores_key = operation.extensions.as_ref().is_some_and(|extensions| extensions.contains_key(IGNORES_KEY));
+    method != Method::GET && !ignores_key
+}
+
+fn key_header() -> Parameter {
+    let key = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(MAX_KEY_BYTES));
+    ParameterBuilder::new()
+        .name("Idempotency-Key")
+        .parameter_in(ParameterIn::Header)
+        .required(Required::False)
+        .description(Some(
+            "Makes retries safe: for 24 hours, the same key and request return the original response. A different \
+             request with the same key gets 422 `idempotency_key_reused`. Anonymous callers must use a random UUID.",
+        ))
+        .schema(Some(key))
+        .build()
 }
 
 /// Returns the operations of a path, with their methods.
@@ -129,7 +160,7 @@ pub(crate) fn operations(item: &mut PathItem) -> impl Iterator<Item = (Method, &
 
 /// Returns the causes of each error status that follows from an operation's access and inputs.
 fn standard_errors(access: Access, method: &Method, operation: &Operation) -> BTreeMap<StatusCode, Vec<&'static str>> {
-    let mut errors = access.errors();
+    let mut errors = access_errors(access);
     errors.extend([
         // Even without parameters or a body: `Caller` rejects an invalid `Idempotency-Key` header on every route.
         (StatusCode::BAD_REQUEST, "the request is malformed"),
@@ -151,7 +182,7 @@ fn standard_errors(access: Access, method: &Method, operation: &Operation) -> BT
             errors.push((StatusCode::UNPROCESSABLE_ENTITY, "a value in the body is invalid"));
         }
     }
-    if idempotency::accepts_key(method, operation) {
+    if accepts_key(method, operation) {
         errors.push((StatusCode::CONFLICT, "a request with the same idempotency key is still in progress"));
         errors.push((StatusCode::UNPROCESSABLE_ENTITY, "the idempotency key was used for a different request"));
     }

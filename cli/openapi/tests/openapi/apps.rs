@@ -1,16 +1,12 @@
-//! The protocol's OpenAPI document. All requests go to one URL, so each is listed under `webhooks`.
+//! The app protocol's OpenAPI document. All requests go to one URL, so each is listed under `webhooks`.
 
 use std::collections::BTreeMap;
 
+use apps::protocol::{
+    CreatePayment, GetPayment, GetShippingRates, GetTaxRates, RefundPayment, Request, ValidateCheckout, VoidPayment,
+};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
-
-use super::Request;
-use super::payment::{CreatePayment, GetPayment, VoidPayment};
-use super::refund::RefundPayment;
-use super::rules::ValidateCheckout;
-use super::shipping::GetShippingRates;
-use super::tax::GetTaxRates;
 
 const HEADERS: [(&str, &str); 3] = [
     ("webhook-id", "A new id for each attempt."),
@@ -19,7 +15,7 @@ const HEADERS: [(&str, &str); 3] = [
 ];
 
 /// Returns the document as JSON.
-pub fn openapi() -> String {
+pub fn document() -> String {
     let mut schemas = BTreeMap::new();
     let webhooks = BTreeMap::from([
         operation::<ValidateCheckout>(&mut schemas),

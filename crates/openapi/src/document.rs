@@ -1,6 +1,7 @@
-//! OpenAPI parts common to all services: the info block, the `bearer` security scheme, the error schema, the
-//! `Idempotency-Key` header, the standard routes and the order of tags.
+//! Whole documents, and the parts that they share: the info block, the `bearer` security scheme, the error schema, the
+//! standard routes and the order of tags.
 
+use service::{Endpoint, ErrorBody};
 use utoipa::openapi::path::{HttpMethod, OperationBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
@@ -9,9 +10,7 @@ use utoipa::openapi::{
 };
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::api::openapi::{JSON, operations};
-use crate::error::ErrorBody;
-use crate::idempotency;
+use crate::operation::{Declared, JSON, add_gateway_errors, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
 exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
@@ -24,8 +23,26 @@ const OPERATORS: &str = "operators";
 /// Tag of the health and metrics routes.
 const PROCESS: &str = "process";
 
-/// Adds the common parts to a service's OpenAPI document.
-pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &str) -> OpenApi {
+/// Returns a service's document, with the declared operations that `serves` accepts.
+pub fn of_service(service: &str, version: &str, serves: impl Fn(&Endpoint) -> bool) -> OpenApi {
+    let mut declared = Vec::from_iter(inventory::iter::<Declared>.into_iter().filter(|it| serves(it.endpoint)));
+    // Their order depends on the linker.
+    declared.sort_by_key(|it| it.endpoint.action);
+    let mut openapi = OpenApi::default();
+    for Declared { endpoint, describe } in declared {
+        describe().add_to(&mut openapi, endpoint);
+    }
+    complete(openapi, service, version)
+}
+
+/// Completes the gateway's handwritten document.
+pub fn of_gateway(mut openapi: OpenApi, version: &str) -> OpenApi {
+    add_gateway_errors(&mut openapi);
+    complete(openapi, "gateway", version)
+}
+
+/// Adds the common parts to a document.
+fn complete(mut openapi: OpenApi, service: &str, version: &str) -> OpenApi {
     let license = LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build();
     let info = InfoBuilder::new().title(format!("Prost: {service}")).version(version).license(Some(license));
     openapi.info = info.description(Some(OVERVIEW)).build();
@@ -33,7 +50,6 @@ pub(crate) fn complete(mut openapi: OpenApi, service: &'static str, version: &st
     let components = openapi.components.get_or_insert_default();
     components.add_security_scheme(BEARER, SecurityScheme::Http(bearer));
     components.schemas.extend(error_schemas());
-    openapi.paths.paths.values_mut().for_each(idempotency::declare);
     for (path, operation) in common_operations() {
         openapi.paths.paths.insert(path.to_owned(), PathItem::new(HttpMethod::Get, operation));
     }
@@ -67,7 +83,7 @@ fn group(openapi: &mut OpenApi, service: &str) {
     openapi.tags = Some(groups.into_iter().map(|name| TagBuilder::new().name(name).build()).collect());
 }
 
-/// Describes the routes that [`crate::health::standard_routes`] mounts.
+/// Describes the routes that [`service::health::standard_routes`] mounts.
 fn common_operations() -> Vec<(&'static str, OperationBuilder)> {
     let operation = |summary: &str, ok: Response| {
         let open = OperationBuilder::new().securities(Some([]));
@@ -93,26 +109,4 @@ fn common_operations() -> Vec<(&'static str, OperationBuilder)> {
 
 fn response(content_type: &str, description: &str) -> Response {
     ResponseBuilder::new().description(description).content(content_type, Content::default()).build()
-}
-
-#[cfg(test)]
-mod tests {
-    use utoipa::openapi::{OpenApiBuilder, PathsBuilder};
-
-    use super::*;
-
-    #[test]
-    fn a_services_own_tags_come_before_the_common_ones() {
-        let operation = |tag: Option<&str>| match tag {
-            Some(tag) => PathItem::new(HttpMethod::Get, OperationBuilder::new().tag(tag)),
-            None => PathItem::new(HttpMethod::Get, OperationBuilder::new()),
-        };
-        let paths = PathsBuilder::new()
-            .path("/admin/queues", operation(None))
-            .path("/cellars", operation(Some("cellars")))
-            .path("/bottles", operation(None));
-        let described = complete(OpenApiBuilder::new().paths(paths).build(), "bottles", "1.2.3");
-        let groups: Vec<String> = described.tags.into_iter().flatten().map(|tag| tag.name).collect();
-        assert_eq!(groups, ["bottles", "cellars", OPERATORS, PROCESS]);
-    }
 }

@@ -1,0 +1,88 @@
+//! Reads JSON into typed values, with one small deserialiser for all sources.
+//!
+//! serde_json compiles its parser into the code of each type, and does so again for bytes, for text, for a `Value`
+//! and for `serde_path_to_error`. Here it only parses into a tree, and every type is read from that tree (ADR 83).
+//!
+//! Unlike serde_json, this reads a struct only from an object, and cannot read a `RawValue` or a borrowed type.
+
+mod column;
+mod reader;
+#[cfg(test)]
+mod tests;
+mod tree;
+
+use std::borrow::Cow;
+use std::cell::Cell;
+
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+pub use serde_json::Error;
+use serde_json::Value;
+
+pub use crate::column::Json;
+use crate::reader::Reader;
+use crate::tree::Node;
+
+/// Reads a value from JSON bytes.
+pub fn from_slice<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
+    read(Tree::parse(json))
+}
+
+/// Reads a value from JSON text.
+pub fn from_str<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
+    read(Tree::parse(json.as_bytes()))
+}
+
+/// Reads a value from a [`Value`].
+pub fn from_value<T: DeserializeOwned>(json: Value) -> Result<T, Error> {
+    read(Tree::of_value(&json))
+}
+
+fn read<T: DeserializeOwned>(tree: Result<Tree<'_>, Error>) -> Result<T, Error> {
+    match tree {
+        Ok(tree) => T::deserialize(Reader::new(&tree.0, &Cell::new(&tree.0))),
+        Err(error) => Err(error),
+    }
+}
+
+/// Parsed JSON, for a caller that needs to know where it is invalid.
+pub struct Tree<'a>(Node<'a>);
+
+/// Why a [`Tree`] is not of the expected type.
+#[derive(Debug)]
+pub struct Mismatch {
+    /// The place of the invalid value, such as `items[0].price`. It is empty for the whole tree.
+    pub path: String,
+    /// The cause.
+    pub error: Error,
+}
+
+impl<'a> Tree<'a> {
+    /// Errors: the bytes are not JSON, or are nested more than 127 levels deep.
+    pub fn parse(json: &'a [u8]) -> Result<Self, Error> {
+        serde_json::from_slice(json).map(Tree)
+    }
+
+    /// Makes an object of a query string's parameters. A value can be read as a string, a number or a boolean.
+    pub fn of_parameters(parameters: Vec<(Cow<'a, str>, Cow<'a, str>)>) -> Self {
+        Tree(Node::Object(parameters.into_iter().map(|(name, value)| (Node::Text(name), Node::Text(value))).collect()))
+    }
+
+    fn of_value(json: &'a Value) -> Result<Self, Error> {
+        Node::deserialize(json).map(Tree)
+    }
+
+    /// Reads the tree as a `T`.
+    pub fn read<T: DeserializeOwned>(&self) -> Result<T, Mismatch> {
+        let current = Cell::new(&self.0);
+        match T::deserialize(Reader::new(&self.0, &current)) {
+            Ok(value) => Ok(value),
+            Err(error) => Err(self.mismatch(current.get(), error)),
+        }
+    }
+
+    fn mismatch(&self, at: &Node<'_>, error: Error) -> Mismatch {
+        let path = self.0.path_to(at).unwrap_or_default();
+        Mismatch { path: path.strip_prefix('.').unwrap_or(&path).to_owned(), error }
+    }
+}

@@ -1,0 +1,68 @@
+//! Enums.
+
+use proc_macro2::TokenStream;
+use quote::quote;
+use syn::{Error, ItemEnum, Result};
+
+use crate::options::Options;
+
+pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
+    let (ident, options) = (&item.ident, Options::of(&item.attrs, &["name", "remote"])?);
+    let (mut variants, mut values) = (Vec::new(), Vec::new());
+    for variant in &item.variants {
+        if variant.discriminant.is_some() || !variant.fields.is_empty() {
+            return Err(Error::new_spanned(variant, "expected a variant without fields or a discriminant"));
+        }
+        let options = Options::of(&variant.attrs, &["name", "deprecation"])?;
+        let texts = options.texts(&options.value_name(&variant.ident));
+        values.push(quote!(::gateway_graphql::description::EnumValue { #texts }));
+        variants.push(&variant.ident);
+    }
+    // Inline functions are compiled only where they are used.
+    let conversions = options.remote.as_ref().map(|remote| {
+        quote! {
+            impl From<#ident> for #remote {
+                #[inline]
+                fn from(value: #ident) -> Self {
+                    match value { #(#ident::#variants => Self::#variants),* }
+                }
+            }
+
+            impl From<#remote> for #ident {
+                #[inline]
+                fn from(value: #remote) -> Self {
+                    match value { #(#remote::#variants => Self::#variants),* }
+                }
+            }
+        }
+    });
+    let declaration = options.declaration(ident);
+    Ok(quote! {
+        const _: () = {
+            use ::gateway_graphql::description::{EnumType, Type};
+
+            static ENUM: EnumType = EnumType { declaration: #declaration, values: &[#(#values),*] };
+
+            impl ::gateway_graphql::Output for #ident {
+                const TYPE: Type = Type::Enum(&ENUM);
+            }
+
+            impl ::gateway_graphql::output::Resolve for #ident {
+                fn shape(&self) -> ::gateway_graphql::output::Shape<'_> {
+                    ::gateway_graphql::output::Shape::Variant(*self as usize)
+                }
+            }
+
+            impl ::gateway_graphql::input::Input for #ident {
+                const TYPE: Type = Type::Enum(&ENUM);
+
+                #[inline]
+                fn parse(value: Option<::gateway_graphql::Value>) -> ::gateway_graphql::input::Parsed<Self> {
+                    Ok([#(Self::#variants),*][::gateway_graphql::input::variant(value, &ENUM)?])
+                }
+            }
+        };
+
+        #conversions
+    })
+}
