@@ -1,17 +1,23 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
-const read = (file: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../..', file), 'utf8'))
+interface Locked {
+  dependencies?: Record<string, string>
+}
 
-/** When the "latest" tag moves, `npm ci` rejects the lock file and the build fails. */
-it('no dependency is specified by a dist-tag', () => {
-  const { packages } = read('package-lock.json') as { packages: Record<string, { dependencies?: Record<string, string> }> }
-  const { overrides } = read('package.json') as { overrides: Record<string, string> }
-  const byTag = Object.values(packages)
-    .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
-    .filter(([, wanted]) => /^[a-z]+$/.test(wanted))
-    .map(([name]) => name)
-  expect(byTag).toContain('third-party-web')
-  expect(byTag.filter((name) => !overrides[name])).toEqual([])
+describe.each(['web/shop', 'web/shop/test/lighthouse', 'examples'])('the lock file of %s', (folder) => {
+  const read = (file: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../../../..', folder, file), 'utf8'))
+  const { packages } = read('package-lock.json') as { packages: Record<string, Locked> }
+
+  /** When the "latest" tag moves, `npm ci` rejects the lock file and the build fails. */
+  it('specifies no dependency by a dist-tag', () => {
+    const { overrides = {} } = read('package.json') as { overrides?: Record<string, string> }
+    const byTag = Object.values(packages)
+      .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
+      .filter(([, wanted]) => /^[a-z]+$/.test(wanted))
+      .map(([name]) => name)
+    if (folder.endsWith('lighthouse')) expect(byTag).toContain('third-party-web')
+    expect(byTag.filter((name) => !overrides[name])).toEqual([])
+  })
 })
