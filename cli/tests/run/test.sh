@@ -19,9 +19,10 @@ Options:
   --quick     Run only the unit tests, which need no server
 
 Environment:
-  CHROMIUM      The browser to use [default: the first one on the path]
-  EXHAUSTIVE    true runs every case of the tests that take a sample
-  TEST_PROFILE  dev reuses the build of ./prost up; test checks overflows, and rebuilds faster [default: dev]
+  CHROMIUM       The browser to use [default: the first one on the path]
+  EXHAUSTIVE     true runs every case of the tests that take a sample
+  TEST_DATA_DIR  The folder for the test servers' data [default: in /dev/shm if it has room, or else in target]
+  TEST_PROFILE   dev reuses the build of ./prost up; test checks overflows, and rebuilds faster [default: dev]
 TEXT
 }
 
@@ -29,6 +30,8 @@ summary=()
 failures=0
 # Arguments that leave out the Rust tests whose tools are missing.
 skipped=(--)
+# The folder that use_memory created.
+memory_folder=
 
 # Runs one step of the tests, and remembers how it ended and how long it took.
 step() {
@@ -75,16 +78,33 @@ npm_run() (need_node && cd "$root/$1" && install_web && "${npm[@]}" run --silent
 
 browser_tests() { PROST=$binary SHOPS_DIR=$scratch npm_run web/shop test:browser -- "$@"; }
 
-# The servers that the tests started and left for each other, and the shops of tests that were cut off.
 clean_up() {
-    local folder job
+    local job
     # Background jobs, if a failure or Ctrl-C came before their end.
     for job in $(jobs -rp); do kill "$job" 2>/dev/null || true; done
-    [ -x "$binary" ] || return 0
+    [ ! -x "$binary" ] || remove_servers
+    [ -z "$memory_folder" ] || rm -rf "$memory_folder" || say "$memory_folder could not be removed"
+}
+
+# The servers that the tests started and left for each other, and the shops of tests that were cut off.
+remove_servers() {
+    local folder
     "$binary" servers remove "$TESTKIT_DIR" >&2 || say "the servers in $TESTKIT_DIR could not be removed"
     for folder in "$scratch"/*; do
         [ ! -d "$folder" ] || "$binary" --data-dir "$folder" reset --yes >&2 || say "$folder could not be removed"
     done
+}
+
+# Each test copies and deletes a database of several hundred files. Tests kill processes but never the machine, so memory
+# will do if it has room for $1 GB and may hold programs.
+use_memory() {
+    [ -z "${TEST_DATA_DIR:-}" ] || return 0
+    [ "$(df -Pk /dev/shm 2>/dev/null | awk -v gb="$1" 'NR == 2 { print ($4 > gb * 1000000) }')" = 1 ] || return 0
+    ! grep -q ' /dev/shm .*noexec' /proc/mounts || return 0
+    memory_folder=$(mktemp -d /dev/shm/test.XXX) || return 0
+    # PostgreSQL runs as another user.
+    chmod 1777 "$memory_folder"
+    export TEST_DATA_DIR=$memory_folder TMPDIR=$memory_folder
 }
 
 use_test_servers() {
@@ -101,29 +121,48 @@ build_web_for_tests() (build_web --include=dev && need_node && cd "$root/web/sho
 # they were being replaced.
 finish_test_build() {
     wait "$1" || true
-    (cargo_test --no-run --quiet)
+    (cargo_test --no-run --quiet "${@:2}")
 }
 
-# Builds the web parts, the binary and the tests, and installs the servers. The function $1 runs beside the compiler.
+# Builds the web parts, the binary and the tests, and installs the servers. The function $1 runs beside the compiler, and
+# further arguments select cargo's targets.
 prepare_tests() {
     use_test_servers
-    (cargo_test --no-run) >&2 &
+    (cargo_test --no-run "${@:2}") >&2 &
     local build=$!
     step "installing Chromium" need_chromium
     passed_so_far || say "install Chromium or Chrome, or name its program in CHROMIUM"
     step "installing Python" need_apt python3
     step "building the web parts" build_web_for_tests
     passed_so_far && "$1"
-    passed_so_far && step "building the tests" finish_test_build "$build"
+    passed_so_far && step "building the tests" finish_test_build "$build" "${@:2}"
     passed_so_far && step "installing PostgreSQL, RabbitMQ and Redis" "$binary" servers install
     passed_so_far
 }
 
-basic_checks() { step "web unit tests" npm_run web/shop unit; }
+# Downloads leave the cores idle, unless the compiler runs beside them. The steps that need these programs install them
+# too, and report any failure.
+install_ahead() (
+    [ ! -x "$binary" ] || "$binary" servers install
+    if [ "${CI:-}" = true ]; then
+        extended_tools
+        need_cargo_deny
+        need_actionlint
+        need_chart_tools
+        need_book_tools
+    fi
+    return 0
+)
+
+basic_checks() {
+    step "web unit tests" npm_run web/shop unit
+    step "installing programs for later steps" install_ahead
+}
 
 basic_tier() {
-    prepare_tests basic_checks || return 0
-    step "Rust tests" rust_tests -E "not ($(extended_filter))"
+    use_memory 3
+    prepare_tests basic_checks --tests || return 0
+    step "Rust tests" rust_tests --tests -E "not ($(extended_filter))"
     step "browser tests" browser_tests
 }
 
@@ -142,12 +181,14 @@ extended_tools() {
 step_with() { if $2; then step "${@:3}"; else missing "$1"; fi; }
 
 extended_checks() {
-    # This uses the time that the downloads leave idle.
+    # These use the time that the downloads and the other checks leave idle.
+    web_checks >"$target/web-checks.log" 2>&1 &
+    web_checks_job=$!
     npm_run examples test >&2 &
     local examples=$!
     step "installing tools" extended_tools
-    step_with cargo-deny 'need_crate cargo-deny 0.19' "licences and sources of dependencies" dependency_checks
-    step_with actionlint 'need_conda actionlint actionlint >=1.7.7' "GitHub workflows" actionlint "$root"/.github/workflows/*.yml
+    step_with cargo-deny need_cargo_deny "licences and sources of dependencies" dependency_checks
+    step_with actionlint need_actionlint "GitHub workflows" actionlint "$root"/.github/workflows/*.yml
     step_with "Helm or promtool" need_chart_tools "Helm chart and alerts" "$chart_python" "$root/deploy/helm/tests/check.py"
     step_with "mdBook or lychee" need_book_tools "the manual and its links" "$root/docs/check.sh"
     step "examples: types and lint" wait "$examples"
@@ -170,15 +211,15 @@ finish_job() {
 }
 
 extended_tier() {
+    local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' web_checks_job
+    use_memory 8
     prepare_tests extended_checks || return 0
-    local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' log=$target/web-checks.log
-    step "Rust tests that compare response times" rust_tests -E "$timed"
-    web_checks >"$log" 2>&1 &
-    local checks=$!
     step "Rust tests" rust_tests -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
     step "documentation tests" doc_tests
     step "browser tests" browser_tests --extended
-    step "web types and lint" finish_job "$checks" "$log"
+    step "web types and lint" finish_job "$web_checks_job" "$target/web-checks.log"
+    # Last, when nothing else runs.
+    step "Rust tests that compare response times" rust_tests -E "$timed"
 }
 
 unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_database_reference; }

@@ -24,6 +24,10 @@ need_apt() { command -v "$1" >/dev/null || apt_install "$1"; }
 
 need_nextest() { cargo nextest --version >/dev/null 2>&1 || need_crate cargo-nextest 0.9.132; }
 
+need_cargo_deny() { need_crate cargo-deny 0.19; }
+
+need_actionlint() { need_conda actionlint actionlint '>=1.7.7'; }
+
 need_book_tools() { need_crate mdbook 0.5.2 && need_crate lychee 0.23.0; }
 
 # The tests only run `docker compose config`, which needs no container engine.
