@@ -16,7 +16,7 @@ pub mod storm;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
 use nix::sys::signal::Signal;
@@ -80,7 +80,9 @@ impl TempFolder {
         let server = PostgresServer::new(self.file("data/postgres"), "prost");
         let owner = connect(&server.url("prost").expect("it runs")).await;
         let analytics = connect(&server.url("analytics").expect("it runs")).await;
+        let end = Instant::now() + SOON;
         eventually(SOON, || async {
+            oracle::wait_while_busy(&owner, end).await;
             let broken = oracle::broken(&owner, &analytics).await?;
             if broken.is_empty() { Ok(()) } else { Err(format!("{broken:?}")) }
         })

@@ -2,7 +2,7 @@
 //! records.
 
 use std::collections::HashMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use events::topology::QUEUES;
 use messaging::DeadLetterFilter;
@@ -432,7 +432,33 @@ pub async fn holds_now(shop: &Shop, owner: &Client, analytics: &Client, poison: 
 /// violations after `limit`.
 pub async fn holds(shop: &Shop, poison: i64, limit: Duration) {
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
-    eventually(limit, || holds_now(shop, &owner, &analytics, poison)).await;
+    let end = Instant::now() + limit;
+    eventually(limit, || async {
+        wait_while_busy(&owner, end).await;
+        holds_now(shop, &owner, &analytics, poison).await
+    })
+    .await;
+}
+
+/// Whether orders or their events are visibly under way.
+const IS_BUSY: &str = "SELECT
+       EXISTS (SELECT FROM orders.orders
+               WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED'))
+    OR EXISTS (SELECT FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
+    OR EXISTS (TABLE messaging.delayed_messages)
+    OR EXISTS (TABLE catalog.outbox) OR EXISTS (TABLE cart.outbox)
+    OR EXISTS (TABLE orders.outbox) OR EXISTS (TABLE payments.outbox)";
+const BUSY_POLL_INTERVAL: Duration = Duration::from_millis(50);
+const LONGEST_BUSY_WAIT: Duration = Duration::from_secs(2);
+
+/// Delays the next check of the rules while it would fail. Polling with the rules themselves keeps a core busy. This
+/// decides nothing: it ends after two seconds, at `end`, or on an error, which the rules then report.
+pub async fn wait_while_busy(owner: &Client, end: Instant) {
+    let end = end.min(Instant::now() + LONGEST_BUSY_WAIT);
+    let Ok(is_busy) = owner.prepare(IS_BUSY).await else { return };
+    while Instant::now() < end && owner.query_one(&is_busy, &[]).await.is_ok_and(|row| row.get(0)) {
+        tokio::time::sleep(BUSY_POLL_INTERVAL).await;
+    }
 }
 
 /// Asserts that all orders and checkouts now in progress finish within `limit`.
@@ -476,7 +502,9 @@ pub async fn holds_with_dead_letters(shop: &Shop, poison: &[DeadLetter], limit: 
 pub async fn holds_after_faults(shop: &Shop, poison: &[DeadLetter], limit: Duration) {
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     let sent = i64::try_from(poison.len()).expect("a few");
+    let end = Instant::now() + limit;
     eventually(limit, || async {
+        wait_while_busy(&owner, end).await;
         let found = dead_letters(shop).await?.values().sum::<i64>();
         holds_now(shop, &owner, &analytics, found.max(sent)).await
     })
