@@ -19,6 +19,7 @@ mod idle;
 mod ids;
 mod mail;
 mod object_storage;
+mod observer;
 mod outsider;
 mod paging;
 mod paypal;

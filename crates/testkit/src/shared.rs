@@ -3,7 +3,9 @@
 use std::path::PathBuf;
 
 use servers::{PostgresServer, Progress, RabbitServer, RedisServer, Server};
-use tokio_postgres::NoTls;
+use tokio_postgres::{Client, NoTls};
+
+use crate::connect;
 
 /// Name of the superuser in test clusters.
 pub(crate) const OWNER: &str = "owner";
@@ -20,23 +22,25 @@ pub(crate) fn progress() -> Progress {
     Progress::new(|step| eprintln!("testkit: {step}"))
 }
 
-/// Returns the owner's URL for the maintenance database of the shared PostgreSQL server.
+/// Connects to the maintenance database of the shared PostgreSQL server as its owner, and also returns that URL.
 ///
 /// `fsync` is off: tests kill processes but never the machine, so the page cache survives.
-pub(crate) async fn maintenance_url() -> String {
+pub(crate) async fn maintenance() -> (Client, String) {
     if let Ok(url) = std::env::var("TESTKIT_DATABASE_URL") {
-        return url;
+        return (connect(&url).await, url);
     }
     let server = postgres();
     // Cheaper than `start`, which searches for binaries and takes the folder's lock.
     if server.is_alive()
         && let Ok(url) = server.url("postgres")
-        && tokio_postgres::connect(&url, NoTls).await.is_ok()
+        && let Ok((client, connection)) = tokio_postgres::connect(&url, NoTls).await
     {
-        return url;
+        tokio::spawn(connection);
+        return (client, url);
     }
     start(&server).await;
-    server.url("postgres").expect("a started server has a URL")
+    let url = server.url("postgres").expect("a started server has a URL");
+    (connect(&url).await, url)
 }
 
 /// The shared RabbitMQ node.

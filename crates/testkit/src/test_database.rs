@@ -4,13 +4,15 @@ use std::time::Duration;
 
 use database::migrate::{Migration, Migrations};
 use database::{Database, Login, PoolLimits, Transaction};
+use events::Draft;
 use include_dir::Dir;
 use messaging::{Transport, Wakes};
 use tokio::sync::Mutex;
 use tokio_postgres::{Client, NoTls};
 use uuid::Uuid;
 
-use crate::{FaultProxy, shared, template};
+use crate::observer::Observer;
+use crate::{FaultProxy, publish_to_postgres, shared, template};
 
 /// A database that is dropped when its test ends. After a failure it is kept for an hour, for inspection.
 pub struct TestDatabase {
@@ -18,8 +20,7 @@ pub struct TestDatabase {
     maintenance_url: String,
     url: String,
     wakes: Wakes,
-    /// The connection of the last wait for an idle shop. A new one first has to load the definitions of all partitions.
-    observer: Mutex<Option<Client>>,
+    observer: Mutex<Option<Observer>>,
 }
 
 impl TestDatabase {
@@ -30,34 +31,37 @@ impl TestDatabase {
     /// let database = db.database("products", "catalog");
     /// ```
     pub async fn new(deploy: &[Migrations]) -> TestDatabase {
-        TestDatabase::on(&shared::maintenance_url().await, deploy).await
+        let (maintenance, maintenance_url) = shared::maintenance().await;
+        TestDatabase::with_queues(&maintenance, &maintenance_url, deploy).await
     }
 
     /// Creates a database without any schema, for tests of migrations.
     pub async fn empty() -> TestDatabase {
-        let maintenance_url = shared::maintenance_url().await;
-        let maintenance = connect(&maintenance_url).await;
+        let (maintenance, maintenance_url) = shared::maintenance().await;
         TestDatabase::copy(&maintenance, maintenance_url, "template0").await
     }
 
     /// As [`TestDatabase::new`], on the server of this maintenance database.
     pub(crate) async fn on(maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
+        TestDatabase::with_queues(&connect(maintenance_url).await, maintenance_url, deploy).await
+    }
+
+    async fn with_queues(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
         let mut deploy = deploy.to_vec();
         if deploy.iter().all(|migrations| migrations.schema() != "messaging") {
             deploy.push(messaging::migrations().expect("messaging's migrations are well-formed"));
         }
-        TestDatabase::with_only(maintenance_url, &deploy).await
+        TestDatabase::with_only(maintenance, maintenance_url, &deploy).await
     }
 
     /// Creates a second database on the same server, with only these schemas and no queues.
     pub async fn sibling(&self, deploy: &[Migrations]) -> TestDatabase {
-        TestDatabase::with_only(&self.maintenance_url, deploy).await
+        TestDatabase::with_only(&connect(&self.maintenance_url).await, &self.maintenance_url, deploy).await
     }
 
-    async fn with_only(maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
-        let maintenance = connect(maintenance_url).await;
-        let template = template::template(&maintenance, maintenance_url, deploy).await;
-        TestDatabase::copy(&maintenance, maintenance_url.to_owned(), &template).await
+    async fn with_only(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
+        let template = template::template(maintenance, maintenance_url, deploy).await;
+        TestDatabase::copy(maintenance, maintenance_url.to_owned(), &template).await
     }
 
     async fn copy(maintenance: &Client, maintenance_url: String, template: &str) -> TestDatabase {
@@ -73,26 +77,32 @@ impl TestDatabase {
         &self.url
     }
 
-    /// Connects as the owner, to inspect or modify data directly.
+    /// Connects as the owner, to inspect or modify data directly. Each call starts a server process, so keep the client.
     pub async fn owner(&self) -> Client {
         connect(&self.url).await
     }
 
-    /// Returns the owner's connection from [`TestDatabase::keep_observer`] if it still works, or a new one.
-    pub(crate) async fn take_observer(&self) -> Client {
+    /// Inserts each event into the queues that are bound to it, without waking their consumers.
+    pub async fn enqueue(&self, drafts: impl IntoIterator<Item = &Draft>) {
+        let observer = self.take_observer().await;
+        for draft in drafts {
+            let body = serde_json::to_string(&draft.envelope).expect("an envelope serialises");
+            publish_to_postgres(&observer.client, draft.exchange.name(), draft.routing_key, &body).await;
+        }
+        self.keep_observer(observer).await;
+    }
+
+    /// Returns the observer from [`TestDatabase::keep_observer`] if its connection still works, or a new one.
+    pub(crate) async fn take_observer(&self) -> Observer {
         let kept = self.observer.lock().await.take();
         match kept {
-            Some(client) if client.batch_execute("SELECT 1").await.is_ok() => client,
-            _ => {
-                let client = self.owner().await;
-                client.batch_execute("SET plan_cache_mode = force_generic_plan").await.expect("set the plan mode");
-                client
-            }
+            Some(observer) if observer.client.batch_execute("SELECT 1").await.is_ok() => observer,
+            _ => Observer::new(self.owner().await).await,
         }
     }
 
-    pub(crate) async fn keep_observer(&self, client: Client) {
-        *self.observer.lock().await = Some(client);
+    pub(crate) async fn keep_observer(&self, observer: Observer) {
+        *self.observer.lock().await = Some(observer);
     }
 
     /// Creates a pool with a service's role and schema: at most 8 connections, none kept warm.

@@ -140,11 +140,7 @@ impl Shop {
 
     /// Delivers several events at once, each twice.
     pub async fn deliver_events(&self, drafts: Vec<Draft>) {
-        let owner = self.testbed.owner().await;
-        for draft in drafts.iter().rev() {
-            let body = serde_json::to_string(&draft.envelope).expect("serialises");
-            testkit::publish_to_postgres(&owner, draft.exchange.name(), draft.routing_key, &body).await;
-        }
+        self.testbed.enqueue(drafts.iter().rev()).await;
         // The duplicate goes through the cart's own outbox, which wakes the consumers.
         let record = self.database.write(move |tx| Box::pin(async move { outbox::record(tx, &drafts).await }));
         record.await.expect("recorded");
