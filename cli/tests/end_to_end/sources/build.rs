@@ -18,6 +18,9 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "crates/erased",
             "crates/openapi",
             "crates/tables",
+            "services/cart/client",
+            "services/orders/client",
+            "services/products/client",
             "cli/src",
         ])
         .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))

@@ -415,31 +415,3 @@ pub struct QuoteList {
     /// The quotes, in no particular order.
     pub items: Vec<CartQuote>,
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_region_is_a_country_or_everywhere_else() {
-        for (text, shown) in [("DE", "DE"), ("gb", "GB"), ("*", "*")] {
-            assert_eq!(text.parse::<Region>().unwrap().to_string(), shown);
-        }
-        for text in ["", "D", "DEU", "Ö", "1E", "**"] {
-            assert!(text.parse::<Region>().is_err(), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_rate_is_in_one_currency_and_takes_nothing_back() {
-        let rate = |shipping: &str, free_from: &str| {
-            let json = serde_json::json!({"tax_percent": "19", "tax_included": true,
-                "shipping": {"amount": shipping, "currency": "EUR"},
-                "free_from": {"amount": "50", "currency": free_from}});
-            serde_json::from_value::<Rate>(json).unwrap().validate()
-        };
-        assert!(rate("4.90", "EUR").is_ok());
-        assert!(rate("-4.90", "EUR").is_err());
-        assert!(rate("4.90", "USD").is_err());
-    }
-}

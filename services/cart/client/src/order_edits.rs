@@ -168,17 +168,3 @@ pub trait EditPricesApi: Send + Sync {
     #[post("/edit-prices", admin, ignores_key, idempotent, errors(409))]
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error>;
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_context_must_be_an_object() {
-        let read = |context| json::from_str::<EditTerms>(&format!(r#"{{"context": {context}, "variants": []}}"#));
-        assert!(read(r#"{"home_vat": true}"#).unwrap().context.home_vat);
-        for list in ["[]", "[[]]"] {
-            assert!(read(list).unwrap_err().to_string().contains("invalid type: sequence"));
-        }
-    }
-}

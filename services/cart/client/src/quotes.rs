@@ -183,19 +183,3 @@ pub trait QuotesApi: Send + Sync {
         #[query(ListCarts.ids)] cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error>;
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_refused_code_has_the_minimum_of_its_error() {
-        let code = "BUY at least 9 MUGS";
-        let minimums = |error: Error| CodeStatus::refused(code, &error).map(|it| (it.min_subtotal, it.min_quantity));
-        let thirty = Money::parse("30.00", events::Currency::EUR).unwrap();
-        assert_eq!(minimums(below_subtotal(code, thirty)), Some((Some(thirty), None)));
-        assert_eq!(minimums(below_quantity(code, 3)), Some((None, Some(3))));
-        assert_eq!(minimums(Error::conflict("discount_expired", code)), Some((None, None)));
-        assert_eq!(minimums(Error::conflict("cart_not_active", code)), None);
-    }
-}

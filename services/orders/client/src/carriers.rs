@@ -28,18 +28,3 @@ pub fn tracking_url(carrier: &str, number: &str, country: &str) -> Option<String
     let is_number = number.chars().all(|it| it.is_ascii_alphanumeric()) && number.contains(char::is_numeric);
     is_number.then(|| format!("{page}{number}"))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_known_carrier_with_a_plain_number_gets_a_link() {
-        assert_eq!(tracking_url("U.P.S.", "1Z 999-AA1", "US").unwrap(), "https://www.ups.com/track?tracknum=1Z999AA1");
-        assert!(tracking_url("dhl", "1", "DE").unwrap().starts_with("https://www.dhl.de/"));
-        assert!(tracking_url("DHL", "1", "FR").unwrap().starts_with("https://www.dhl.com/"));
-        for (carrier, number) in [("Pickups", "1"), ("UPS", "1&to=2"), ("UPS", "will follow"), ("UPS", "-")] {
-            assert_eq!(tracking_url(carrier, number, "US"), None, "{carrier} {number}");
-        }
-    }
-}

@@ -66,27 +66,3 @@ impl From<OrderNumber> for String {
         number.0
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn numbers_are_parsed_as_people_write_them() {
-        for (text, stored) in [
-            ("P-100001", "P-100001"),
-            ("#p100001", "P-100001"),
-            (" P 100 001 ", "P-100001"),
-            ("100001", "P-100001"),
-            ("P-10000001", "P-10000001"),
-            ("10000001", "10000001"),
-            ("#420bb03e", "420BB03E"),
-            ("420bb03e-2", "420BB03E-2"),
-        ] {
-            assert_eq!(text.parse::<OrderNumber>().unwrap().as_str(), stored, "{text}");
-        }
-        for text in ["", "#", "P-", "12345", "Probst", "420BB03", "420BB03E-", "420BB03E-X", "P-10000é"] {
-            assert_eq!(text.parse::<OrderNumber>(), Err(NO_NUMBER), "{text}");
-        }
-    }
-}

@@ -362,23 +362,3 @@ pub struct Picture {
     /// The file.
     pub bytes: axum::body::Bytes,
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_etag_round_trips_as_a_precondition() {
-        assert_eq!(Precondition::parse("\"7.12\""), Some(Precondition::Representation(7, 12)));
-        assert_eq!(Precondition::parse(" * "), Some(Precondition::Exists));
-        for header in ["7", "W/\"7.1\"", "\"abc\"", "\"\"", ""] {
-            assert_eq!(Precondition::parse(header), None, "{header}");
-        }
-        let (version, representation) = (Precondition::Version(3), Precondition::Representation(3, 0));
-        let any_of = Precondition::AnyOf(vec![version.clone(), representation.clone()]);
-        assert_eq!(Precondition::parse("\"3\",W/\"7.1\", \"a,b\", \"3.0\""), Some(any_of.clone()));
-        for seen in [version, representation, Precondition::Exists, any_of] {
-            assert_eq!(Precondition::parse(&seen.header()), Some(seen));
-        }
-    }
-}

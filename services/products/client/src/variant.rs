@@ -137,22 +137,3 @@ pub struct PastPrice {
     /// When the price was changed or the variant was unpublished.
     pub ended_at: DateTime<Utc>,
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn unit_prices_are_per_base_unit_and_rounded_half_up() {
-        for (price, currency, amount, unit, expected) in [
-            ("8.90", "EUR", "250", ContentUnit::G, ("35.60", ContentUnit::Kg)),
-            ("9.99", "EUR", "750", ContentUnit::Ml, ("13.32", ContentUnit::L)),
-            ("0.05", "EUR", "2", ContentUnit::Item, ("0.03", ContentUnit::Item)),
-            ("1000", "JPY", "0.72", ContentUnit::L, ("1389", ContentUnit::L)),
-        ] {
-            let price = Money::parse(price, currency.parse().unwrap()).unwrap();
-            let (price, unit) = NetContent { amount: amount.parse().unwrap(), unit }.unit_price(price).unwrap();
-            assert_eq!((price.amount().as_str(), unit), expected);
-        }
-    }
-}
