@@ -216,6 +216,7 @@ extended_tier() {
     prepare_tests extended_checks || return 0
     step "Rust tests" rust_tests -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
     step "documentation tests" doc_tests
+    step "OpenAPI documents" openapi_tests
     step "browser tests" browser_tests --extended
     step "web types and lint" finish_job "$web_checks_job" "$target/web-checks.log"
     # Last, when nothing else runs.
