@@ -96,6 +96,8 @@ fn typed<T: Any + Clone>(erased: &Erased) -> T {
 }
 
 /// A cache whose loads are async. Values are cloned when they are read. Cheap to clone.
+///
+/// All loads of one cache must use the same method and error type: a caller panics if it joins a load of another kind.
 #[derive(Clone)]
 pub struct MemoryCache<K, V>(Store, PhantomData<fn(K) -> V>);
 

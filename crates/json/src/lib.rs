@@ -3,7 +3,8 @@
 //! serde_json compiles its parser into the code of each type, and does so again for bytes, for text, for a `Value`
 //! and for `serde_path_to_error`. Here it only parses into a tree, and every type is read from that tree (ADR 83).
 //!
-//! Unlike serde_json, this reads a struct only from an object, and cannot read a `RawValue` or a borrowed type.
+//! Unlike serde_json, this reads a struct only from an object, and cannot read a `RawValue` or a borrowed type. It also
+//! refuses broken text in a field that the type ignores, so read other companies' responses with serde_json.
 
 mod column;
 mod reader;
@@ -15,7 +16,7 @@ use std::borrow::Cow;
 use std::cell::Cell;
 
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, Error as _};
 pub use serde_json::Error;
 use serde_json::Value;
 
@@ -40,7 +41,10 @@ pub fn from_value<T: DeserializeOwned>(json: Value) -> Result<T, Error> {
 
 fn read<T: DeserializeOwned>(tree: Result<Tree<'_>, Error>) -> Result<T, Error> {
     match tree {
-        Ok(tree) => T::deserialize(Reader::new(&tree.0, &Cell::new(&tree.0))),
+        Ok(tree) => match tree.read() {
+            Ok(value) => Ok(value),
+            Err(mismatch) => Err(mismatch.into_error()),
+        },
         Err(error) => Err(error),
     }
 }
@@ -55,6 +59,13 @@ pub struct Mismatch {
     pub path: String,
     /// The cause.
     pub error: Error,
+}
+
+impl Mismatch {
+    /// Returns the cause, with the place before it.
+    pub fn into_error(self) -> Error {
+        if self.path.is_empty() { self.error } else { Error::custom(format_args!("{}: {}", self.path, self.error)) }
+    }
 }
 
 impl<'a> Tree<'a> {

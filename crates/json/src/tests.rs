@@ -109,6 +109,12 @@ fn a_mismatch_names_its_place() {
 }
 
 #[test]
+fn an_error_names_its_place() {
+    let error = from_str::<Order>(r#"{"lines": [{}]}"#).unwrap_err();
+    assert_eq!(error.to_string(), "lines[0]: missing field `sku`");
+}
+
+#[test]
 fn a_list_is_not_a_struct() {
     assert_eq!(mismatch("[7]"), ": invalid type: sequence, expected struct Order");
 }

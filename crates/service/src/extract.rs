@@ -183,9 +183,9 @@ fn parameters(uri: &Uri) -> Tree<'_> {
     Tree::of_parameters(url::form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes()).collect())
 }
 
-fn wrong_parameter(Mismatch { path, error }: Mismatch) -> Error {
-    let cause = if path.is_empty() { error.to_string() } else { format!("{path}: {error}") };
-    Error::bad_request("invalid_query", format!("Failed to deserialize query string: {cause}"))
+fn wrong_parameter(mismatch: Mismatch) -> Error {
+    let message = format!("Failed to deserialize query string: {}", mismatch.into_error());
+    Error::bad_request("invalid_query", message)
 }
 
 #[cfg(test)]

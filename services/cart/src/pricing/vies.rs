@@ -141,7 +141,8 @@ impl Vies {
                 return Err("the response is too large".into());
             }
         }
-        json::from_slice(&bytes).map_err(|_| format!("unexpected response with status {}", response.status()).into())
+        serde_json::from_slice(&bytes)
+            .map_err(|_| format!("unexpected response with status {}", response.status()).into())
     }
 }
 

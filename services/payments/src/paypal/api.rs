@@ -165,10 +165,10 @@ async fn read<T: DeserializeOwned>(response: Response) -> Result<Reply<T>, Unkno
     let body = response.bytes().await.map_err(lost)?;
     if status.is_success() {
         let json: &[u8] = if status == StatusCode::NO_CONTENT { b"null" } else { &body };
-        let object = json::from_slice(json).map(Reply::Object);
+        let object = serde_json::from_slice(json).map(Reply::Object);
         return object.map_err(|error| UnknownOutcome(format!("cannot parse PayPal's response: {error}")));
     }
-    let error: Value = json::from_slice(&body).unwrap_or_default();
+    let error: Value = serde_json::from_slice(&body).unwrap_or_default();
     let text =
         |pointers: &[&str]| pointers.iter().find_map(|at| error.pointer(at)?.as_str()).unwrap_or_default().to_owned();
     let mut links = error["links"].as_array().into_iter().flatten();

@@ -146,7 +146,7 @@ impl RawResponse {
     pub fn read<T: DeserializeOwned>(&self) -> Result<Reply<T>, UnknownOutcome> {
         let request_id = &self.request_id;
         match self.status {
-            status if status.is_success() => json::from_slice(&self.body)
+            status if status.is_success() => serde_json::from_slice(&self.body)
                 .map(Reply::Object)
                 .map_err(|error| UnknownOutcome(format!("cannot parse Stripe's response to {request_id}: {error}"))),
             StatusCode::BAD_REQUEST | StatusCode::PAYMENT_REQUIRED | StatusCode::NOT_FOUND if !self.is_spent() => {
@@ -176,7 +176,7 @@ impl RawResponse {
     }
 
     fn fault(&self) -> Fault {
-        let fault = json::from_slice(&self.body).map(|ErrorBody { error }| error).unwrap_or_default();
+        let fault = serde_json::from_slice(&self.body).map(|ErrorBody { error }| error).unwrap_or_default();
         Fault { status: self.status.as_u16(), ..fault }
     }
 }

@@ -58,7 +58,7 @@ impl Kind {
 impl Stripe {
     /// Returns the subject of a verified event. After an error, Stripe must send the event again.
     pub(super) async fn subject_of(&self, body: &[u8]) -> Result<WebhookSubject, UnknownOutcome> {
-        let mut event: Value = json::from_slice(body).unwrap_or_default();
+        let mut event: Value = serde_json::from_slice(body).unwrap_or_default();
         let Some(kind) = event["type"].as_str().and_then(Kind::of_event) else {
             tracing::info!(event_type = event["type"].as_str(), "ignored a Stripe event that the shop does not use");
             return Ok(WebhookSubject::default());
