@@ -109,8 +109,9 @@ impl Desk<'_> {
             self.admin.mutate("CreateFulfillment", "", json!({"orderId": order, "items": one})).await;
         }
         self.email(&["INV"], &["régler 113,88"]).await;
-        self.email(&[], &["régler 59,88"]).await;
-        self.email(&[], &["régler 54,00"]).await;
+        // Both wait for the confirmation, each with its own retry time, so either may be first.
+        let parcels = self.email(&[], &["régler"]).await + &self.email(&[], &["régler"]).await;
+        assert_has(&parcels, &["régler 59,88", "régler 54,00"]);
         self.admin.mutate("MarkOrderPaid", "", json!({"orderId": order})).await;
 
         let request = json!({"orderId": order, "items": one, "reason": "DAMAGED", "notifyCustomer": false});
