@@ -40,7 +40,10 @@ pub enum StartupError {
 
 crate::statements! {
     CURRENT_SCHEMA = "SELECT coalesce(current_schema(), '') AS schema";
-    TABLES = "SELECT table_name::text AS name FROM information_schema.tables WHERE table_schema = current_schema()";
+    /// A table that the role may not read counts as missing. `information_schema` is slow on a new connection.
+    MISSING = "SELECT name FROM unnest($1::text[]) WITH ORDINALITY AS required (name, place)
+        WHERE has_table_privilege(to_regclass(format('%I.%I', current_schema(), name)), 'SELECT') IS NOT TRUE
+        ORDER BY place";
     VERSIONS = "SELECT version FROM schema_migrations";
 }
 
@@ -52,13 +55,8 @@ pub async fn check(database: &Database, migrations: &Migrations, tables: &[Table
     if found != schema {
         return Err(StartupError::WrongSchema { expected: schema, found });
     }
-    let present: Vec<String> = db.query(TABLES, &[]).await?.iter().map(|row| row.get("name")).collect();
-    let missing: Vec<String> = FOUNDATION_TABLES
-        .iter()
-        .chain(tables)
-        .map(|table| table.name.to_owned())
-        .filter(|name| !present.contains(name))
-        .collect();
+    let required: Vec<&str> = FOUNDATION_TABLES.iter().chain(tables).map(|table| table.name).collect();
+    let missing: Vec<String> = db.query(MISSING, &[&required]).await?.iter().map(|row| row.get("name")).collect();
     if !missing.is_empty() {
         return Err(StartupError::MissingTables { schema, tables: missing });
     }

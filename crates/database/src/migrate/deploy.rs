@@ -21,6 +21,15 @@ pub struct Target<'a> {
     pub migrations: &'a [Migrations],
 }
 
+/// A schema that a deploy migrates.
+struct Schema<'a> {
+    owner: &'a Client,
+    migrations: &'a Migrations,
+    roles: Roles,
+    /// Whether it had no migration yet, so that no service uses it.
+    is_new: bool,
+}
+
 /// A schema's pending migrations, each with the method that applies it.
 type Pending<'a> = Vec<(&'a Migration, Method)>;
 
@@ -80,11 +89,16 @@ async fn deploy(
     last: BoxFuture<'_, Result<(), tokio_postgres::Error>>,
 ) -> Result<Vec<Step>, MigrateError> {
     // All of them are checked before any of them is applied.
-    let mut plan: Vec<(&Client, &Migrations, Pending<'_>)> = Vec::new();
-    for target in targets {
-        for migrations in target.migrations {
-            prepare_schema(target.owner, migrations, &Roles::of(target.owner).await?).await?;
-            plan.push((target.owner, migrations, with_methods(&pending(target.owner, migrations).await?)?));
+    let mut plan = Vec::new();
+    for &Target { owner, migrations: schemas } in targets {
+        for migrations in schemas {
+            let roles = Roles::of(owner).await?;
+            prepare_schema(owner, migrations, &roles).await?;
+            let pending = pending(owner, migrations).await?;
+            let is_new = pending.first().is_some_and(|first| first.version == 1);
+            let schema = Schema { owner, migrations, roles, is_new };
+            let pending = with_methods(&schema, &pending)?;
+            plan.push((schema, pending));
         }
     }
     let mut applied: Vec<Applied<'_>> = Vec::new();
@@ -111,29 +125,26 @@ async fn deploy(
         .collect())
 }
 
-fn with_methods<'a>(pending: &[&'a Migration]) -> Result<Pending<'a>, MigrateError> {
-    // No service uses a new schema yet, and plain transactions are faster.
-    let is_new = pending.first().is_some_and(|first| first.version == 1);
+fn with_methods<'a>(schema: &Schema<'_>, pending: &[&'a Migration]) -> Result<Pending<'a>, MigrateError> {
     let mut planned = Vec::new();
     for &migration in pending {
         let method = Method::of(&migration.up).ok_or_else(|| MigrateError::BadMethod(migration.label()))?;
-        planned.push((migration, if is_new { Method::Transaction } else { method }));
+        // Plain transactions are faster.
+        planned.push((migration, if schema.is_new { Method::Transaction } else { method }));
     }
     Ok(planned)
 }
 
-async fn apply_all<'a>(
-    plan: Vec<(&'a Client, &'a Migrations, Pending<'a>)>,
-    applied: &mut Vec<Applied<'a>>,
-) -> Result<(), Failure> {
-    for (owner, migrations, pending) in plan {
+async fn apply_all<'a>(plan: Vec<(Schema<'a>, Pending<'a>)>, applied: &mut Vec<Applied<'a>>) -> Result<(), Failure> {
+    for (schema, pending) in plan {
+        let Schema { owner, migrations, .. } = schema;
         for (migration, method) in pending {
-            let duration_ms = apply(owner, migrations, migration, method)
+            let duration_ms = apply(&schema, migration, method)
                 .await
                 .map_err(|error| Failure { at: Ok((migrations.schema.clone(), migration.label())), error })?;
             applied.push(Applied { owner, migrations, migration, duration_ms });
         }
-        grant(owner, migrations)
+        grant(&schema)
             .await
             .map_err(|error| Failure { at: Err(format!("{}: granting privileges", migrations.schema)), error })?;
     }
@@ -149,11 +160,11 @@ const NO_TEMPORARY_TABLES: &str = "DO $$ BEGIN
 
 /// Grants the service's role the use of its own schema's tables and functions, read access to its migrations and
 /// append-only access to the event log, and nothing else.
-async fn grant(owner: &Client, migrations: &Migrations) -> Result<(), tokio_postgres::Error> {
+async fn grant(Schema { owner, migrations, roles, .. }: &Schema<'_>) -> Result<(), tokio_postgres::Error> {
     if migrations.schema == "messaging" {
         return Ok(()); // its own migrations grant the functions, one by one
     }
-    let (schema, roles) = (&migrations.schema, Roles::of(owner).await?);
+    let schema = &migrations.schema;
     if !roles.are_separate() {
         return owner.batch_execute(&format!("REVOKE ALL ON SCHEMA {schema} FROM PUBLIC")).await;
     }
@@ -179,24 +190,21 @@ async fn grant(owner: &Client, migrations: &Migrations) -> Result<(), tokio_post
 }
 
 /// Applies a migration beside running services, and returns its duration in milliseconds.
-async fn apply(
-    owner: &Client,
-    migrations: &Migrations,
-    migration: &Migration,
-    method: Method,
-) -> Result<i64, tokio_postgres::Error> {
-    let (started, schema) = (Instant::now(), &migrations.schema);
+async fn apply(target: &Schema<'_>, migration: &Migration, method: Method) -> Result<i64, tokio_postgres::Error> {
+    let (started, owner, schema) = (Instant::now(), target.owner, &target.migrations.schema);
     let insert = format!(
         "INSERT INTO {schema}.schema_migrations (version, name, checksum, duration_ms) VALUES ($1, $2, $3, $4)"
     );
     let rest = method.run(owner, schema, &migration.up).await?;
-    let script = Roles::of(owner).await?.substitute(&rest);
+    let script = target.roles.substitute(&rest);
     yielding(owner, schema, &script, &|| {
         Box::pin(async {
             owner.batch_execute(&script).await?;
             let duration_ms = i64::try_from(started.elapsed().as_millis()).unwrap_or(i64::MAX);
             // In the same transaction, because a new trigger can make running services write to a new table at once.
-            grant(owner, migrations).await?;
+            if !target.is_new {
+                grant(target).await?;
+            }
             owner.execute(&insert, &[&migration.version, &migration.name, &migration.checksum, &duration_ms]).await?;
             Ok(duration_ms)
         })

@@ -190,8 +190,8 @@ async fn a_failed_grant_reverts_the_deploy() {
     let users = of("users", &[A]);
     let refusal = up(&owner, &[users.clone(), odd.clone()]).await.expect_err("the role does not exist");
     let text = refusal.to_string();
-    assert!(text.contains("odd: migration 0001_odd failed") && text.contains("does not exist"), "{text}");
-    assert!(text.contains("newest first: users.0001_a"), "{text}");
+    assert!(text.contains("odd: granting privileges") && text.contains("does not exist"), "{text}");
+    assert!(text.contains("newest first: odd.0001_odd, users.0001_a"), "{text}");
     assert!(versions(&owner, &users).await.is_empty() && versions(&owner, &odd).await.is_empty());
 }
 
@@ -233,8 +233,11 @@ async fn concurrent_deploys_apply_each_migration_once() {
 #[tokio::test]
 async fn a_service_can_use_a_new_table_before_the_next_migration_runs() {
     let db = TestDatabase::empty().await;
-    let check = ("check", "SELECT 1 / has_table_privilege('prost_users', 'a', 'INSERT')::integer", "SELECT 1");
-    up(&db.owner().await, &[of("users", &[A, check])]).await.expect("granted by then");
+    let owner = db.owner().await;
+    up(&owner, &[of("users", &[A])]).await.expect("up");
+    let create = ("create", "CREATE TABLE b (id integer)", "SELECT 1");
+    let check = ("check", "SELECT 1 / has_table_privilege('prost_users', 'b', 'INSERT')::integer", "SELECT 1");
+    up(&owner, &[of("users", &[A, create, check])]).await.expect("granted by then");
 }
 
 #[tokio::test]

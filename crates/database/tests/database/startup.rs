@@ -30,6 +30,14 @@ async fn a_missing_table_is_named() {
 }
 
 #[tokio::test]
+async fn a_table_without_privileges_counts_as_missing() {
+    let db = TestDatabase::new(&[migrations()]).await;
+    db.owner().await.batch_execute("REVOKE ALL ON users.users FROM prost_users").await.expect("revoke");
+    let error = check(&db.database("users", "users"), &migrations(), &[USERS]).await.expect_err("denied");
+    assert!(matches!(&error, StartupError::MissingTables { tables, .. } if *tables == ["users"]), "{error}");
+}
+
+#[tokio::test]
 async fn a_missing_migration_is_named() {
     let db = TestDatabase::new(&[migrations()]).await;
     let mut list = migrations().list().to_vec();
