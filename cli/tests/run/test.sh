@@ -59,7 +59,7 @@ extended_filter() { grep -vE '^(#|$)' "$root/cli/tests/extended.txt" | sed 's/.*
 
 # nextest reads .config/nextest.toml, which has the timeouts and the limits on parallel tests.
 rust_tests() (
-    local profile=default threads=$((3 * $(getconf _NPROCESSORS_ONLN) + 1))
+    local profile=default threads=$((4 * $(getconf _NPROCESSORS_ONLN) + 1))
     [ "${CI:-}" != true ] || profile=ci
     # Most tests spend much of their time waiting. More than 16 could use up the shared PostgreSQL's connections.
     cd "$root" && NEXTEST_TEST_THREADS=$((threads < 16 ? threads : 16)) \
@@ -202,6 +202,16 @@ web_checks() (
     return "$status"
 )
 
+# These have no deadline either. They start after the Rust tests, which would otherwise wait for cargo's lock.
+cargo_checks() (
+    # The Bash of macOS has no BASHPID.
+    sh -c 'renice -n 19 -p "$PPID"' >/dev/null
+    local status=0
+    doc_tests || status=1
+    openapi_tests || status=1
+    return "$status"
+)
+
 # Waits for the job $1, and prints its log $2.
 finish_job() {
     local status=0
@@ -215,9 +225,10 @@ extended_tier() {
     use_memory 8
     prepare_tests extended_checks || return 0
     step "Rust tests" rust_tests -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
-    step "documentation tests" doc_tests
-    step "OpenAPI documents" openapi_tests
+    cargo_checks >"$target/cargo-checks.log" 2>&1 &
+    local cargo_checks_job=$!
     step "browser tests" browser_tests --extended
+    step "documentation tests and OpenAPI documents" finish_job "$cargo_checks_job" "$target/cargo-checks.log"
     step "web types and lint" finish_job "$web_checks_job" "$target/web-checks.log"
     # Last, when nothing else runs.
     step "Rust tests that compare response times" rust_tests -E "$timed"

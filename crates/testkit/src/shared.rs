@@ -75,7 +75,7 @@ fn postgres() -> PostgresServer {
         .with_md5_superuser()
         .setting("fsync", "off")
         .setting("full_page_writes", "off")
-        .setting("max_connections", "500")
+        .setting("max_connections", "600")
         // Creating or dropping a database scans all buffers.
         .setting("shared_buffers", "128MB")
         // Each round starts a worker for every database, including the many templates.
