@@ -22,6 +22,8 @@ export default typescript.config(
       },
     },
     rules: {
+      // Prettier decides the layout.
+      ...vue.configs['no-layout-rules'].rules,
       // All visible and spoken text must be translated.
       '@intlify/vue-i18n/no-raw-text': [
         'error',
@@ -41,9 +43,6 @@ export default typescript.config(
       'vue/no-undef-components': ['error', { ignorePatterns: ['^U[A-Z]'] }],
       'vue/no-unused-refs': 'error',
       'vue/prefer-true-attribute-shorthand': 'error',
-      // These formatting rules make templates harder to read.
-      'vue/max-attributes-per-line': 'off',
-      'vue/singleline-html-element-content-newline': 'off',
       'vue/html-self-closing': ['error', { html: { void: 'always' } }],
       'vue/require-default-prop': 'off',
       // The type check reports these: noUnusedLocals and noUnusedParameters.
