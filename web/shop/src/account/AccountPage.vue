@@ -34,7 +34,14 @@ async function leave() {
         <UButton :to="{ name: 'orders' }" color="neutral" variant="ghost" icon="i-lucide-package">
           {{ $t('account.orders') }}
         </UButton>
-        <UButton v-if="!user?.isGuest" color="neutral" variant="ghost" icon="i-lucide-log-out" loading-auto @click="leave">
+        <UButton
+          v-if="!user?.isGuest"
+          color="neutral"
+          variant="ghost"
+          icon="i-lucide-log-out"
+          loading-auto
+          @click="leave"
+        >
           {{ $t('account.logout') }}
         </UButton>
       </div>
@@ -42,9 +49,21 @@ async function leave() {
     <p v-if="hasLogoutFailed" role="alert" class="mt-4 text-error">{{ $t('account.logoutFailed') }}</p>
 
     <div v-if="user" :key="user.id" class="mt-10 border-b border-default">
-      <AccountSection v-if="user.isGuest" :title="$t('account.guest.keepTitle')" :text="$t('account.guest.keepText', { email: user.email })">
+      <AccountSection
+        v-if="user.isGuest"
+        :title="$t('account.guest.keepTitle')"
+        :text="$t('account.guest.keepText', { email: user.email })"
+      >
         <KeepAccountForm :user="user" />
-        <UButton color="neutral" variant="outline" size="lg" icon="i-lucide-log-out" class="mt-4" loading-auto @click="leave">
+        <UButton
+          color="neutral"
+          variant="outline"
+          size="lg"
+          icon="i-lucide-log-out"
+          class="mt-4"
+          loading-auto
+          @click="leave"
+        >
           {{ $t('account.guest.leave') }}
         </UButton>
       </AccountSection>
@@ -54,7 +73,11 @@ async function leave() {
       <AccountSection v-if="!user.isGuest" :title="$t('account.addresses.title')" :text="$t('account.addresses.text')">
         <AddressBook />
       </AccountSection>
-      <AccountSection v-if="!user.isGuest" :title="$t('account.changePassword')" :text="$t('account.changePasswordText')">
+      <AccountSection
+        v-if="!user.isGuest"
+        :title="$t('account.changePassword')"
+        :text="$t('account.changePasswordText')"
+      >
         <PasswordForm />
       </AccountSection>
       <AccountSection :title="$t('account.data')" :text="$t('account.dataText')">
@@ -64,7 +87,9 @@ async function leave() {
         <ActionErrors :errors="[]" :fault="exportFault" domain="account" class="mt-4" />
       </AccountSection>
       <AccountSection :title="$t('account.delete')" :text="$t('account.deleteText')">
-        <UButton color="error" variant="outline" size="lg" @click="isDeleting = true">{{ $t('account.delete') }}</UButton>
+        <UButton color="error" variant="outline" size="lg" @click="isDeleting = true">
+          {{ $t('account.delete') }}
+        </UButton>
       </AccountSection>
       <DeleteAccountDialog v-if="isDeleting" v-model:open="isDeleting" :user="user" />
     </div>

@@ -21,7 +21,9 @@ const { run, userErrors, fault, pending } = useAction(DeleteAccountMutation)
 const form = reactive({ typed: '', password: '' })
 
 /** Deletion is permanent, so it needs a typed confirmation. A guest has no password. */
-const isConfirmed = computed(() => isSameEmail(form.typed, props.user.email) && (props.user.isGuest || form.password !== ''))
+const isConfirmed = computed(
+  () => isSameEmail(form.typed, props.user.email) && (props.user.isGuest || form.password !== ''),
+)
 
 async function submit() {
   const payload = await run(props.user.isGuest ? {} : { password: form.password })

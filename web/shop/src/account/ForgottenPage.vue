@@ -34,7 +34,9 @@ async function submit() {
 <template>
   <div class="page py-14 sm:py-20">
     <div class="max-w-sm">
-      <h1 class="text-title font-semibold text-highlighted">{{ $t(route.query.claim ? 'account.claim.title' : 'account.forgotten.title') }}</h1>
+      <h1 class="text-title font-semibold text-highlighted">
+        {{ $t(route.query.claim ? 'account.claim.title' : 'account.forgotten.title') }}
+      </h1>
       <FaultNotice v-if="error && !data" :fault="error" class="mt-8" @retry="executeQuery" />
       <p v-else-if="data && !data.passwordResetByMail" class="mt-4 text-muted">{{ $t('account.forgotten.ask') }}</p>
       <template v-else-if="data">

@@ -19,7 +19,11 @@ const submit = () => tryWith({ password: form.password })
 
 /** An error about the email address, which has no field here. */
 const isOfNoField = () =>
-  generalErrors(errors.value.map((error) => (error.field?.[0] === 'email' ? { ...error, field: null, code: 'GUEST_EMAIL_TAKEN' } : error)))
+  generalErrors(
+    errors.value.map((error) =>
+      error.field?.[0] === 'email' ? { ...error, field: null, code: 'GUEST_EMAIL_TAKEN' } : error,
+    ),
+  )
 </script>
 
 <template>

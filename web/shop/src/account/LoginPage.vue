@@ -21,7 +21,8 @@ const form = reactive({ email: '', password: '' })
 const isToOrder = computed(() => String(route.query.next).startsWith('/checkout'))
 /** The visitor came from an order link in an email, where a guest on another device cannot log in. */
 const isToAnOrder = computed(() => String(route.query.next).startsWith('/orders/'))
-const enter = ({ email, password }: { email: string; password: string }) => logIn(email.trim(), password, totpCode.value)
+const enter = ({ email, password }: { email: string; password: string }) =>
+  logIn(email.trim(), password, totpCode.value)
 </script>
 
 <template>
@@ -29,10 +30,14 @@ const enter = ({ email, password }: { email: string; password: string }) => logI
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.login') }}</h1>
       <p v-if="route.query.next === '/verify-email'" class="mt-4 text-muted">{{ $t('account.verify.logIn') }}</p>
-      <p v-else-if="user?.isGuest" class="mt-4 wrap-anywhere text-muted">{{ $t('account.guest.logIn', { email: user.email }) }}</p>
+      <p v-else-if="user?.isGuest" class="mt-4 wrap-anywhere text-muted">
+        {{ $t('account.guest.logIn', { email: user.email }) }}
+      </p>
       <p v-else-if="isToOrder" class="mt-4 text-muted">
         {{ $t('account.toOrder') }}
-        <RouterLink :to="{ name: 'checkout' }" class="font-medium text-primary underline underline-offset-4">{{ $t('account.guest.go') }}</RouterLink>
+        <RouterLink :to="{ name: 'checkout' }" class="font-medium text-primary underline underline-offset-4">
+          {{ $t('account.guest.go') }}
+        </RouterLink>
       </p>
       <p v-else-if="isToAnOrder" class="mt-4 text-muted">{{ $t('account.guest.elsewhere') }}</p>
       <FieldForm :state="form" domain="account" class="mt-8" @submit="enter(form)">

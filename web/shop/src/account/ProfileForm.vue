@@ -19,7 +19,9 @@ const { run, pending, userErrors, fault } = useAction(UpdateProfileMutation)
 const rulesOf = useAccountRules()
 const form = reactive({ email: props.user.email, username: props.user.username, currentPassword: '' })
 const isSaved = ref(false)
-const needsPassword = computed(() => !props.user.isGuest && form.email.trim().toLowerCase() !== props.user.email.toLowerCase())
+const needsPassword = computed(
+  () => !props.user.isGuest && form.email.trim().toLowerCase() !== props.user.email.toLowerCase(),
+)
 
 async function submit() {
   isSaved.value = false
@@ -34,7 +36,13 @@ async function submit() {
 </script>
 
 <template>
-  <FieldForm :state="form" domain="account" :errors="userErrors" :rules="() => rulesOf({ email: form.email, username: form.username })" @submit="submit">
+  <FieldForm
+    :state="form"
+    domain="account"
+    :errors="userErrors"
+    :rules="() => rulesOf({ email: form.email, username: form.username })"
+    @submit="submit"
+  >
     <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
     <TextField
       v-if="needsPassword"

@@ -22,7 +22,14 @@ const submit = () => register({ ...form, email: form.email.trim(), username: for
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.register') }}</h1>
       <p class="mt-4 text-muted">{{ $t('account.registerLead') }}</p>
-      <FieldForm :state="form" domain="account" :errors="errors" :rules="() => rulesOf(form)" class="mt-8" @submit="submit">
+      <FieldForm
+        :state="form"
+        domain="account"
+        :errors="errors"
+        :rules="() => rulesOf(form)"
+        class="mt-8"
+        @submit="submit"
+      >
         <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
         <TextField v-model="form.username" name="username" :label="$t('account.username')" autocomplete="username" />
         <TextField

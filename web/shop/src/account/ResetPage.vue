@@ -38,7 +38,14 @@ async function submit() {
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.reset.title') }}</h1>
       <p class="mt-4 text-muted">{{ $t('account.reset.lead') }}</p>
-      <FieldForm :state="form" domain="account" :errors="shownErrors" :rules="() => rulesOf(form)" class="mt-8" @submit="submit">
+      <FieldForm
+        :state="form"
+        domain="account"
+        :errors="shownErrors"
+        :rules="() => rulesOf(form)"
+        class="mt-8"
+        @submit="submit"
+      >
         <TextField
           v-model="form.newPassword"
           name="newPassword"

@@ -18,7 +18,12 @@ const form = reactive({ email: '', username: '', password: '' })
 
 async function submit() {
   const token = new URLSearchParams(route.hash.slice(1)).get('token')
-  const isDone = await tryWith({ token, email: form.email.trim(), username: form.username.trim(), password: form.password })
+  const isDone = await tryWith({
+    token,
+    email: form.email.trim(),
+    username: form.username.trim(),
+    password: form.password,
+  })
   // Replaced, so that the token leaves the history.
   if (isDone) await router.replace('/console/setup')
 }
@@ -29,7 +34,14 @@ async function submit() {
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.setup.title') }}</h1>
       <p class="mt-4 text-muted">{{ $t('account.setup.lead') }}</p>
-      <FieldForm :state="form" domain="account" :errors="errors" :rules="() => rulesOf(form)" class="mt-8" @submit="submit">
+      <FieldForm
+        :state="form"
+        domain="account"
+        :errors="errors"
+        :rules="() => rulesOf(form)"
+        class="mt-8"
+        @submit="submit"
+      >
         <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
         <TextField v-model="form.username" name="username" :label="$t('account.username')" autocomplete="username" />
         <TextField

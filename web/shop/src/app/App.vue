@@ -17,7 +17,14 @@ const { locale, t } = useI18n()
 const uiLocale = computed(() => {
   const closable = { close: t('ui.close') }
   const inputNumber = { increment: t('ui.more'), decrement: t('ui.fewer') }
-  const messages = { ...en.messages, modal: closable, slideover: closable, toast: closable, inputNumber, table: { noData: t('ui.noData') } }
+  const messages = {
+    ...en.messages,
+    modal: closable,
+    slideover: closable,
+    toast: closable,
+    inputNumber,
+    table: { noData: t('ui.noData') },
+  }
   return { ...en, code: locale.value, messages }
 })
 provide(localeContextInjectionKey, uiLocale)

@@ -65,7 +65,9 @@ watch(
       <CartEmpty v-if="count === 0 && !fetching && (cart || !error)" class="py-8" @leave="isOpen = false" />
     </template>
     <template v-if="cart && count > 0" #footer>
-      <div class="min-h-8"><DrawerTotal :cart="cart" :settling="isSettling" @below-minimum="isBelowMinimum = $event" /></div>
+      <div class="min-h-8">
+        <DrawerTotal :cart="cart" :settling="isSettling" @below-minimum="isBelowMinimum = $event" />
+      </div>
       <PriceNote
         v-if="cart.items.some(({ product }) => !product?.giftCard)"
         :currency-code="cart.total.currencyCode"
@@ -76,7 +78,13 @@ watch(
         <UButton :to="{ name: 'cart' }" color="neutral" variant="outline" size="lg" block @click="isOpen = false">
           {{ $t('cart.show') }}
         </UButton>
-        <UButton :to="{ name: 'checkout' }" size="lg" block :disabled="isSettling || isBelowMinimum" @click="isOpen = false">
+        <UButton
+          :to="{ name: 'checkout' }"
+          size="lg"
+          block
+          :disabled="isSettling || isBelowMinimum"
+          @click="isOpen = false"
+        >
           {{ $t('cart.checkout') }}
         </UButton>
       </div>

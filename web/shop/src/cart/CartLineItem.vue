@@ -21,7 +21,9 @@ const warnings = computed(() => warningsOf(props.line, props.cart))
 const lowered = computed(() => loweredPrice(props.line, props.cart))
 const regular = computed(() => {
   const price = props.line.product?.compareAtPrice
-  return props.cart.hasListPrices && price?.currencyCode === props.line.unitPrice.currencyCode ? withSurcharges(price, props.line.metadata) : null
+  return props.cart.hasListPrices && price?.currencyCode === props.line.unitPrice.currencyCode
+    ? withSurcharges(price, props.line.metadata)
+    : null
 })
 /** Distinguishes the controls of one variant's lines. */
 const label = computed(() => {
@@ -66,10 +68,17 @@ const catalogLanguage = useCatalogLanguage()
       </div>
       <MetadataList :entries="line.metadata" class="mt-0.5" />
       <p class="mt-0.5 text-sm text-muted">
-        {{ $t('cart.each') }} <SalePrice :price="line.unitPrice" :compare-at-price="regular" />
+        {{ $t('cart.each') }}
+        <SalePrice :price="line.unitPrice" :compare-at-price="regular" />
       </p>
-      <p v-if="lowered" class="mt-0.5 text-sm text-muted">{{ $t('cart.lowered') }} <MoneyText :value="lowered" /></p>
-      <p v-if="line.product && stockLevel(line.product, variantUnits(line, cart.items)) === 'backorder'" class="mt-0.5 text-sm text-muted">
+      <p v-if="lowered" class="mt-0.5 text-sm text-muted">
+        {{ $t('cart.lowered') }}
+        <MoneyText :value="lowered" />
+      </p>
+      <p
+        v-if="line.product && stockLevel(line.product, variantUnits(line, cart.items)) === 'backorder'"
+        class="mt-0.5 text-sm text-muted"
+      >
         {{ $t('catalog.stock.backorder') }}
       </p>
 
@@ -79,15 +88,26 @@ const catalogLanguage = useCatalogLanguage()
           <template v-else-if="warning.kind === 'inputs'">{{ $t('cart.warning.inputs') }}</template>
           <template v-else-if="warning.kind === 'soldOut'">{{ $t('cart.warning.soldOut') }}</template>
           <QuantityRuleText v-else-if="warning.kind === 'quantity'" :rule="warning.rule" />
-          <template v-else-if="warning.kind === 'shared'">{{ $t('cart.warning.shared', { n: warning.available }) }}</template>
+          <template v-else-if="warning.kind === 'shared'">
+            {{ $t('cart.warning.shared', { n: warning.available }) }}
+          </template>
           <template v-else-if="warning.kind === 'short'">
             {{ $t('cart.warning.short', { n: warning.available }) }}
-            <UButton color="neutral" variant="outline" size="sm" :disabled="busy" @click="$emit('choose', warning.available)">
+            <UButton
+              color="neutral"
+              variant="outline"
+              size="sm"
+              :disabled="busy"
+              @click="$emit('choose', warning.available)"
+            >
               {{ $t('cart.warning.takeFewer', { n: warning.available }) }}
             </UButton>
           </template>
           <template v-else>
-            <span>{{ $t('cart.warning.price') }} <MoneyText :value="warning.now" /></span>
+            <span>
+              {{ $t('cart.warning.price') }}
+              <MoneyText :value="warning.now" />
+            </span>
             <UButton color="neutral" variant="outline" size="sm" :disabled="busy" @click="$emit('takePrice')">
               {{ $t('cart.warning.takePrice') }}
             </UButton>

@@ -35,19 +35,25 @@ const { priced, prices, belowMinimum, isBusy, error: pricesFault } = useCartPric
 const codes = computed(() => priced.value?.discountCodes ?? [])
 /** An applied code that lowers no item's price is for shipping, which only the checkout can price. */
 const hasShippingCode = computed(() =>
-  codes.value.some(({ applied, code }) => applied && !priced.value?.discounts.some((discount) => discount.code === code)),
+  codes.value.some(
+    ({ applied, code }) => applied && !priced.value?.discounts.some((discount) => discount.code === code),
+  ),
 )
 const { shop } = useShop()
 const country = computed(() => cart.value?.countryCode ?? entered.value.address?.countryCode)
 // Free shipping depends on the subtotal after discounts.
-const outlook = computed(() => (prices.value?.total && destinations.value ? outlookOf(destinations.value, prices.value.total, country.value) : null))
+const outlook = computed(() =>
+  prices.value?.total && destinations.value ? outlookOf(destinations.value, prices.value.total, country.value) : null,
+)
 const shippingText = computed(() => {
   const shipping = priced.value?.requiresShipping && outlook.value?.shipping
   if (!shipping) return ''
   // Abroad, the subtotal has another tax.
   if (shop.value.sameNetPrices && country.value !== shop.value.seller.countryCode) return t('checkout.outlook.extra')
   if (typeof shipping === 'string') return t(`checkout.outlook.${shipping}`)
-  return hasShippingCode.value ? t('checkout.outlook.extra') : t('checkout.outlook.missing', { amount: money(shipping.missing) })
+  return hasShippingCode.value
+    ? t('checkout.outlook.extra')
+    : t('checkout.outlook.missing', { amount: money(shipping.missing) })
 })
 
 onMounted(refresh)
@@ -62,7 +68,13 @@ onMounted(refresh)
         <UnpaidOrders class="mb-6" />
         <CartReplaced v-if="wasReplaced" class="mb-6" />
         <CartUnmerged v-if="unmerged" v-bind="unmerged" class="mb-6" />
-        <CartLines v-if="cart" :key="cart.id" v-model:settling="isSettling" :cart="cart" class="border-t border-default" />
+        <CartLines
+          v-if="cart"
+          :key="cart.id"
+          v-model:settling="isSettling"
+          :cart="cart"
+          class="border-t border-default"
+        />
         <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
         <div v-else-if="fetching" class="space-y-6" aria-hidden="true">
           <USkeleton v-for="index in 3" :key="index" class="h-24 w-full" />
@@ -76,7 +88,13 @@ onMounted(refresh)
             <span class="shrink-0">{{ $t('cart.count', count) }}</span>
             <span class="text-right text-sm">{{ shippingText }}</span>
           </p>
-          <DiscountCodes :key="cart.id" :cart-id="cart.id" :codes="codes" :gift-cards="giftCards" class="border-t border-default py-4" />
+          <DiscountCodes
+            :key="cart.id"
+            :cart-id="cart.id"
+            :codes="codes"
+            :gift-cards="giftCards"
+            class="border-t border-default py-4"
+          />
           <ActionErrors :errors="[]" :fault="pricesFault" domain="checkout" class="mb-4" />
           <PriceBreakdown
             v-if="prices"
@@ -85,10 +103,17 @@ onMounted(refresh)
             :total-label="outlook?.isTaxAdded ? $t('checkout.outlook.beforeTax') : undefined"
             class="border-t border-default py-4"
           />
-          <PriceNote v-if="cart.items.some(({ product }) => !product?.giftCard)" :currency-code="cart.total.currencyCode" tax-only class="-mt-3 mb-4 text-right" />
+          <PriceNote
+            v-if="cart.items.some(({ product }) => !product?.giftCard)"
+            :currency-code="cart.total.currencyCode"
+            tax-only
+            class="-mt-3 mb-4 text-right"
+          />
           <p v-if="needsALook" class="mb-4 text-sm text-warning">{{ $t('cart.needsALook') }}</p>
           <MinimumNotice :below="belowMinimum" class="mb-4" />
-          <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling || Boolean(belowMinimum)">{{ $t('cart.checkout') }}</UButton>
+          <UButton :to="{ name: 'checkout' }" size="xl" block :disabled="isSettling || Boolean(belowMinimum)">
+            {{ $t('cart.checkout') }}
+          </UButton>
           <p class="mt-4 text-sm text-muted">{{ $t('cart.notHeld') }}</p>
         </div>
       </aside>

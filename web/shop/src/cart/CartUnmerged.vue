@@ -51,7 +51,9 @@ async function discard() {
     <p class="font-medium text-highlighted">{{ $t('cart.unmerged.title') }}</p>
     <p class="mt-0.5 text-muted">{{ textOf(reason) }} {{ $t('cart.unmerged.text') }}</p>
     <ul class="mt-2">
-      <li v-for="item in data?.cart?.items" :key="item.id" class="[overflow-wrap:anywhere]">{{ item.quantity }} × {{ item.name }}</li>
+      <li v-for="item in data?.cart?.items" :key="item.id" class="[overflow-wrap:anywhere]">
+        {{ item.quantity }} × {{ item.name }}
+      </li>
     </ul>
     <div class="mt-3 flex flex-wrap gap-3">
       <UButton color="neutral" variant="outline" size="sm" @click="() => void refresh()">{{ $t('ui.retry') }}</UButton>

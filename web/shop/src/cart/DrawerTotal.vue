@@ -11,7 +11,10 @@ import { useCartDrawer } from './useCartDrawer'
 const props = defineProps<{ cart: Cart; settling: boolean }>()
 const emit = defineEmits<{ belowMinimum: [isBelow: boolean] }>()
 const isFresh = useCartDrawer().freshBasis.value === basisOf(props.cart)
-const { prices, belowMinimum, isBusy } = useCartPrices(toRef(() => props.cart), isFresh ? 'cache-first' : undefined)
+const { prices, belowMinimum, isBusy } = useCartPrices(
+  toRef(() => props.cart),
+  isFresh ? 'cache-first' : undefined,
+)
 watch(belowMinimum, (below) => emit('belowMinimum', Boolean(below)), { immediate: true })
 </script>
 

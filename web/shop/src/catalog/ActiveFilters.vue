@@ -30,7 +30,8 @@ const filters = computed(() => {
   )
   return [...all.filter((filter) => filter.isOn), ...values]
 })
-const clearAll = () => emit('change', { q: '', min: '', max: '', inStock: false, brands: [], tags: [], options: [], fields: [] })
+const clearAll = () =>
+  emit('change', { q: '', min: '', max: '', inStock: false, brands: [], tags: [], options: [], fields: [] })
 </script>
 
 <template>

@@ -24,7 +24,9 @@ const { addAll, addingProduct, addErrors, addFault } = useCart()
 const catalogLanguage = useCatalogLanguage()
 const quantity = ref(1)
 /** Personalised items are added one by one, and meet the minimum and step together. */
-const rule = computed(() => (props.inputs.length > 0 ? { max: props.variant.quantityRule?.max } : props.variant.quantityRule))
+const rule = computed(() =>
+  props.inputs.length > 0 ? { max: props.variant.quantityRule?.max } : props.variant.quantityRule,
+)
 watch(rule, () => (quantity.value = allowedQuantity(quantity.value, rule.value)), { immediate: true })
 /** The quantity that was just added, for the status message. */
 const added = ref(0)
@@ -87,7 +89,9 @@ async function add() {
         </span>
         <MoneyText :value="personal?.unitPrice ?? variant.price" class="font-semibold text-highlighted" />
       </p>
-      <PlainButton type="submit" size="lg" class="shrink-0" :loading="isAdding">{{ $t('catalog.product.add') }}</PlainButton>
+      <PlainButton type="submit" size="lg" class="shrink-0" :loading="isAdding">
+        {{ $t('catalog.product.add') }}
+      </PlainButton>
     </div>
   </form>
 </template>

@@ -11,9 +11,13 @@ const { money } = useFormat()
 </script>
 
 <template>
-  <span v-if="product.netPrice">{{ $t(hasPriceRange(product) ? 'catalog.price.netFrom' : 'catalog.price.net', { price: money(product.netPrice) }) }}</span>
+  <span v-if="product.netPrice">
+    {{ $t(hasPriceRange(product) ? 'catalog.price.netFrom' : 'catalog.price.net', { price: money(product.netPrice) }) }}
+  </span>
   <span v-else-if="product.group && hasPriceRange(product)">
-    <MoneyText :value="product.group.minPrice" /> – <MoneyText :value="product.group.maxPrice" />
+    <MoneyText :value="product.group.minPrice" />
+    –
+    <MoneyText :value="product.group.maxPrice" />
   </span>
   <SalePrice v-else :price="product.price" :compare-at-price="product.compareAtPrice" />
 </template>

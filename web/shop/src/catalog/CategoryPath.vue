@@ -13,7 +13,11 @@ const { departmentText, departmentLang } = useDepartmentText()
   <nav :aria-label="$t('catalog.product.path')" class="text-sm text-muted [overflow-wrap:anywhere]">
     <ol class="flex flex-wrap">
       <li>
-        <RouterLink :to="{ name: 'products' }" :aria-current="undefined" class="inline-block py-1 underline-offset-4 hover:underline">
+        <RouterLink
+          :to="{ name: 'products' }"
+          :aria-current="undefined"
+          class="inline-block py-1 underline-offset-4 hover:underline"
+        >
           {{ $t('catalog.list.title') }}
         </RouterLink>
       </li>

@@ -36,7 +36,11 @@ const isExpanded = ref(false)
 /** A long level is collapsed to the categories with the most results. */
 const rows = computed(() => {
   const currentId = props.categories.find(({ slug }) => slug === props.state.category)?.id ?? ''
-  const all = treeRows(props.categories, currentId).map((row) => ({ ...row, count: countOf(row.category.id), isExtra: false }))
+  const all = treeRows(props.categories, currentId).map((row) => ({
+    ...row,
+    count: countOf(row.category.id),
+    isExtra: false,
+  }))
   for (const depth of new Set(all.map((row) => row.depth))) {
     const level = all.filter((row) => row.depth === depth)
     if (level.length <= LONGEST_LEVEL) continue
@@ -65,9 +69,16 @@ watchPostEffect(() => {
 
 <template>
   <nav v-if="awaiting || rows.length > 0" :aria-label="$t('catalog.list.category')">
-    <ul ref="list" class="relative -mx-5 flex gap-1 overflow-x-auto px-5 pb-1 text-toned lg:mr-0 lg:-ml-3 lg:block lg:space-y-0.5 lg:overflow-visible lg:p-0">
+    <ul
+      ref="list"
+      class="relative -mx-5 flex gap-1 overflow-x-auto px-5 pb-1 text-toned lg:mr-0 lg:-ml-3 lg:block lg:space-y-0.5 lg:overflow-visible lg:p-0"
+    >
       <li class="shrink-0">
-        <RouterLink :to="linkTo('')" :aria-current="state.category ? undefined : 'page'" :class="[LINK, !state.category && CURRENT]">
+        <RouterLink
+          :to="linkTo('')"
+          :aria-current="state.category ? undefined : 'page'"
+          :class="[LINK, !state.category && CURRENT]"
+        >
           {{ $t('catalog.list.allCategories') }}
         </RouterLink>
       </li>
@@ -84,11 +95,18 @@ watchPostEffect(() => {
           :aria-current="category.slug === state.category ? 'page' : undefined"
           :class="[LINK, category.slug === state.category ? CURRENT : isOpen && 'font-semibold']"
         >
-          <span :lang="departmentLang(category.name)" class="lg:[overflow-wrap:anywhere]">{{ departmentText(category.name) }}</span>
+          <span :lang="departmentLang(category.name)" class="lg:[overflow-wrap:anywhere]">
+            {{ departmentText(category.name) }}
+          </span>
           <span v-if="count !== undefined" class="text-sm font-normal text-muted">{{ number(count) }}</span>
         </RouterLink>
       </li>
-      <li v-for="index in awaiting ? AWAITED_ROWS : 0" :key="index" aria-hidden="true" class="shrink-0 px-3 py-2 lg:py-1.5">
+      <li
+        v-for="index in awaiting ? AWAITED_ROWS : 0"
+        :key="index"
+        aria-hidden="true"
+        class="shrink-0 px-3 py-2 lg:py-1.5"
+      >
         <div class="h-6 w-24 rounded-md bg-elevated" />
       </li>
     </ul>

@@ -30,13 +30,19 @@ const values = computed(() =>
 
 <template>
   <details :open="isOpenAtFirst" class="group border-t border-default text-sm [overflow-wrap:anywhere]">
-    <summary class="flex cursor-pointer items-center gap-2 py-3 font-medium text-default [&::-webkit-details-marker]:hidden">
+    <summary
+      class="flex cursor-pointer items-center gap-2 py-3 font-medium text-default [&::-webkit-details-marker]:hidden"
+    >
       <span :lang="'option' in facet.label ? catalogLanguage : undefined">{{ label }}</span>
       <span v-if="facet.chosen.length > 0" class="font-normal text-muted">({{ facet.chosen.length }})</span>
       <UIcon name="i-lucide-chevron-down" class="ml-auto size-4 shrink-0 text-muted group-open:rotate-180" />
     </summary>
     <div role="group" :aria-label="label" class="pb-4">
-      <label v-for="{ value, label: text, count } in values" :key="value" class="flex cursor-pointer items-center gap-2 py-1.5 text-toned">
+      <label
+        v-for="{ value, label: text, count } in values"
+        :key="value"
+        class="flex cursor-pointer items-center gap-2 py-1.5 text-toned"
+      >
         <input
           type="checkbox"
           :checked="facet.chosen.includes(value)"

@@ -30,7 +30,13 @@ const arrow = (by: number) => isMagnified.value || emit('turn', by)
 
 <template>
   <ModalPanel :title="name" side="full" @keydown.left.exact.stop="arrow(-1)" @keydown.right.exact.stop="arrow(1)">
-    <div ref="frame" tabindex="0" role="group" :aria-label="$t('catalog.product.zoom')" class="size-full overflow-auto overscroll-contain bg-white -outline-offset-2">
+    <div
+      ref="frame"
+      tabindex="0"
+      role="group"
+      :aria-label="$t('catalog.product.zoom')"
+      class="size-full overflow-auto overscroll-contain bg-white -outline-offset-2"
+    >
       <img
         :src="src"
         :alt="alt"
@@ -41,11 +47,31 @@ const arrow = (by: number) => isMagnified.value || emit('turn', by)
       />
     </div>
     <template #footer>
-      <PlainButton v-if="several" variant="outline" size="lg" icon="i-lucide-arrow-left" :aria-label="$t('catalog.product.previous')" @click="emit('turn', -1)" />
-      <PlainButton variant="ghost" size="lg" class="mx-auto" :icon="isMagnified ? 'i-lucide-minus' : 'i-lucide-plus'" @click="toggle()">
+      <PlainButton
+        v-if="several"
+        variant="outline"
+        size="lg"
+        icon="i-lucide-arrow-left"
+        :aria-label="$t('catalog.product.previous')"
+        @click="emit('turn', -1)"
+      />
+      <PlainButton
+        variant="ghost"
+        size="lg"
+        class="mx-auto"
+        :icon="isMagnified ? 'i-lucide-minus' : 'i-lucide-plus'"
+        @click="toggle()"
+      >
         {{ $t(isMagnified ? 'catalog.product.zoomOut' : 'catalog.product.zoomIn') }}
       </PlainButton>
-      <PlainButton v-if="several" variant="outline" size="lg" icon="i-lucide-arrow-right" :aria-label="$t('catalog.product.next')" @click="emit('turn', 1)" />
+      <PlainButton
+        v-if="several"
+        variant="outline"
+        size="lg"
+        icon="i-lucide-arrow-right"
+        :aria-label="$t('catalog.product.next')"
+        @click="emit('turn', 1)"
+      />
     </template>
   </ModalPanel>
 </template>

@@ -24,7 +24,11 @@ const valueFacets = computed(() => facetsOf(props.state, props.facets))
 /** The typed prices, which apply when their field is left. */
 const prices = reactive({ min: '', max: '' })
 for (const bound of ['min', 'max'] as const) {
-  watch(() => props.state[bound], (price) => (prices[bound] = price), { immediate: true })
+  watch(
+    () => props.state[bound],
+    (price) => (prices[bound] = price),
+    { immediate: true },
+  )
 }
 </script>
 
@@ -60,7 +64,11 @@ for (const bound of ['min', 'max'] as const) {
           class="size-4 accent-primary"
           @change="emit('change', { inStock: ($event.target as HTMLInputElement).checked })"
         />
-        {{ facets?.stockIsExact ? $t('catalog.list.inStockCount', { n: number(facets.inStock) }) : $t('catalog.list.inStock') }}
+        {{
+          facets?.stockIsExact
+            ? $t('catalog.list.inStockCount', { n: number(facets.inStock) })
+            : $t('catalog.list.inStock')
+        }}
       </label>
     </div>
 

@@ -13,4 +13,5 @@ const GAP = '\u0000'
 const around = computed(() => t(props.message, { ...props.values, name: GAP }).split(GAP))
 </script>
 
+<!-- prettier-ignore -->
 <template>{{ around[0] }}<span :lang="catalogLanguage">{{ name }}</span>{{ around[1] }}</template>

@@ -9,7 +9,12 @@ import { optionLabel, pickerOptions, variantAfter } from './variants'
 import type { PickerOption } from './variants'
 
 /** Chooses a variant, option by option. Sold-out and unavailable values are marked but stay selectable. */
-const props = defineProps<{ options: Product['options']; swatches: Product['swatches']; variants: readonly Variant[]; variant: Variant }>()
+const props = defineProps<{
+  options: Product['options']
+  swatches: Product['swatches']
+  variants: readonly Variant[]
+  variant: Variant
+}>()
 const emit = defineEmits<{ choose: [variant: Variant] }>()
 const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
@@ -20,7 +25,8 @@ const MOST_BUTTONS = 20
 
 const BUTTON = 'min-h-10 min-w-11 rounded-md border px-3.5 py-1.5'
 const CHOSEN = 'border-inverted bg-inverted text-inverted forced-colors:border-4'
-const CROSSED_OUT = 'bg-[linear-gradient(135deg,transparent_44%,white_44%_48%,black_48%_52%,white_52%_56%,transparent_56%)]'
+const CROSSED_OUT =
+  'bg-[linear-gradient(135deg,transparent_44%,white_44%_48%,black_48%_52%,white_52%_56%,transparent_56%)]'
 const LOOKS = {
   available: 'border-accented text-highlighted',
   soldOut: 'border-default bg-muted text-muted line-through',
@@ -28,7 +34,9 @@ const LOOKS = {
 }
 
 const swatchOf = ({ name }: PickerOption, value: string) =>
-  isColourOption(name) || props.swatches.some((swatch) => swatch.value === value) ? colourOf(value, props.swatches) : undefined
+  isColourOption(name) || props.swatches.some((swatch) => swatch.value === value)
+    ? colourOf(value, props.swatches)
+    : undefined
 /** Swatches replace the names only if every value has a colour of its own. */
 function showsSwatches(option: PickerOption) {
   const colours = new Set(option.values.map(({ value }) => swatchOf(option, value)))
@@ -36,7 +44,10 @@ function showsSwatches(option: PickerOption) {
 }
 
 const picker = computed(() =>
-  pickerOptions(props.options, props.variants, props.variant).map((option) => ({ ...option, isSwatches: showsSwatches(option) })),
+  pickerOptions(props.options, props.variants, props.variant).map((option) => ({
+    ...option,
+    isSwatches: showsSwatches(option),
+  })),
 )
 const label = (name: string, value?: string) => optionLabel(props.options, name, value)
 const listed = ({ name, values }: PickerOption) =>
@@ -51,7 +62,10 @@ const changed = ref('')
 function choose(name: string, value: string) {
   const next = variantAfter(props.variants, props.variant, { name, value })
   changed.value = next.options
-    .filter((option) => option.name !== name && picker.value.some((was) => was.name === option.name && was.chosen !== option.value))
+    .filter(
+      (option) =>
+        option.name !== name && picker.value.some((was) => was.name === option.name && was.chosen !== option.value),
+    )
     .map((option) => `${label(option.name)}: ${label(option.name, option.value)}`)
     .join(', ')
   emit('choose', next)
@@ -71,8 +85,12 @@ function choose(name: string, value: string) {
           @update:model-value="choose(option.name, $event)"
         />
         <fieldset v-else class="min-w-0">
+          <!-- prettier-ignore -->
           <legend :lang="catalogLanguage" class="mb-2 text-sm font-medium text-default">
-            {{ label(option.name) }}<span aria-hidden="true" class="font-normal text-muted">: {{ label(option.name, option.chosen ?? '') }}</span>
+            {{ label(option.name) }}<span
+              aria-hidden="true"
+              class="font-normal text-muted"
+            >: {{ label(option.name, option.chosen ?? '') }}</span>
           </legend>
           <div class="flex flex-wrap gap-2">
             <label
@@ -81,8 +99,16 @@ function choose(name: string, value: string) {
               class="relative flex items-center justify-center gap-2 text-sm outline-offset-2 outline-primary hover:border-inverted has-focus-visible:outline-2"
               :class="
                 option.isSwatches
-                  ? ['rounded-full border-2 p-0.5', value === option.chosen ? 'border-inverted forced-colors:border-4' : 'border-transparent']
-                  : [BUTTON, value === option.chosen ? [CHOSEN, { 'line-through': availability === 'soldOut' }] : LOOKS[availability]]
+                  ? [
+                      'rounded-full border-2 p-0.5',
+                      value === option.chosen ? 'border-inverted forced-colors:border-4' : 'border-transparent',
+                    ]
+                  : [
+                      BUTTON,
+                      value === option.chosen
+                        ? [CHOSEN, { 'line-through': availability === 'soldOut' }]
+                        : LOOKS[availability],
+                    ]
               "
               :title="availability === 'available' ? label(option.name, value) : $t(`catalog.product.${availability}`)"
             >
@@ -99,8 +125,12 @@ function choose(name: string, value: string) {
                 :class="option.isSwatches ? ['size-9', availability !== 'available' && CROSSED_OUT] : 'size-4'"
                 :style="{ backgroundColor: swatchOf(option, value) }"
               />
-              <span :lang="catalogLanguage" :class="{ 'sr-only': option.isSwatches }">{{ label(option.name, value) }}</span>
-              <span v-if="availability !== 'available'" class="sr-only">{{ $t(`catalog.product.${availability}`) }}</span>
+              <span :lang="catalogLanguage" :class="{ 'sr-only': option.isSwatches }">
+                {{ label(option.name, value) }}
+              </span>
+              <span v-if="availability !== 'available'" class="sr-only">
+                {{ $t(`catalog.product.${availability}`) }}
+              </span>
             </label>
           </div>
         </fieldset>

@@ -21,11 +21,14 @@ const { t } = useI18n()
 const isDue = useTurn()
 const isZoomed = ref(false)
 
-const all = computed(() => (props.featured && !props.images.includes(props.featured) ? [props.featured, ...props.images] : props.images))
+const all = computed(() =>
+  props.featured && !props.images.includes(props.featured) ? [props.featured, ...props.images] : props.images,
+)
 const hasSeveral = computed(() => all.value.length > 1)
 const at = ref(0)
 const altOf = (index: number) =>
-  props.alts.find(({ url }) => url === all.value[index])?.alt || t('catalog.product.picture', { name: props.name, n: index + 1, count: all.value.length })
+  props.alts.find(({ url }) => url === all.value[index])?.alt ||
+  t('catalog.product.picture', { name: props.name, n: index + 1, count: all.value.length })
 
 watch(
   [() => props.featured, () => props.images.join()],
@@ -86,20 +89,55 @@ function scrolled() {
         @scroll.passive="scrolled"
         @click="isZoomed = true"
       >
-        <div v-for="(image, index) in all" :key="index" class="aspect-square w-full shrink-0 snap-center snap-always" :aria-hidden="index !== at">
-          <ProductImage v-if="Math.abs(index - at) <= (isDue ? 1 : 0)" :src="image" :alt="altOf(index)" :eager="index === at" size="large" class="w-full rounded-md" />
+        <div
+          v-for="(image, index) in all"
+          :key="index"
+          class="aspect-square w-full shrink-0 snap-center snap-always"
+          :aria-hidden="index !== at"
+        >
+          <ProductImage
+            v-if="Math.abs(index - at) <= (isDue ? 1 : 0)"
+            :src="image"
+            :alt="altOf(index)"
+            :eager="index === at"
+            size="large"
+            class="w-full rounded-md"
+          />
         </div>
       </div>
       <template v-if="isDue">
-        <PlainButton variant="soft" size="lg" icon="i-lucide-zoom-in" class="absolute top-3 right-3" :aria-label="$t('catalog.product.zoom')" @click="isZoomed = true" />
+        <PlainButton
+          variant="soft"
+          size="lg"
+          icon="i-lucide-zoom-in"
+          class="absolute top-3 right-3"
+          :aria-label="$t('catalog.product.zoom')"
+          @click="isZoomed = true"
+        />
         <div v-if="hasSeveral" class="absolute right-3 bottom-3 flex items-center rounded-md bg-elevated">
-          <PlainButton variant="soft" size="lg" icon="i-lucide-arrow-left" :aria-label="$t('catalog.product.previous')" @click="turn(-1)" />
+          <PlainButton
+            variant="soft"
+            size="lg"
+            icon="i-lucide-arrow-left"
+            :aria-label="$t('catalog.product.previous')"
+            @click="turn(-1)"
+          />
           <span aria-hidden="true" class="figures px-1 text-sm text-toned">{{ at + 1 }} / {{ all.length }}</span>
-          <PlainButton variant="soft" size="lg" icon="i-lucide-arrow-right" :aria-label="$t('catalog.product.next')" @click="turn(1)" />
+          <PlainButton
+            variant="soft"
+            size="lg"
+            icon="i-lucide-arrow-right"
+            :aria-label="$t('catalog.product.next')"
+            @click="turn(1)"
+          />
         </div>
       </template>
     </div>
-    <ul v-if="hasSeveral" ref="row" class="relative -mx-1.5 mt-1.5 flex gap-2 overflow-x-auto p-1.5 [scrollbar-width:thin]">
+    <ul
+      v-if="hasSeveral"
+      ref="row"
+      class="relative -mx-1.5 mt-1.5 flex gap-2 overflow-x-auto p-1.5 [scrollbar-width:thin]"
+    >
       <li v-for="(image, index) in all" :key="index" class="shrink-0">
         <button
           type="button"
@@ -114,6 +152,14 @@ function scrolled() {
         </button>
       </li>
     </ul>
-    <ImageZoom v-if="isZoomed" :name="name" :src="all[at] ?? ''" :alt="altOf(at)" :several="hasSeveral" @turn="turn" @close="isZoomed = false" />
+    <ImageZoom
+      v-if="isZoomed"
+      :name="name"
+      :src="all[at] ?? ''"
+      :alt="altOf(at)"
+      :several="hasSeveral"
+      @turn="turn"
+      @close="isZoomed = false"
+    />
   </section>
 </template>

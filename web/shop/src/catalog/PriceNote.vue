@@ -11,7 +11,9 @@ const { t } = useI18n()
 const { shop } = useShop()
 const terms = usePriceTerms(() => props.currencyCode ?? market.value.currencyCode ?? shop.value.currency)
 const text = computed(() => {
-  const keys = terms.value ? [props.net ? 'withoutTax' : terms.value.tax, ...(props.taxOnly ? [] : [terms.value.shipping])] : []
+  const keys = terms.value
+    ? [props.net ? 'withoutTax' : terms.value.tax, ...(props.taxOnly ? [] : [terms.value.shipping])]
+    : []
   return keys.map((key) => t(`catalog.price.${key}`)).join(' · ')
 })
 </script>

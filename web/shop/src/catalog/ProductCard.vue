@@ -53,7 +53,10 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
         {{ $t('catalog.stock.low', { n: product.stockQuantity }) }}
       </span>
     </p>
-    <p v-if="product.lowestPriorPrice && !product.netPrice && !hasPriceRange(product)" class="mt-0.5 text-xs text-muted">
+    <p
+      v-if="product.lowestPriorPrice && !product.netPrice && !hasPriceRange(product)"
+      class="mt-0.5 text-xs text-muted"
+    >
       {{ $t('catalog.price.lowestPrior', { price: money(product.lowestPriorPrice) }) }}
     </p>
     <p

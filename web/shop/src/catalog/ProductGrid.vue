@@ -6,7 +6,9 @@ import { SEEN } from './screen'
 import type { ProductSummary } from './useCatalog'
 
 /** A grid of product cards, with skeletons while `waiting`. */
-const props = withDefaults(defineProps<{ products: readonly ProductSummary[]; waiting?: boolean; eager?: number }>(), { eager: 0 })
+const props = withDefaults(defineProps<{ products: readonly ProductSummary[]; waiting?: boolean; eager?: number }>(), {
+  eager: 0,
+})
 
 /** Off-screen cards render afterwards, in batches of this size. */
 const PART = 6
@@ -14,7 +16,9 @@ const PART = 6
 const first = computed(() => props.products.slice(0, SEEN))
 const later = computed(() => {
   const parts = Math.ceil((props.products.length - SEEN) / PART)
-  return Array.from({ length: Math.max(parts, 0) }, (_, part) => props.products.slice(SEEN + part * PART).slice(0, PART))
+  return Array.from({ length: Math.max(parts, 0) }, (_, part) =>
+    props.products.slice(SEEN + part * PART).slice(0, PART),
+  )
 })
 </script>
 

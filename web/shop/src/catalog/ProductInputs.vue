@@ -25,15 +25,19 @@ const unitPrice = computed(() => withSurcharges(props.price, filled.value))
 function problemOf(input: Input) {
   const value = valueOf(input)
   const currency = props.price.currencyCode
-  if (value && input.surcharge && input.surcharge.currencyCode !== currency) return t('catalog.price.notIn', { currency })
-  if (value && input.key === 'recipient_email' && !/^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(value)) return t('checkout.inputs.email')
+  if (value && input.surcharge && input.surcharge.currencyCode !== currency)
+    return t('catalog.price.notIn', { currency })
+  if (value && input.key === 'recipient_email' && !/^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(value))
+    return t('checkout.inputs.email')
   return fieldProblem(input, value)
 }
 
 function hintOf(input: Input) {
   const { required, surcharge, maxLength, type } = input
   const length = maxLength && `${[...valueOf(input)].length}/${maxLength}`
-  return [!required && type !== 'BOOLEAN' && t('ui.optional'), surcharge && `+${money(surcharge)}`, length].filter(Boolean).join(' · ')
+  return [!required && type !== 'BOOLEAN' && t('ui.optional'), surcharge && `+${money(surcharge)}`, length]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 /** Returns the line's metadata, or else moves the focus to the first problem. */

@@ -34,9 +34,15 @@ const ModalPanel = defineAsyncComponent(() => import('@/ui/ModalPanel.vue'))
 
 const { t } = useI18n()
 const { categories, fetching: awaitingCategories } = useCategories()
-const { state, change, pageAt, isRedirecting, variables } = useListState(() => props.slug, { categories, fetching: awaitingCategories })
+const { state, change, pageAt, isRedirecting, variables } = useListState(() => props.slug, {
+  categories,
+  fetching: awaitingCategories,
+})
 const details = useCategory(() => state.value.category)
-const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
+const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry } = useProducts(
+  variables,
+  isRedirecting,
+)
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
@@ -54,7 +60,9 @@ const title = computed(() => {
 /** A search for "coffee" may mean the whole category. */
 const named = useNamedDepartments(categories, () => state.value.q)
 const isEmpty = computed(() => !fetching.value && products.value.length === 0)
-const sorts = computed(() => sortsOf(state.value).map((sort) => ({ value: sort, text: t(`catalog.list.sorts.${sort}`) })))
+const sorts = computed(() =>
+  sortsOf(state.value).map((sort) => ({ value: sort, text: t(`catalog.list.sorts.${sort}`) })),
+)
 const totalText = computed(() => {
   const count = total.value ?? 0
   return t(isTotalExact.value ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(count) }, count)
@@ -69,10 +77,17 @@ usePageTitle(() => title.value)
     <div class="flex gap-x-12 gap-y-5 max-md:flex-col md:items-center">
       <div class="min-w-0 grow">
         <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
-        <h1 :lang="isDepartment ? departmentLang(category?.name) : undefined" class="text-title font-semibold wrap-anywhere text-highlighted">
+        <h1
+          :lang="isDepartment ? departmentLang(category?.name) : undefined"
+          class="text-title font-semibold wrap-anywhere text-highlighted"
+        >
           {{ title }}
         </h1>
-        <CategoryDescription v-if="isDepartment && details" :text="details.description" :html="details.descriptionHtml" />
+        <CategoryDescription
+          v-if="isDepartment && details"
+          :text="details.description"
+          :html="details.descriptionHtml"
+        />
       </div>
       <ProductImage
         v-if="isDepartment && details?.imageUrl"
@@ -105,7 +120,14 @@ usePageTitle(() => title.value)
         <p class="sr-only" role="status">{{ fetching ? $t('catalog.list.loading') : '' }}</p>
         <!-- Always rendered, so that the content below does not shift when the count loads. -->
         <div class="mb-1 flex flex-wrap items-center gap-3 sm:mb-3">
-          <PlainButton variant="outline" size="lg" icon="i-lucide-sliders-horizontal" class="lg:hidden" aria-haspopup="dialog" @click="isFiltering = true">
+          <PlainButton
+            variant="outline"
+            size="lg"
+            icon="i-lucide-sliders-horizontal"
+            class="lg:hidden"
+            aria-haspopup="dialog"
+            @click="isFiltering = true"
+          >
             {{ $t('catalog.list.filters') }}
           </PlainButton>
           <p class="min-h-5 text-muted max-sm:order-last max-sm:w-full max-sm:text-sm">{{ total ? totalText : '' }}</p>
@@ -140,7 +162,11 @@ usePageTitle(() => title.value)
           :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
           :page-at="pageAt"
           :label="$t('catalog.list.pages')"
-          :texts="{ first: $t('catalog.list.firstPage'), previous: $t('catalog.list.previousPage'), next: $t('catalog.list.nextPage') }"
+          :texts="{
+            first: $t('catalog.list.firstPage'),
+            previous: $t('catalog.list.previousPage'),
+            next: $t('catalog.list.nextPage'),
+          }"
         />
       </div>
     </div>

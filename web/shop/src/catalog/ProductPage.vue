@@ -37,7 +37,9 @@ const props = defineProps<{ slug: string }>()
 
 const FieldList = defineAsyncComponent(() => import('./details/FieldList.vue'))
 const { shop } = useShop()
-const StockRequest = defineAsyncComponent(() => addBundle(checkoutTexts).then(() => import('@/reminders/StockRequest.vue')))
+const StockRequest = defineAsyncComponent(() =>
+  addBundle(checkoutTexts).then(() => import('@/reminders/StockRequest.vue')),
+)
 const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
 const { t } = useI18n()
@@ -69,7 +71,10 @@ usePageTitle(() => {
   return product.value?.name ?? (isGone.value ? t('catalog.product.gone.title') : undefined)
 })
 usePageDescription(() => product.value?.seoDescription)
-useStructuredData(() => product.value && structuredProduct(product.value, details.value?.description, window.location.origin, offers.value))
+useStructuredData(
+  () =>
+    product.value && structuredProduct(product.value, details.value?.description, window.location.origin, offers.value),
+)
 </script>
 
 <template>
@@ -78,7 +83,13 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
       <CategoryPath :path="pathTo(categories, variant.category?.id)" class="mb-4" />
 
       <article :key="product.id" :class="COLUMNS">
-        <PictureGallery :images="product.images" :featured="variant.imageUrl" :name="product.name" :alts="product.imageAlts" class="min-w-0 md:sticky md:top-24" />
+        <PictureGallery
+          :images="product.images"
+          :featured="variant.imageUrl"
+          :name="product.name"
+          :alts="product.imageAlts"
+          class="min-w-0 md:sticky md:top-24"
+        />
         <div class="min-w-0">
           <RouterLink
             v-if="variant.brand"
@@ -100,18 +111,36 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
           </a>
           <!-- Announced when another variant is chosen. -->
           <div aria-live="polite" aria-atomic="true">
-            <p v-if="variant.netPrice" class="mt-4 -mb-3 text-heading">{{ $t('catalog.price.net', { price: money(variant.netPrice) }) }}</p>
+            <p v-if="variant.netPrice" class="mt-4 -mb-3 text-heading">
+              {{ $t('catalog.price.net', { price: money(variant.netPrice) }) }}
+            </p>
             <p class="mt-4 flex flex-wrap items-baseline gap-x-4">
-              <SalePrice :price="variant.price" :compare-at-price="variant.compareAtPrice" :class="{ 'text-heading': !variant.netPrice }" />
-              <span v-if="variant.compareAtPrice" class="self-center rounded-full bg-error px-2.5 py-0.5 text-xs font-medium text-inverted">
+              <SalePrice
+                :price="variant.price"
+                :compare-at-price="variant.compareAtPrice"
+                :class="{ 'text-heading': !variant.netPrice }"
+              />
+              <span
+                v-if="variant.compareAtPrice"
+                class="self-center rounded-full bg-error px-2.5 py-0.5 text-xs font-medium text-inverted"
+              >
                 {{ $t('catalog.price.badge') }}
               </span>
               <UnitPrice v-if="variant.unitPrice" :value="variant.unitPrice" />
             </p>
             <p v-if="variant.giftCard" class="mt-1 text-sm text-muted">{{ $t('catalog.price.giftCard') }}</p>
-            <PriceNote v-else :tax-only="!variant.requiresShipping" :currency-code="variant.price.currencyCode" class="mt-1" />
+            <PriceNote
+              v-else
+              :tax-only="!variant.requiresShipping"
+              :currency-code="variant.price.currencyCode"
+              class="mt-1"
+            />
             <p v-if="offer?.priceWithAddedTax" class="mt-1 text-lg font-semibold text-highlighted">
-              {{ $t(shop.sameNetPrices ? 'catalog.price.local' : 'catalog.price.gross', { price: money(offer.priceWithAddedTax) }) }}
+              {{
+                $t(shop.sameNetPrices ? 'catalog.price.local' : 'catalog.price.gross', {
+                  price: money(offer.priceWithAddedTax),
+                })
+              }}
             </p>
             <p v-if="variant.lowestPriorPrice" class="mt-1 text-sm text-muted">
               {{ $t('catalog.price.lowestPrior', { price: money(variant.lowestPriorPrice) }) }}
@@ -119,10 +148,18 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             <p v-if="variant.draft" class="mt-4 text-warning">{{ $t('catalog.product.draft') }}</p>
             <StockNote v-else :stock="variant" class="mt-4" />
             <p v-if="offer?.backorderDate" class="mt-1 text-sm text-muted">
-              {{ $t('catalog.stock.backorderDate', { date: formatDate(offer.backorderDate, { dateStyle: 'long', timeZone: 'UTC' }) }) }}
+              {{
+                $t('catalog.stock.backorderDate', {
+                  date: formatDate(offer.backorderDate, { dateStyle: 'long', timeZone: 'UTC' }),
+                })
+              }}
             </p>
           </div>
-          <ShippingNote v-if="variant.requiresShipping" :method="offer?.shipping" :in-stock="variant.inStock && !offer?.backorderDate" />
+          <ShippingNote
+            v-if="variant.requiresShipping"
+            :method="offer?.shipping"
+            :in-stock="variant.inStock && !offer?.backorderDate"
+          />
           <OptionPicker
             v-if="product.options.length > 0"
             :options="product.options"
@@ -133,8 +170,16 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
             @choose="choose"
           />
           <BuyBox :variant="variant" :inputs="product.inputs" :options="product.options" class="mt-7" />
-          <StockRequest v-if="shop.reminders.backInStock && !variant.inStock && !variant.draft" :key="variant.id" :product-id="variant.id" />
-          <PriceTiers v-if="details?.id === variant.id && details.priceTiers.length > 0" :variant="variant" :tiers="details.priceTiers" />
+          <StockRequest
+            v-if="shop.reminders.backInStock && !variant.inStock && !variant.draft"
+            :key="variant.id"
+            :product-id="variant.id"
+          />
+          <PriceTiers
+            v-if="details?.id === variant.id && details.priceTiers.length > 0"
+            :variant="variant"
+            :tiers="details.priceTiers"
+          />
           <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
             <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />
             <template v-else>
@@ -143,9 +188,15 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
           </div>
           <template v-if="details">
             <FieldList v-if="details.fields.length > 0" :fields="details.fields" :lang="catalogLanguage" />
-            <section v-for="field in SAFETY_FIELDS.filter((name) => details?.group?.[name])" :key="field" class="mt-7 text-sm">
+            <section
+              v-for="field in SAFETY_FIELDS.filter((name) => details?.group?.[name])"
+              :key="field"
+              class="mt-7 text-sm"
+            >
               <h2 class="font-semibold text-highlighted">{{ $t(`catalog.product.${field}`) }}</h2>
-              <p :lang="catalogLanguage" class="mt-1 max-w-prose whitespace-pre-line wrap-anywhere text-toned">{{ details.group?.[field] }}</p>
+              <p :lang="catalogLanguage" class="mt-1 max-w-prose whitespace-pre-line wrap-anywhere text-toned">
+                {{ details.group?.[field] }}
+              </p>
             </section>
             <p class="mt-7 border-t border-default pt-4 text-sm text-muted [overflow-wrap:anywhere]">
               {{ $t('catalog.product.sku', { sku: variant.sku }) }}
@@ -155,7 +206,13 @@ useStructuredData(() => product.value && structuredProduct(product.value, detail
         </div>
       </article>
 
-      <ProductReviews v-if="product.rating?.average" :key="product.slug" :group-id="product.id" :average="product.rating.average" :count="product.rating.count" />
+      <ProductReviews
+        v-if="product.rating?.average"
+        :key="product.slug"
+        :group-id="product.id"
+        :average="product.rating.average"
+        :count="product.rating.count"
+      />
       <LaterPart v-if="details && details.related.length > 0">
         <section class="mt-20 border-t border-default pt-12 md:mt-28 md:pt-16">
           <h2 class="mb-8 text-heading font-semibold text-highlighted">{{ $t('catalog.product.related') }}</h2>

@@ -108,14 +108,7 @@ function left(event: FocusEvent) {
       @keydown.up.prevent="move(-1)"
       @keydown.esc="escape"
     />
-    <SearchSuggestions
-      v-show="isShown"
-      :id="listId"
-      :choices="choices"
-      :at="at"
-      :option-id="optionId"
-      @choose="open"
-    />
+    <SearchSuggestions v-show="isShown" :id="listId" :choices="choices" :at="at" :option-id="optionId" @choose="open" />
     <p class="sr-only" role="status">
       {{ isShown ? $t('catalog.suggestions.count', choices.length) : '' }}
     </p>

@@ -1,8 +1,7 @@
 <script lang="ts">
 /** A category or a product. */
 export type Choice = { id: string } & (
-  | { department: NamedDepartment; product?: undefined }
-  | { product: ProductSummary; department?: undefined }
+  { department: NamedDepartment; product?: undefined } | { product: ProductSummary; department?: undefined }
 )
 </script>
 
@@ -41,7 +40,9 @@ const { departmentText, departmentLang } = useDepartmentText()
       <template v-if="choice.product">
         <ProductImage :src="choice.product.imageUrl" class="size-11 shrink-0 rounded-sm" />
         <span class="min-w-0">
-          <span :lang="catalogLanguage" class="block truncate font-medium text-highlighted">{{ choice.product.group?.name }}</span>
+          <span :lang="catalogLanguage" class="block truncate font-medium text-highlighted">
+            {{ choice.product.group?.name }}
+          </span>
           <span :lang="departmentLang(choice.product.category?.name)" class="block truncate text-sm text-muted">
             {{ departmentText(choice.product.category?.name) }}
           </span>

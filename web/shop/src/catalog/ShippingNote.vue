@@ -17,7 +17,9 @@ const text = computed(() => {
   const kind = isZero(price.amount) ? 'free' : freeFrom ? 'freeFrom' : 'price'
   const cost = t(`catalog.shipping.${kind}`, { country, price: money(price), from: money(freeFrom ?? price) })
   const days = maxDays === null ? `${minDays}+` : [...new Set([minDays || 1, maxDays || 1])].join('–')
-  return props.inStock && (minDays || maxDays !== null) ? `${cost} · ${t('catalog.shipping.days', { days }, days === '1' ? 1 : 2)}` : cost
+  return props.inStock && (minDays || maxDays !== null)
+    ? `${cost} · ${t('catalog.shipping.days', { days }, days === '1' ? 1 : 2)}`
+    : cost
 })
 </script>
 

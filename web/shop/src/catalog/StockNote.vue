@@ -12,7 +12,12 @@ const level = computed(() => stockLevel(props.stock))
   <p class="flex items-center gap-2">
     <UIcon v-if="level === 'plenty'" name="i-lucide-check" class="size-4 shrink-0 text-success" />
     <UIcon v-else-if="level === 'out'" name="i-lucide-ban" class="size-4 shrink-0 text-muted" />
-    <UIcon v-else name="i-lucide-hourglass" class="size-4 shrink-0" :class="level === 'low' ? 'text-warning' : 'text-muted'" />
+    <UIcon
+      v-else
+      name="i-lucide-hourglass"
+      class="size-4 shrink-0"
+      :class="level === 'low' ? 'text-warning' : 'text-muted'"
+    />
     <span :class="level === 'low' ? 'text-warning' : 'text-toned'">
       <template v-if="level === 'plenty'">{{ $t('catalog.stock.in') }}</template>
       <template v-else-if="level === 'low'">{{ $t('catalog.stock.low', { n: stock.stockQuantity }) }}</template>

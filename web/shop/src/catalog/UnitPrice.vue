@@ -7,5 +7,7 @@ const { money } = useFormat()
 </script>
 
 <template>
-  <span class="text-sm whitespace-nowrap text-muted">{{ money(value.price) }}/{{ $t(`catalog.price.units.${value.unit}`) }}</span>
+  <span class="text-sm whitespace-nowrap text-muted">
+    {{ money(value.price) }}/{{ $t(`catalog.price.units.${value.unit}`) }}
+  </span>
 </template>

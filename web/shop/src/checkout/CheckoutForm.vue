@@ -26,14 +26,31 @@ const { t } = useI18n()
 const { user } = useSession()
 const { shop } = useShop()
 const errorText = useErrorText('checkout')
-const { cart, charges, newCurrency, form, fields, entered, reach, payment, paymentMethod, errors, isUnderWay, placeOrder } = props.checkout
+const {
+  cart,
+  charges,
+  newCurrency,
+  form,
+  fields,
+  entered,
+  reach,
+  payment,
+  paymentMethod,
+  errors,
+  isUnderWay,
+  placeOrder,
+} = props.checkout
 const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
 
 const errorAt = (name: string) => errors.value.filter(({ field }) => field?.[0] === name).map(errorText)[0]
 const unavailableText = computed(() => {
   if (!isUnavailable.value) return undefined
-  return t(options.value.some(({ available }) => available) ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE' : 'checkout.delivery.none')
+  return t(
+    options.value.some(({ available }) => available)
+      ? 'checkout.errors.SHIPPING_METHOD_UNAVAILABLE'
+      : 'checkout.delivery.none',
+  )
 })
 
 const countryHelp = computed(() => {
@@ -53,11 +70,19 @@ function rules() {
 }
 
 /** Only the order button may place a binding order, not Enter in a field. */
-const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HTMLInputElement && event.preventDefault())
+const preventSubmit = (event: KeyboardEvent) =>
+  void (event.target instanceof HTMLInputElement && event.preventDefault())
 </script>
 
 <template>
-  <FieldForm :state="state" domain="checkout" :errors="errors" :rules="rules" @keydown.enter="preventSubmit" @submit="placeOrder">
+  <FieldForm
+    :state="state"
+    domain="checkout"
+    :errors="errors"
+    :rules="rules"
+    @keydown.enter="preventSubmit"
+    @submit="placeOrder"
+  >
     <fieldset :disabled="isUnderWay" role="none" class="min-w-0 space-y-10">
       <section class="space-y-4">
         <div class="flex items-baseline justify-between gap-4">
@@ -71,9 +96,18 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
           </RouterLink>
         </div>
         <p v-if="form.hasAccount" class="wrap-anywhere">{{ user?.email }}</p>
-        <TextField v-else v-model="form.email" name="email" :label="$t('checkout.contact.email')" type="email" autocomplete="shipping email" />
+        <TextField
+          v-else
+          v-model="form.email"
+          name="email"
+          :label="$t('checkout.contact.email')"
+          type="email"
+          autocomplete="shipping email"
+        />
         <TypoHint v-if="meantEmail" :typed="form.email">
-          <button type="button" class="py-1 text-left underline" @click="form.email = meantEmail">{{ $t('checkout.hints.email', { email: meantEmail }) }}</button>
+          <button type="button" class="py-1 text-left underline" @click="form.email = meantEmail">
+            {{ $t('checkout.hints.email', { email: meantEmail }) }}
+          </button>
         </TypoHint>
         <CheckoutConsent
           v-if="shop.reminders.abandonedCheckout && cart"
@@ -81,11 +115,17 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
           :cart-id="cart.id"
           :email="form.hasAccount && user ? user.email : form.email"
         />
-        <UCheckbox v-model="entered.newsletter" :label="$t('checkout.contact.newsletter')" :description="$t('checkout.contact.newsletterHelp')" />
+        <UCheckbox
+          v-model="entered.newsletter"
+          :label="$t('checkout.contact.newsletter')"
+          :description="$t('checkout.contact.newsletterHelp')"
+        />
       </section>
 
       <section class="space-y-4">
-        <h2 class="text-xl font-semibold text-highlighted">{{ $t(form.isDigital ? 'checkout.address.billing' : 'checkout.address.title') }}</h2>
+        <h2 class="text-xl font-semibold text-highlighted">
+          {{ $t(form.isDigital ? 'checkout.address.billing' : 'checkout.address.title') }}
+        </h2>
         <SavedAddressSelect v-if="saved.length > 0" :address="form.shipping" :saved="saved" />
         <DemoAddress v-else-if="shop.demo" @choose="Object.assign(form.shipping.values, $event)" />
         <AddressInputs
@@ -101,7 +141,12 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         <BillingInputs v-if="form.hasBilling" :address="form.billing">
           <SavedAddressSelect v-if="saved.length > 0" :address="form.billing" :saved="saved" />
         </BillingInputs>
-        <VatIdField v-if="shop.reverseCharge && cart" v-model:unchecked="isVatIdUnchecked" :cart-id="cart.id" :charges="charges" />
+        <VatIdField
+          v-if="shop.reverseCharge && cart"
+          v-model:unchecked="isVatIdUnchecked"
+          :cart-id="cart.id"
+          :charges="charges"
+        />
       </section>
 
       <ShippingChoice
@@ -112,7 +157,12 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         @update:model-value="methodId = $event"
         @reload="checkout.refreshQuote"
       />
-      <PaymentChoice v-model="paymentMethod" :digital="form.isDigital" :payment="payment" :error="errorAt('paymentMethod')" />
+      <PaymentChoice
+        v-model="paymentMethod"
+        :digital="form.isDigital"
+        :payment="payment"
+        :error="errorAt('paymentMethod')"
+      />
       <div v-if="fields.rows.length > 0" class="space-y-4">
         <FieldControl
           v-for="{ field, name, value } in fields.rows"
@@ -124,7 +174,15 @@ const preventSubmit = (event: KeyboardEvent) => void (event.target instanceof HT
         />
       </div>
       <UFormField name="note" :label="$t('checkout.note')" :hint="$t('ui.optional')">
-        <UTextarea v-model="entered.note" :rows="2" :maxrows="8" autoresize size="lg" autocomplete="off" class="w-full" />
+        <UTextarea
+          v-model="entered.note"
+          :rows="2"
+          :maxrows="8"
+          autoresize
+          size="lg"
+          autocomplete="off"
+          class="w-full"
+        />
       </UFormField>
       <UCheckbox v-if="form.hasDownloads" v-model="entered.downloadConsent" :label="$t('checkout.downloadConsent')" />
     </fieldset>

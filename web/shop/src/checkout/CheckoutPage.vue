@@ -26,11 +26,32 @@ const { error, fetching, refresh, joinHidden, unmerged } = useCart()
 // A login on the way here may have left the guest's items behind.
 onMounted(joinHidden)
 const checkout = useCheckout()
-const { cart, isUnderWay, errors, isReachKnown, charges, prices, codes, giftCards, split, payment, taxKind, quoteFault, refreshQuote } = checkout
+const {
+  cart,
+  isUnderWay,
+  errors,
+  isReachKnown,
+  charges,
+  prices,
+  codes,
+  giftCards,
+  split,
+  payment,
+  taxKind,
+  quoteFault,
+  refreshQuote,
+} = checkout
 const formId = useId()
 
 const summary = computed(
-  () => cart.value && prices.value && { cart: cart.value, prices: prices.value, busy: charges.value === undefined, taxKind: taxKind.value },
+  () =>
+    cart.value &&
+    prices.value && {
+      cart: cart.value,
+      prices: prices.value,
+      busy: charges.value === undefined,
+      taxKind: taxKind.value,
+    },
 )
 
 const codeField = computed(() => {
@@ -38,7 +59,11 @@ const codeField = computed(() => {
   return { codes: codes.value, giftCards, label, disabled: isUnderWay.value }
 })
 
-watch(() => cart.value?.id, (id) => id && track((events) => events.reached('begin_checkout', id)), { immediate: true })
+watch(
+  () => cart.value?.id,
+  (id) => id && track((events) => events.reached('begin_checkout', id)),
+  { immediate: true },
+)
 
 // After a logout, the form must not show its data to the next visitor.
 watch(useSession().user, (now, before) => void (before && before.id !== now?.id && router.replace({ name: 'cart' })))
@@ -51,7 +76,11 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
       <CartReplaced v-if="errors.some(isOver)" />
       <FaultNotice v-else-if="error && !cart" :fault="error" @retry="refresh" />
       <FaultNotice v-else-if="quoteFault && !isReachKnown && !isUnderWay" :fault="quoteFault" @retry="refreshQuote" />
-      <div v-else-if="(cart?.itemCount ? !isReachKnown : fetching && !cart) && !isUnderWay" class="max-w-xl space-y-6" aria-hidden="true">
+      <div
+        v-else-if="(cart?.itemCount ? !isReachKnown : fetching && !cart) && !isUnderWay"
+        class="max-w-xl space-y-6"
+        aria-hidden="true"
+      >
         <USkeleton v-for="index in 5" :key="index" class="h-12 w-full" />
       </div>
       <template v-else-if="!cart?.itemCount && !isUnderWay">
@@ -73,10 +102,17 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
           <template v-if="summary">
             <h2 class="mb-4 text-xl font-semibold text-highlighted">{{ $t('checkout.summary') }}</h2>
             <CheckoutSummary v-bind="summary" :split="split">
-              <DiscountCodes v-if="isWide" :cart-id="summary.cart.id" v-bind="codeField" class="mt-5 border-t border-default pt-4" />
+              <DiscountCodes
+                v-if="isWide"
+                :cart-id="summary.cart.id"
+                v-bind="codeField"
+                class="mt-5 border-t border-default pt-4"
+              />
             </CheckoutSummary>
           </template>
-          <p role="status" class="sr-only">{{ charges ? $t('checkout.charges.announcement', { total: money(charges.total) }) : '' }}</p>
+          <p role="status" class="sr-only">
+            {{ charges ? $t('checkout.charges.announcement', { total: money(charges.total) }) : '' }}
+          </p>
           <OrderButton :checkout="checkout" :form-id="formId" />
         </section>
       </div>

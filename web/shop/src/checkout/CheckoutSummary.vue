@@ -32,7 +32,12 @@ const catalogLanguage = useCatalogLanguage()
     <PriceBreakdown :prices="prices" :busy="busy" :expected-tax="taxKind" class="mt-5 border-t border-default pt-4" />
     <AmountRows
       v-if="split?.shares.length && prices.total"
-      :deductions="split.shares.map(({ lastCharacters, amount }) => ({ label: $t('checkout.giftCards.one', { lastCharacters }), amount }))"
+      :deductions="
+        split.shares.map(({ lastCharacters, amount }) => ({
+          label: $t('checkout.giftCards.one', { lastCharacters }),
+          amount,
+        }))
+      "
       :label="$t('checkout.giftCards.left')"
       :result="split.left"
       :busy="busy"

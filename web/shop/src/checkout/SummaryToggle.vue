@@ -10,7 +10,12 @@ const isOpen = ref(false)
 
 <template>
   <div class="border-y border-default">
-    <button type="button" :aria-expanded="isOpen" class="flex w-full items-center gap-1.5 py-4" @click="isOpen = !isOpen">
+    <button
+      type="button"
+      :aria-expanded="isOpen"
+      class="flex w-full items-center gap-1.5 py-4"
+      @click="isOpen = !isOpen"
+    >
       <span class="font-medium text-primary">{{ $t('checkout.summary') }}</span>
       <UIcon name="i-lucide-chevron-down" class="size-4 text-primary" :class="{ 'rotate-180': isOpen }" />
       <span class="ml-auto font-semibold text-highlighted"><SumText :value="total" /></span>

@@ -14,8 +14,14 @@ watchEffect((onCleanup) => {
 </script>
 
 <template>
-  <p v-if="isDue && !isDismissed" role="alert" class="-mt-2 flex items-center justify-between gap-3 text-sm wrap-anywhere text-warning">
+  <p
+    v-if="isDue && !isDismissed"
+    role="alert"
+    class="-mt-2 flex items-center justify-between gap-3 text-sm wrap-anywhere text-warning"
+  >
     <slot />
-    <UButton color="neutral" variant="outline" size="sm" class="shrink-0" @click="isDismissed = true">{{ $t('checkout.hints.dismiss') }}</UButton>
+    <UButton color="neutral" variant="outline" size="sm" class="shrink-0" @click="isDismissed = true">
+      {{ $t('checkout.hints.dismiss') }}
+    </UButton>
   </p>
 </template>

@@ -33,7 +33,10 @@ useHealth()
         <p class="text-sm text-muted max-sm:sr-only">{{ $t('console.title') }}</p>
         <ConsoleTools class="ml-auto lg:hidden" />
       </div>
-      <FindBox v-if="can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ')" class="px-4 pt-3 lg:px-3 lg:pt-5" />
+      <FindBox
+        v-if="can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ')"
+        class="px-4 pt-3 lg:px-3 lg:pt-5"
+      />
       <ConsoleNav class="lg:flex-1" />
       <ConsoleTools class="hidden px-3 pb-4 lg:flex" />
     </header>

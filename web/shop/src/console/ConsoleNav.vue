@@ -23,12 +23,16 @@ const counts = computed<Record<string, number>>(() => ({
   'console-returns': openReturns.value,
   'console-messages': urgentCount.value,
 }))
-const countOf = (pages: readonly { name: string }[]) => pages.reduce((sum, { name }) => sum + (counts.value[name] ?? 0), 0)
+const countOf = (pages: readonly { name: string }[]) =>
+  pages.reduce((sum, { name }) => sum + (counts.value[name] ?? 0), 0)
 const total = computed(() => countOf(sections.value.flatMap(({ pages }) => pages)))
 
 const isMenuOpen = ref(false)
 const toggle = useTemplateRef('toggle')
-watch(() => route.path, () => (isMenuOpen.value = false))
+watch(
+  () => route.path,
+  () => (isMenuOpen.value = false),
+)
 
 function closeMenu() {
   isMenuOpen.value = false
@@ -38,21 +42,53 @@ function closeMenu() {
 
 <template>
   <nav :aria-label="$t('console.pages')" class="px-3 py-1 lg:overflow-y-auto lg:py-4" @keydown.esc="closeMenu">
-    <button ref="toggle" type="button" :class="LINK" class="w-full font-medium lg:hidden" :aria-expanded="isMenuOpen" aria-controls="console-menu" @click="isMenuOpen = !isMenuOpen">
+    <button
+      ref="toggle"
+      type="button"
+      :class="LINK"
+      class="w-full font-medium lg:hidden"
+      :aria-expanded="isMenuOpen"
+      aria-controls="console-menu"
+      @click="isMenuOpen = !isMenuOpen"
+    >
       <UIcon :name="isMenuOpen ? 'i-lucide-x' : 'i-lucide-menu'" class="size-4" />
       {{ $t('console.menu') }}
       <AttentionCount v-if="total > 0" :count="total" />
     </button>
-    <ul id="console-menu" class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pb-2" :class="{ 'max-lg:hidden': !isMenuOpen }">
+    <ul
+      id="console-menu"
+      class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pb-2"
+      :class="{ 'max-lg:hidden': !isMenuOpen }"
+    >
       <li v-for="section in sections" :key="section.text" class="break-inside-avoid">
-        <RouterLink :to="{ name: section.name }" :aria-current="section.isCurrent ? 'page' : undefined" :class="LINK" class="font-medium" @click="closeMenu">
-          <UIcon :name="section.icon" class="size-4 shrink-0" :class="section.isOpen ? 'text-primary' : 'text-dimmed'" />
+        <RouterLink
+          :to="{ name: section.name }"
+          :aria-current="section.isCurrent ? 'page' : undefined"
+          :class="LINK"
+          class="font-medium"
+          @click="closeMenu"
+        >
+          <UIcon
+            :name="section.icon"
+            class="size-4 shrink-0"
+            :class="section.isOpen ? 'text-primary' : 'text-dimmed'"
+          />
           {{ $t(section.text) }}
-          <AttentionCount v-if="!section.isOpen && countOf(section.pages) > 0" :count="countOf(section.pages)" class="ml-auto max-lg:hidden" />
+          <AttentionCount
+            v-if="!section.isOpen && countOf(section.pages) > 0"
+            :count="countOf(section.pages)"
+            class="ml-auto max-lg:hidden"
+          />
         </RouterLink>
         <ul v-if="section.pages.length > 0" :class="{ 'lg:hidden': !section.isOpen }">
           <li v-for="page in section.pages" :key="page.name">
-            <RouterLink :to="{ name: page.firstTab ?? page.name }" :aria-current="page.isCurrent ? 'page' : undefined" :class="LINK" class="pl-9" @click="closeMenu">
+            <RouterLink
+              :to="{ name: page.firstTab ?? page.name }"
+              :aria-current="page.isCurrent ? 'page' : undefined"
+              :class="LINK"
+              class="pl-9"
+              @click="closeMenu"
+            >
               {{ $t(page.text) }}
               <AttentionCount v-if="countOf([page]) > 0" :count="countOf([page])" class="ml-auto" />
             </RouterLink>

@@ -6,14 +6,7 @@ import ThemeSwitch from '@/app/shell/ThemeSwitch.vue'
 <template>
   <div class="flex items-center gap-1">
     <!-- A full page load, because the cached menus and sections may have been edited. -->
-    <UButton
-      to="/"
-      external
-      color="neutral"
-      variant="ghost"
-      icon="i-lucide-store"
-      :aria-label="$t('console.toShop')"
-    />
+    <UButton to="/" external color="neutral" variant="ghost" icon="i-lucide-store" :aria-label="$t('console.toShop')" />
     <UButton
       v-if="$route.meta.help"
       :to="`/manual/${$route.meta.help.replace(/#|$/, '.html$&')}`"

@@ -57,17 +57,35 @@ const isResult = (note: Note) => note.kind === 'note' && note.isResult === true
     <div class="md:col-span-5">
       <h2 class="text-heading font-semibold text-highlighted">{{ $t(`demo.${name}.title`) }}</h2>
       <p class="mt-2 max-w-[42ch] text-muted">{{ $t(`demo.${name}.text`) }}</p>
-      <UButton class="mt-5" size="lg" color="neutral" variant="outline" :loading="isRunning" :disabled="busy" @click="start">
+      <UButton
+        class="mt-5"
+        size="lg"
+        color="neutral"
+        variant="outline"
+        :loading="isRunning"
+        :disabled="busy"
+        @click="start"
+      >
         {{ notes.length > 0 ? $t('demo.again') : $t(`demo.${name}.start`) }}
       </UButton>
     </div>
     <div class="md:col-span-7">
       <div v-if="notes.length > 0" role="log" :aria-label="$t(`demo.${name}.title`)">
         <ol class="space-y-1.5 text-sm">
-          <li v-for="(note, index) in notes" :key="index" class="grid grid-cols-[3.5rem_1fr] gap-x-3 sm:grid-cols-[3.5rem_6.5rem_1fr]">
+          <li
+            v-for="(note, index) in notes"
+            :key="index"
+            class="grid grid-cols-[3.5rem_1fr] gap-x-3 sm:grid-cols-[3.5rem_6.5rem_1fr]"
+          >
             <span class="figures text-right text-muted">{{ seconds(note.atMs) }}</span>
-            <span class="text-muted max-sm:hidden">{{ note.kind === 'event' ? $t(`orders.service.${note.service}`) : '' }}</span>
-            <span :class="isResult(note) ? 'font-semibold text-highlighted' : note.kind === 'note' ? 'text-highlighted' : ''">
+            <span class="text-muted max-sm:hidden">
+              {{ note.kind === 'event' ? $t(`orders.service.${note.service}`) : '' }}
+            </span>
+            <span
+              :class="
+                isResult(note) ? 'font-semibold text-highlighted' : note.kind === 'note' ? 'text-highlighted' : ''
+              "
+            >
               {{ textOf(note) }}
               <RouterLink
                 v-if="note.kind === 'note' && note.to"

@@ -9,7 +9,9 @@ defineOptions({ inheritAttrs: false })
 const MarketDialog = defineAsyncComponent(() => import('./MarketDialog.vue'))
 
 const isOpen = ref(false)
-const text = computed(() => [market.value.countryCode, market.value.currencyCode ?? currenciesOf(null)[0]].filter(Boolean).join(' · '))
+const text = computed(() =>
+  [market.value.countryCode, market.value.currencyCode ?? currenciesOf(null)[0]].filter(Boolean).join(' · '),
+)
 </script>
 
 <template>

@@ -17,7 +17,13 @@ import FieldForm from '@/ui/FieldForm.vue'
 import { CorrectOrderAddressMutation } from './documents'
 
 /** Changes an unshipped order's address, in the storefront and the console. */
-const props = defineProps<{ orderId: string; address: Address; billingAddress?: Address | null; warning?: string; digital?: boolean }>()
+const props = defineProps<{
+  orderId: string
+  address: Address
+  billingAddress?: Address | null
+  warning?: string
+  digital?: boolean
+}>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { t } = useI18n()
@@ -49,9 +55,19 @@ async function correct() {
 </script>
 
 <template>
-  <UModal v-model:open="open" :title="$t(digital ? 'checkout.address.billing' : 'orders.address.title')" :description="digital ? undefined : $t('orders.address.text')">
+  <UModal
+    v-model:open="open"
+    :title="$t(digital ? 'checkout.address.billing' : 'orders.address.title')"
+    :description="digital ? undefined : $t('orders.address.text')"
+  >
     <template #body>
-      <FieldForm :state="{ ...shipping.state, ...billing.state }" domain="checkout" :errors="serverErrors" :rules="rules" @submit="correct">
+      <FieldForm
+        :state="{ ...shipping.state, ...billing.state }"
+        domain="checkout"
+        :errors="serverErrors"
+        :rules="rules"
+        @submit="correct"
+      >
         <p v-if="warning" role="alert" class="border-l-2 border-warning py-1 pl-4 text-sm">{{ warning }}</p>
         <AddressInputs
           :address="shipping"
@@ -59,11 +75,17 @@ async function correct() {
           :billed="digital"
           :country-help="destinations && isFixed && !digital ? $t('checkout.fields.countryFixed') : undefined"
         />
-        <UCheckbox v-if="!billingAddress && !digital" v-model="hasBilling" :label="$t('checkout.address.otherBilling')" />
+        <UCheckbox
+          v-if="!billingAddress && !digital"
+          v-model="hasBilling"
+          :label="$t('checkout.address.otherBilling')"
+        />
         <BillingInputs v-if="hasBilling" :address="billing" />
         <ActionErrors :errors="generalErrors(userErrors)" :fault="fault" domain="orders" />
         <div class="flex flex-wrap justify-end gap-3">
-          <UButton color="neutral" variant="outline" size="lg" @click="open = false">{{ $t('orders.address.keep') }}</UButton>
+          <UButton color="neutral" variant="outline" size="lg" @click="open = false">
+            {{ $t('orders.address.keep') }}
+          </UButton>
           <UButton type="submit" size="lg" :loading="pending">{{ $t('orders.address.confirm') }}</UButton>
         </div>
       </FieldForm>

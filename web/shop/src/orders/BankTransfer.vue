@@ -26,7 +26,9 @@ const { deadline } = useFormat()
       </div>
       <div>
         <dt class="text-muted">{{ $t('orders.transfer.account') }}</dt>
-        <dd class="min-w-0 break-words whitespace-pre-line">{{ transfer.instructions || $t('orders.transfer.contact') }}</dd>
+        <dd class="min-w-0 break-words whitespace-pre-line">
+          {{ transfer.instructions || $t('orders.transfer.contact') }}
+        </dd>
       </div>
     </dl>
     <p class="mt-3 text-sm text-muted">{{ $t('orders.transfer.note') }}</p>

@@ -25,7 +25,9 @@ async function cancel() {
         </UFormField>
         <ActionErrors :errors="userErrors" :fault="fault" domain="orders" />
         <div class="flex flex-wrap justify-end gap-3">
-          <UButton color="neutral" variant="outline" size="lg" @click="open = false">{{ $t('orders.cancel.keep') }}</UButton>
+          <UButton color="neutral" variant="outline" size="lg" @click="open = false">
+            {{ $t('orders.cancel.keep') }}
+          </UButton>
           <UButton type="submit" color="error" size="lg" :loading="pending">{{ $t('orders.cancel.confirm') }}</UButton>
         </div>
       </form>

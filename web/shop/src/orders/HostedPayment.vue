@@ -18,12 +18,16 @@ watch(isRedirecting, (now) => emit('redirecting', now), { immediate: true })
   <div v-if="!isRedirecting" class="max-w-prose space-y-4">
     <p v-if="returnText">{{ $t(returnText) }}</p>
     <p v-else-if="isAwaited && !url && !isLoading">{{ $t('orders.hosted.unavailable') }}</p>
-    <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
+    <p v-if="order.paymentDueAt" class="text-muted">
+      {{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}
+    </p>
     <div class="flex flex-wrap gap-3">
       <UButton v-if="url || isLoading" size="lg" :loading="isLoading" @click="open">
         {{ $t('orders.hosted.resume', { total: money(order.balanceDue) }) }}
       </UButton>
-      <UButton color="neutral" variant="outline" size="lg" @click="$emit('cancel')">{{ $t('orders.cancel.open') }}</UButton>
+      <UButton color="neutral" variant="outline" size="lg" @click="$emit('cancel')">
+        {{ $t('orders.cancel.open') }}
+      </UButton>
     </div>
   </div>
 </template>

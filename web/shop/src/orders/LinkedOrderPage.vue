@@ -71,16 +71,27 @@ function pay(url: string) {
       <h1 class="mt-2 text-title font-semibold text-highlighted">
         {{ outcome ? $t(`orders.outcome.${outcome}.title`) : $t('orders.one') }}
       </h1>
-      <p v-if="outcome === 'checking' || outcome === 'expired' || outcome === 'processing'" class="mt-3 max-w-prose text-lg text-muted">
+      <p
+        v-if="outcome === 'checking' || outcome === 'expired' || outcome === 'processing'"
+        class="mt-3 max-w-prose text-lg text-muted"
+      >
         {{ $t(outcomeText(outcome, order)) }}
       </p>
     </div>
 
-    <OrderDownloads v-if="order && hasDownloads(order)" :order="order" :token="token" class="mt-8" @changed="executeQuery()" />
+    <OrderDownloads
+      v-if="order && hasDownloads(order)"
+      :order="order"
+      :token="token"
+      class="mt-8"
+      @changed="executeQuery()"
+    />
     <div v-if="order && outcome === 'awaitingPayment' && !order.bankTransfer" class="mt-6 max-w-prose space-y-4">
       <p v-if="returnText">{{ $t(returnText) }}</p>
       <p v-else-if="!order.paymentUrl">{{ $t('orders.hosted.unavailable') }}</p>
-      <p v-if="order.paymentDueAt" class="text-muted">{{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}</p>
+      <p v-if="order.paymentDueAt" class="text-muted">
+        {{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}
+      </p>
       <UButton v-if="order.paymentUrl" size="xl" @click="pay(order.paymentUrl)">
         {{ $t('orders.link.pay', { total: money(order.balanceDue) }) }}
       </UButton>
@@ -102,11 +113,17 @@ function pay(url: string) {
       </div>
       <div class="space-y-8">
         <section v-if="order.shippingMethod">
-          <h2 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h2>
+          <h2 class="text-sm text-muted">
+            {{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}
+          </h2>
           <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
         </section>
         <section v-if="order.shippingAddress">
-          <OrderAddresses :shipping="order.shippingAddress" :billing="order.billingAddress" :ships="order.requiresShipping" />
+          <OrderAddresses
+            :shipping="order.shippingAddress"
+            :billing="order.billingAddress"
+            :ships="order.requiresShipping"
+          />
         </section>
         <OrderFields :fields="order.fields" />
         <section v-if="order.tracking && separateParcels(order).length === 0">
@@ -118,7 +135,9 @@ function pay(url: string) {
           <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>
           <OrderPayments :payments="order.payments" :order-refunds="order.refunds" class="mt-1" />
         </section>
-        <p v-if="route.query.from === 'guest-orders'" v-show="order.requiresShipping" class="text-sm text-muted">{{ $t('orders.guest.change') }}</p>
+        <p v-if="route.query.from === 'guest-orders'" v-show="order.requiresShipping" class="text-sm text-muted">
+          {{ $t('orders.guest.change') }}
+        </p>
         <section v-else>
           <p v-if="order.requiresShipping" class="text-sm text-muted">{{ $t('orders.link.readOnly') }}</p>
           <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline" class="mt-3">

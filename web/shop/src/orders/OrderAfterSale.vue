@@ -21,7 +21,9 @@ const { date, money } = useFormat()
 const parcels = computed(() => separateParcels(props.order))
 const handover = computed(() => (props.order.shippingMethod?.pickup ? 'pickup' : 'shipping'))
 // Refunds of a plain amount are listed with their payment. An edit that paid nothing out is listed only as an edit.
-const refunds = computed(() => shownRefunds(props.order).filter((refund) => refund.byItem && !(refund.editId && isZero(refund.paidOut.amount))))
+const refunds = computed(() =>
+  shownRefunds(props.order).filter((refund) => refund.byItem && !(refund.editId && isZero(refund.paidOut.amount))),
+)
 </script>
 
 <template>
@@ -45,7 +47,12 @@ const refunds = computed(() => shownRefunds(props.order).filter((refund) => refu
 
     <OrderEdits v-if="order.edits.length > 0" :edits="order.edits" :items="order.items" />
 
-    <OrderReturns v-if="order.returns.length > 0 || order.returnableUntil" :order="order" :token="token" @changed="$emit('changed')" />
+    <OrderReturns
+      v-if="order.returns.length > 0 || order.returnableUntil"
+      :order="order"
+      :token="token"
+      @changed="$emit('changed')"
+    />
 
     <OrderSection v-if="refunds.length > 0" :title="$t('orders.refunds.title')">
       <li v-for="refund in refunds" :key="refund.id" class="py-4">
@@ -57,12 +64,17 @@ const refunds = computed(() => shownRefunds(props.order).filter((refund) => refu
           }}
         </p>
         <p v-if="refund.storeCredit" class="mt-1 text-sm text-muted">{{ $t('orders.refunds.storeCredit') }}</p>
-        <p v-if="refund.exchange" class="mt-1 text-sm text-muted">{{ $t('orders.edits.difference', { amount: money(refund.paidOut) }) }}</p>
+        <p v-if="refund.exchange" class="mt-1 text-sm text-muted">
+          {{ $t('orders.edits.difference', { amount: money(refund.paidOut) }) }}
+        </p>
         <UnitList v-else :lines="order.items" :items="refund.items" />
         <p v-if="!isZero(refund.shipping.amount)" class="mt-1 text-sm text-muted">
           {{ $t('orders.refunds.shipping', { amount: money(refund.shipping) }) }}
         </p>
-        <p v-if="!refund.editId && !isZero(refund.offset.amount) && !isZero(refund.paidOut.amount)" class="mt-1 text-sm text-muted">
+        <p
+          v-if="!refund.editId && !isZero(refund.offset.amount) && !isZero(refund.paidOut.amount)"
+          class="mt-1 text-sm text-muted"
+        >
           {{ $t('orders.refunds.offset', { amount: money(refund.offset) }) }}
         </p>
       </li>

@@ -40,7 +40,8 @@ async function orderAgain() {
   left.value = await addAll(left.value.length > 0 ? left.value : sold.value.map(fitted))
   while (left.value.length > 0) {
     if (errors.value.length < addErrors.value.length) hasSkipped.value = true
-    else if (left.value.length > 1 && addErrors.value.some(({ code }) => code === 'QUANTITY_NOT_ALLOWED')) isAdjusted.value = true
+    else if (left.value.length > 1 && addErrors.value.some(({ code }) => code === 'QUANTITY_NOT_ALLOWED'))
+      isAdjusted.value = true
     else break
     left.value = await addAll(left.value.slice(1))
   }

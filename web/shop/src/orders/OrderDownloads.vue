@@ -27,12 +27,18 @@ async function decide(consent: unknown) {
 <template>
   <OrderSection :title="$t('orders.downloads.title')" class="max-w-prose">
     <li v-for="file in order.downloads" :key="file.fileId" class="py-3">
-      <a :href="file.url" class="inline-flex items-center gap-2 py-1 font-medium text-primary underline underline-offset-4">
-        <UIcon name="i-lucide-download" class="size-5 shrink-0" /> {{ file.name }}
+      <a
+        :href="file.url"
+        class="inline-flex items-center gap-2 py-1 font-medium text-primary underline underline-offset-4"
+      >
+        <UIcon name="i-lucide-download" class="size-5 shrink-0" />
+        {{ file.name }}
       </a>
       <p class="text-sm text-muted">{{ productOf(file.itemId) }} · {{ fileSize(file.sizeBytes, textRegion) }}</p>
     </li>
-    <li v-if="!order.downloads?.length" class="py-3 text-muted">{{ $t(order.downloads ? 'orders.downloads.unpaid' : 'orders.downloads.unavailable') }}</li>
+    <li v-if="!order.downloads?.length" class="py-3 text-muted">
+      {{ $t(order.downloads ? 'orders.downloads.unpaid' : 'orders.downloads.unavailable') }}
+    </li>
     <template #below>
       <UCheckbox
         v-if="needsConsent && order.awaitingPayment"

@@ -26,7 +26,13 @@ const SIDES = ['removed', 'added'] as const
           <MetadataList :entries="items.find(({ id }) => id === itemId)?.metadata ?? []" class="pl-6" />
         </div>
       </template>
-      <p class="mt-1">{{ $t(`orders.edits.${isZero(edit.difference.amount) ? 'even' : 'difference'}`, { amount: money(edit.difference) }) }}</p>
+      <p class="mt-1">
+        {{
+          $t(`orders.edits.${isZero(edit.difference.amount) ? 'even' : 'difference'}`, {
+            amount: money(edit.difference),
+          })
+        }}
+      </p>
     </li>
   </OrderSection>
 </template>

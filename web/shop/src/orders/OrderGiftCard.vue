@@ -24,17 +24,27 @@ async function reveal() {
 <template>
   <li class="py-4">
     <p class="font-medium text-highlighted">
-      {{ $t(card.source === 'STORE_CREDIT' ? 'orders.giftCards.credit' : 'checkout.giftCards.one', { lastCharacters: card.lastCharacters }) }}
+      {{
+        $t(card.source === 'STORE_CREDIT' ? 'orders.giftCards.credit' : 'checkout.giftCards.one', {
+          lastCharacters: card.lastCharacters,
+        })
+      }}
     </p>
     <p class="mt-0.5 text-sm text-muted">
-      {{ card.disabled ? $t('orders.errors.GIFT_CARD_DISABLED') : $t('orders.giftCards.balance', { balance: money(card.balance), amount: money(card.amount) }) }}
+      {{
+        card.disabled
+          ? $t('orders.errors.GIFT_CARD_DISABLED')
+          : $t('orders.giftCards.balance', { balance: money(card.balance), amount: money(card.amount) })
+      }}
     </p>
     <div v-if="isUsable" ref="place" tabindex="-1" class="mt-3 outline-none">
       <template v-if="payload?.code">
         <code class="text-lg text-highlighted select-all">{{ payload.code }}</code>
         <p class="mt-1 text-sm text-muted">{{ $t('orders.giftCards.help') }}</p>
       </template>
-      <UButton v-else color="neutral" variant="outline" loading-auto @click="reveal">{{ $t('orders.giftCards.show') }}</UButton>
+      <UButton v-else color="neutral" variant="outline" loading-auto @click="reveal">
+        {{ $t('orders.giftCards.show') }}
+      </UButton>
     </div>
     <ActionErrors :errors="userErrors" :fault="fault" domain="orders" class="mt-3" />
   </li>

@@ -15,9 +15,12 @@ const { download, pending, failure } = useDownload()
   <OrderSection :title="$t('orders.invoices.title')">
     <li v-for="invoice in invoices" :key="invoice.id" class="flex flex-wrap items-center gap-3 py-4">
       <div class="min-w-0 flex-1">
-        <p class="font-medium text-highlighted">{{ $t(`orders.invoices.${invoice.kind}`, { number: invoice.number }) }}</p>
+        <p class="font-medium text-highlighted">
+          {{ $t(`orders.invoices.${invoice.kind}`, { number: invoice.number }) }}
+        </p>
         <p class="mt-0.5 text-sm text-muted">
-          {{ formatDate(invoice.issuedOn, { dateStyle: 'long', timeZone: 'UTC' }) }} · <MoneyText :value="signedTotal(invoice)" />
+          {{ formatDate(invoice.issuedOn, { dateStyle: 'long', timeZone: 'UTC' }) }} ·
+          <MoneyText :value="signedTotal(invoice)" />
         </p>
       </div>
       <UButton

@@ -14,7 +14,9 @@ const LINK = 'inline-block py-1.5 text-sm font-medium text-primary underline und
       <RouterLink :to="`/terms/${order.termsVersion}`" :class="LINK">{{ $t('orders.acceptedTerms') }}</RouterLink>
     </li>
     <li v-if="shop.withdrawalForm">
-      <RouterLink :to="{ path: '/withdrawal', query: { order: order.number } }" :class="LINK">{{ $t('app.footer.withdraw') }}</RouterLink>
+      <RouterLink :to="{ path: '/withdrawal', query: { order: order.number } }" :class="LINK">
+        {{ $t('app.footer.withdraw') }}
+      </RouterLink>
     </li>
   </ul>
 </template>

@@ -47,10 +47,14 @@ const { t } = useI18n()
 const route = useRoute()
 const { shop } = useShop()
 const { dateTime } = useFormat()
-const { order, isInCart, error, fetching, read, isCutOff, cancellation, returnText, isChecking } = useOrder(() => String(route.params.id))
+const { order, isInCart, error, fetching, read, isCutOff, cancellation, returnText, isChecking } = useOrder(() =>
+  String(route.params.id),
+)
 
 const outcome = computed(() => order.value && outcomeOf(order.value))
-const isHosted = computed(() => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status) && !order.value.paymentProcessing)
+const isHosted = computed(
+  () => order.value?.paymentMethodKind === 'HOSTED' && isForward(order.value.status) && !order.value.paymentProcessing,
+)
 const isRedirecting = ref(false)
 const headline = computed(() => {
   if (isChecking.value) return 'checking'
@@ -69,7 +73,11 @@ const isCorrecting = ref(false)
 // A shopper is not here when a transfer or a delayed payment arrives, so those count at once.
 const boughtId = computed(() => {
   const now = order.value
-  return now && (['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(now.status) || now.bankTransfer || now.paymentProcessing) && now.id
+  return (
+    now &&
+    (['CONFIRMED', 'SHIPPED', 'DELIVERED'].includes(now.status) || now.bankTransfer || now.paymentProcessing) &&
+    now.id
+  )
 })
 watch(boughtId, (id) => id && track((events) => events.purchased(id)), { immediate: true })
 
@@ -87,12 +95,19 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         {{ headline ? $t(`orders.outcome.${headline}.title`) : $t('orders.one') }}
       </h1>
       <p v-if="headline" class="mt-3 max-w-prose text-lg text-muted">{{ $t(outcomeText(headline, order)) }}</p>
-      <p v-if="order && declineMessageOf(order)" class="mt-3 max-w-prose wrap-anywhere whitespace-pre-line">{{ declineMessageOf(order) }}</p>
+      <p v-if="order && declineMessageOf(order)" class="mt-3 max-w-prose wrap-anywhere whitespace-pre-line">
+        {{ declineMessageOf(order) }}
+      </p>
     </div>
 
     <template v-if="order && outcome">
       <OrderNextStep v-if="isInCart" :outcome="outcome" :payments="order.payments" class="mt-6" />
-      <OrderDownloads v-if="hasDownloads(order) && headline !== 'redirecting'" :order="order" class="mt-8" @changed="read" />
+      <OrderDownloads
+        v-if="hasDownloads(order) && headline !== 'redirecting'"
+        :order="order"
+        class="mt-8"
+        @changed="read"
+      />
       <HostedPayment
         v-if="isHosted && !isChecking"
         :key="order.id"
@@ -102,13 +117,25 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         @redirecting="isRedirecting = $event"
         @cancel="isCancelling = true"
       />
-      <BalanceDue v-if="hasBalanceDue(order) && !isChecking" :order="order" :return-text="returnText" class="mt-8" @refused="read" />
+      <BalanceDue
+        v-if="hasBalanceDue(order) && !isChecking"
+        :order="order"
+        :return-text="returnText"
+        class="mt-8"
+        @refused="read"
+      />
       <BankTransfer v-if="order.bankTransfer" :transfer="order.bankTransfer" class="mt-10" />
 
-      <OrderStages v-if="shop.demo && !order.awaitingPayment" :order="order" :started-at="order.createdAt" class="mt-10" />
+      <OrderStages
+        v-if="shop.demo && !order.awaitingPayment"
+        :order="order"
+        :started-at="order.createdAt"
+        class="mt-10"
+      />
       <OrderSteps v-else :order="order" class="mt-10" />
       <p v-if="isCutOff" role="status" class="mt-4 flex items-center gap-2 text-sm text-warning">
-        <UIcon name="i-lucide-wifi-off" class="size-4 shrink-0" /> {{ $t('orders.cutOff') }}
+        <UIcon name="i-lucide-wifi-off" class="size-4 shrink-0" />
+        {{ $t('orders.cutOff') }}
       </p>
 
       <div class="mt-14 grid gap-x-16 gap-y-12 lg:grid-cols-[1fr_20rem]">
@@ -121,12 +148,24 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         <div class="space-y-8">
           <OrderContact :order-id="order.id" />
           <section v-if="order.shippingMethod">
-            <h2 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h2>
+            <h2 class="text-sm text-muted">
+              {{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}
+            </h2>
             <ShippingMethodText :method="order.shippingMethod" class="mt-1" />
           </section>
           <section v-if="order.shippingAddress">
-            <OrderAddresses :shipping="order.shippingAddress" :billing="order.billingAddress" :ships="order.requiresShipping" />
-            <UButton v-if="order.cancellable || partialState(order)" color="neutral" variant="outline" class="mt-3" @click="isCorrecting = true">
+            <OrderAddresses
+              :shipping="order.shippingAddress"
+              :billing="order.billingAddress"
+              :ships="order.requiresShipping"
+            />
+            <UButton
+              v-if="order.cancellable || partialState(order)"
+              color="neutral"
+              variant="outline"
+              class="mt-3"
+              @click="isCorrecting = true"
+            >
               {{ $t('orders.address.open') }}
             </UButton>
             <AddressDialog
@@ -154,7 +193,13 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
             <OrderPayments :payments="order.payments" :order-refunds="order.refunds" class="mt-1" />
           </section>
           <OrderAgain v-if="!isMoving(order.status) && isInCart === false" :key="order.id" :order="order" />
-          <UButton v-if="isCancellable && !isHosted" color="neutral" variant="outline" size="lg" @click="isCancelling = true">
+          <UButton
+            v-if="isCancellable && !isHosted"
+            color="neutral"
+            variant="outline"
+            size="lg"
+            @click="isCancelling = true"
+          >
             {{ $t('orders.cancel.open') }}
           </UButton>
         </div>

@@ -36,10 +36,13 @@ const names = computed(() => goods.value.map(({ item }) => item.name))
         :to="{ name: 'order', params: { id: order.id } }"
         class="block truncate font-medium text-highlighted group-hover:underline after:absolute after:inset-0"
       >
-        <span :lang="catalogLanguage">{{ names[0] }}</span>{{ names.length > 1 ? ` ${$t('orders.more', { n: names.length - 1 })}` : '' }}
+        <span :lang="catalogLanguage">{{ names[0] }}</span>
+        {{ names.length > 1 ? $t('orders.more', { n: names.length - 1 }) : '' }}
       </RouterLink>
       <p class="mt-0.5 text-sm text-muted">{{ order.number }} · {{ date(order.createdAt) }}</p>
-      <p v-if="hasBalanceDue(order)" class="mt-0.5 text-sm text-toned">{{ $t('orders.balance.amount', { amount: money(order.balanceDue) }) }}</p>
+      <p v-if="hasBalanceDue(order)" class="mt-0.5 text-sm text-toned">
+        {{ $t('orders.balance.amount', { amount: money(order.balanceDue) }) }}
+      </p>
       <StatusText :order="order" class="mt-1 text-sm sm:hidden" />
     </div>
     <StatusText :order="order" class="w-40 max-sm:hidden" />

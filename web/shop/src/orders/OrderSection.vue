@@ -9,7 +9,9 @@ const id = useId()
 <template>
   <section :aria-labelledby="id" class="[overflow-wrap:anywhere]">
     <h2 :id="id" class="text-heading font-semibold text-highlighted">{{ title }}</h2>
-    <ul class="divide-y divide-default"><slot /></ul>
+    <ul class="divide-y divide-default">
+      <slot />
+    </ul>
     <slot name="below" />
   </section>
 </template>

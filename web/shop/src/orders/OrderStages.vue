@@ -14,7 +14,11 @@ const LOOKS: Record<StageState, { line: string; icon: string; tint: string }> = 
   current: { line: 'border-primary', icon: 'i-lucide-loader-circle', tint: 'text-primary motion-safe:animate-spin' },
   done: { line: 'border-primary', icon: 'i-lucide-circle-check', tint: 'text-primary' },
   failed: { line: 'border-error', icon: 'i-lucide-circle-x', tint: 'text-error' },
-  compensating: { line: 'border-warning', icon: 'i-lucide-loader-circle', tint: 'text-warning motion-safe:animate-spin' },
+  compensating: {
+    line: 'border-warning',
+    icon: 'i-lucide-loader-circle',
+    tint: 'text-warning motion-safe:animate-spin',
+  },
   compensated: { line: 'border-accented', icon: 'i-lucide-undo-2', tint: 'text-muted' },
   never: { line: 'border-default', icon: 'i-lucide-circle-slash', tint: 'text-dimmed' },
 }
@@ -36,10 +40,13 @@ const after = (at: string) => seconds(Math.max(0, Date.parse(at) - Date.parse(pr
       <UIcon :name="LOOKS[state].icon" class="mt-0.5 size-5 shrink-0" :class="LOOKS[state].tint" />
       <div>
         <p class="font-medium" :class="state === 'waiting' || state === 'never' ? 'text-muted' : 'text-highlighted'">
-          {{ $t(name === 'payment' && hasBalanceDue(order) ? 'orders.balance.title' : `orders.stage.${name}.${state}`) }}
+          {{
+            $t(name === 'payment' && hasBalanceDue(order) ? 'orders.balance.title' : `orders.stage.${name}.${state}`)
+          }}
         </p>
         <p class="mt-0.5 text-sm text-muted">
-          {{ $t(`orders.service.${service}`) }}<template v-if="at"> · {{ $t('orders.seconds', { s: after(at) }) }}</template>
+          {{ $t(`orders.service.${service}`) }}
+          <template v-if="at">· {{ $t('orders.seconds', { s: after(at) }) }}</template>
         </p>
       </div>
     </li>

@@ -15,7 +15,9 @@ const nameOf = (event: string) => (te(`orders.event.${event}`) ? t(`orders.event
 
 <template>
   <details class="group border-t border-default">
-    <summary class="flex cursor-pointer list-none items-center justify-between gap-4 py-5 [&::-webkit-details-marker]:hidden">
+    <summary
+      class="flex cursor-pointer list-none items-center justify-between gap-4 py-5 [&::-webkit-details-marker]:hidden"
+    >
       <h2 class="text-heading font-semibold text-highlighted">{{ $t('orders.timeline') }}</h2>
       <UIcon name="i-lucide-chevron-down" class="size-5 text-muted transition-transform group-open:rotate-180" />
     </summary>

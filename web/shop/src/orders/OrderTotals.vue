@@ -10,14 +10,21 @@ import type { PricedOrder } from './current'
 const props = defineProps<{ order: PricedOrder; owes: boolean }>()
 
 const AMOUNTS = ['paid', 'refunded', 'refundPending', 'due'] as const
-const rows = computed(() => AMOUNTS.filter((name) => !isZero(props.order.current[name].amount) && (name !== 'due' || props.owes)))
+const rows = computed(() =>
+  AMOUNTS.filter((name) => !isZero(props.order.current[name].amount) && (name !== 'due' || props.owes)),
+)
 </script>
 
 <template>
   <div class="figures">
     <PriceBreakdown :prices="pricesOf(order)" />
     <dl v-if="rows.length > 0" class="mt-3 space-y-2 border-t border-default pt-3 text-sm text-muted">
-      <div v-for="name in rows" :key="name" class="flex justify-between gap-4" :class="{ 'text-base font-semibold text-highlighted': name === 'due' }">
+      <div
+        v-for="name in rows"
+        :key="name"
+        class="flex justify-between gap-4"
+        :class="{ 'text-base font-semibold text-highlighted': name === 'due' }"
+      >
         <dt>{{ $t(`checkout.charges.${name}`) }}</dt>
         <dd><MoneyText :value="order.current[name]" /></dd>
       </div>

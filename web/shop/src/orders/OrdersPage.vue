@@ -17,7 +17,9 @@ const imported = useImportedOrders()
 
 const filters = computed(() => [null, ...FILTERS])
 const isEmpty = computed(() => !fetching.value && orders.value.length === 0)
-const hasOnlyOtherOrders = computed(() => isEmpty.value && !error.value && !state.value.status && guest.orders.length + imported.orders.length > 0)
+const hasOnlyOtherOrders = computed(
+  () => isEmpty.value && !error.value && !state.value.status && guest.orders.length + imported.orders.length > 0,
+)
 const listOf = (changes: Partial<typeof state.value>) => ({
   name: 'orders',
   query: writeListState({ ...state.value, after: '', ...changes }),

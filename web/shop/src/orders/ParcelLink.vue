@@ -6,7 +6,9 @@ defineProps<{ tracking: { carrier: string; number: string; url: string | null } 
 <template>
   <p class="break-words">
     {{ tracking.carrier }}
-    <a v-if="tracking.url" :href="tracking.url" rel="noreferrer" class="text-primary underline">{{ tracking.number }}</a>
+    <a v-if="tracking.url" :href="tracking.url" rel="noreferrer" class="text-primary underline">
+      {{ tracking.number }}
+    </a>
     <template v-else>{{ tracking.number }}</template>
   </p>
 </template>

@@ -6,5 +6,7 @@ const route = useRoute()
 </script>
 
 <template>
-  <p class="max-w-prose text-lg">{{ $t(route.query.payment === 'returned' ? 'orders.link.returned' : 'orders.link.left') }}</p>
+  <p class="max-w-prose text-lg">
+    {{ $t(route.query.payment === 'returned' ? 'orders.link.returned' : 'orders.link.left') }}
+  </p>
 </template>

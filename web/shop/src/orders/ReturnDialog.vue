@@ -13,7 +13,10 @@ import { RequestReturnMutation } from './returnDocuments'
 import { isFinal } from './downloads'
 import { lineName } from './lineName'
 
-const props = defineProps<{ order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue'>; token?: string }>()
+const props = defineProps<{
+  order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue'>
+  token?: string
+}>()
 const emit = defineEmits<{ tried: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { t } = useI18n()
@@ -27,15 +30,21 @@ const MAX_COMMENT_LENGTH = 1_000
 // Fixed while the dialog is open, so that a retry after a lost response repeats the same request.
 const all = props.order.items
 const items = all.filter((item) => item.returnableQuantity > 0 && !isFinal(props.order, item))
-const quantities = reactive<Record<string, string>>(Object.fromEntries(items.map(({ id }) => [id, items.length === 1 ? '1' : '0'])))
+const quantities = reactive<Record<string, string>>(
+  Object.fromEntries(items.map(({ id }) => [id, items.length === 1 ? '1' : '0'])),
+)
 const reason = ref<string>(REASONS[0])
 const comment = ref('')
 const reasons = computed(() => REASONS.map((value) => ({ value, text: t(`orders.returns.reasons.${value}`) })))
 
 function rules() {
   const { items: wanted, invalid } = returnRequest(items, quantities)
-  if (invalid.length === 0 && wanted.length === 0) return [{ name: items[0]?.id ?? '', message: t('orders.returns.noItems') }]
-  return invalid.map(({ id, returnableQuantity }) => ({ name: id, message: t('orders.returns.invalidQuantity', { max: returnableQuantity }) }))
+  if (invalid.length === 0 && wanted.length === 0)
+    return [{ name: items[0]?.id ?? '', message: t('orders.returns.noItems') }]
+  return invalid.map(({ id, returnableQuantity }) => ({
+    name: id,
+    message: t('orders.returns.invalidQuantity', { max: returnableQuantity }),
+  }))
 }
 
 async function request() {
@@ -75,7 +84,9 @@ async function request() {
         </UFormField>
         <ActionErrors :errors="userErrors" :fault="fault" domain="orders" />
         <div class="flex flex-wrap justify-end gap-3">
-          <UButton color="neutral" variant="outline" size="lg" @click="open = false">{{ $t('orders.address.keep') }}</UButton>
+          <UButton color="neutral" variant="outline" size="lg" @click="open = false">
+            {{ $t('orders.address.keep') }}
+          </UButton>
           <UButton type="submit" size="lg" :loading="pending">{{ $t('orders.returns.confirm') }}</UButton>
         </div>
       </FieldForm>

@@ -4,7 +4,9 @@ import { afterSaleState, isDigital, isForward, isMoving, partialState } from './
 import type { Bought, OrderStatus, Shippable } from './progress'
 
 /** An order's status as a word, with a decorative dot. */
-const props = defineProps<{ order: Shippable & Bought & { status: OrderStatus; awaitingPayment: boolean; paymentProcessing?: boolean } }>()
+const props = defineProps<{
+  order: Shippable & Bought & { status: OrderStatus; awaitingPayment: boolean; paymentProcessing?: boolean }
+}>()
 
 const key = computed(() => {
   const { status, awaitingPayment, shippingMethod } = props.order

@@ -14,7 +14,8 @@ const catalogLanguage = useCatalogLanguage()
 <template>
   <ul v-if="items.length > 0" class="mt-1 text-sm text-muted">
     <li v-for="item in items" :key="item.itemId">
-      {{ item.quantity > 0 ? `${item.quantity} × ` : '' }}<span :lang="catalogLanguage">{{ item.name }}</span>
+      {{ item.quantity > 0 ? `${item.quantity} ×` : '' }}
+      <span :lang="catalogLanguage">{{ item.name }}</span>
       <MetadataList :entries="lines.find(({ id }) => id === item.itemId)?.metadata ?? []" class="pl-6" />
     </li>
   </ul>

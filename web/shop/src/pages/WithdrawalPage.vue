@@ -30,7 +30,11 @@ const rules = () => invalidFields(form).map((name) => ({ name, message: t(`pages
 const isConfirming = ref(false)
 const receipt = computed(() => payload.value?.receipt)
 const receivedAt = computed(() => {
-  const format = new Intl.DateTimeFormat(region.value, { dateStyle: 'long', timeStyle: 'long', timeZone: shop.value.timeZone })
+  const format = new Intl.DateTimeFormat(region.value, {
+    dateStyle: 'long',
+    timeStyle: 'long',
+    timeZone: shop.value.timeZone,
+  })
   return receipt.value ? format.format(new Date(receipt.value.receivedAt)) : ''
 })
 const step = computed(() => (receipt.value ? 'received' : isConfirming.value ? 'review' : 'details'))
@@ -64,7 +68,15 @@ const print = () => window.print()
         <h2 ref="heading" tabindex="-1" class="mt-8 text-lg font-semibold text-highlighted outline-none">
           {{ $t(`pages.withdrawal.${step}`) }}
         </h2>
-        <FieldForm v-if="step === 'details'" :state="form" domain="pages" :errors="userErrors" :rules="rules" class="mt-5" @submit="review">
+        <FieldForm
+          v-if="step === 'details'"
+          :state="form"
+          domain="pages"
+          :errors="userErrors"
+          :rules="rules"
+          class="mt-5"
+          @submit="review"
+        >
           <TextField v-model="form.name" name="name" :label="$t('pages.withdrawal.name')" autocomplete="name" />
           <TextField
             v-model="form.orderNumber"
@@ -72,7 +84,13 @@ const print = () => window.print()
             :label="$t('pages.withdrawal.orderNumber')"
             :help="$t('pages.withdrawal.orderNumberHelp')"
           />
-          <TextField v-model="form.email" name="email" :label="$t('pages.withdrawal.email')" type="email" autocomplete="email" />
+          <TextField
+            v-model="form.email"
+            name="email"
+            :label="$t('pages.withdrawal.email')"
+            type="email"
+            autocomplete="email"
+          />
           <UButton type="submit" size="xl" block>{{ $t('pages.withdrawal.continue') }}</UButton>
         </FieldForm>
         <template v-else>
@@ -88,8 +106,12 @@ const print = () => window.print()
             </div>
           </dl>
           <template v-if="receipt">
-            <p class="mt-4 text-toned">{{ $t(receipt.emailed ? 'pages.withdrawal.emailed' : 'pages.withdrawal.notEmailed') }}</p>
-            <UButton color="neutral" variant="outline" class="mt-6 print:hidden" @click="print">{{ $t('pages.withdrawal.print') }}</UButton>
+            <p class="mt-4 text-toned">
+              {{ $t(receipt.emailed ? 'pages.withdrawal.emailed' : 'pages.withdrawal.notEmailed') }}
+            </p>
+            <UButton color="neutral" variant="outline" class="mt-6 print:hidden" @click="print">
+              {{ $t('pages.withdrawal.print') }}
+            </UButton>
           </template>
           <template v-else>
             <ActionErrors :errors="generalErrors(userErrors)" :fault="fault" domain="pages" class="mt-5" />

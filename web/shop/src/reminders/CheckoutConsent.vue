@@ -14,7 +14,10 @@ const { locale } = useI18n()
 const sendsEmail = useSendsEmail()
 const { run, pending, userErrors, fault } = useAction(SetCheckoutReminderMutation)
 
-const wanted = () => ({ cartId: props.cartId, email: isAgreed.value && /.@.+\.../.test(props.email) ? props.email.trim() : null })
+const wanted = () => ({
+  cartId: props.cartId,
+  email: isAgreed.value && /.@.+\.../.test(props.email) ? props.email.trim() : null,
+})
 let sent = JSON.stringify({ ...wanted(), email: null })
 
 /** A change during a request is sent after it. A failure is retried on the next event, and a refusal is not. */

@@ -24,7 +24,8 @@ async function openCart() {
   const { cart, isComplete } = (await recover({ token: token.value, cartId: current?.id })) ?? {}
   if (!cart) return
   if (cart.id !== current?.id) {
-    if (markets.value.length > 0) market.value = { countryCode: cart.countryCode, currencyCode: cart.total.currencyCode }
+    if (markets.value.length > 0)
+      market.value = { countryCode: cart.countryCode, currencyCode: cart.total.currencyCode }
     useCartId().value = cart.id
     await refresh()
   }
@@ -43,14 +44,27 @@ watch(
 
 <template>
   <div class="page space-y-6 py-14 sm:py-20">
-    <h1 class="text-title font-semibold text-highlighted">{{ $t(isCart ? 'cart.title' : 'checkout.reminders.ask') }}</h1>
+    <h1 class="text-title font-semibold text-highlighted">
+      {{ $t(isCart ? 'cart.title' : 'checkout.reminders.ask') }}
+    </h1>
     <p role="status" class="max-w-prose text-lg text-muted">
       <template v-if="confirmed?.accepted">{{ $t('checkout.reminders.confirmed') }}</template>
       <template v-else-if="recovered?.isComplete === false">{{ $t('checkout.reminders.incomplete') }}</template>
     </p>
     <ActionErrors :errors="userErrors" :fault="fault" domain="checkout.reminders" />
-    <PlainButton v-if="confirmed || recovered?.cart === null" :to="{ name: 'home' }" size="xl">{{ $t('app.notFound.home') }}</PlainButton>
-    <PlainButton v-else-if="isCart" size="xl" :loading="pending" @click="recovered ? router.replace({ name: 'cart' }) : openCart()">{{ $t('checkout.reminders.toCart') }}</PlainButton>
-    <PlainButton v-else size="xl" :loading="pending" @click="confirm({ token })">{{ $t('checkout.reminders.confirm') }}</PlainButton>
+    <PlainButton v-if="confirmed || recovered?.cart === null" :to="{ name: 'home' }" size="xl">
+      {{ $t('app.notFound.home') }}
+    </PlainButton>
+    <PlainButton
+      v-else-if="isCart"
+      size="xl"
+      :loading="pending"
+      @click="recovered ? router.replace({ name: 'cart' }) : openCart()"
+    >
+      {{ $t('checkout.reminders.toCart') }}
+    </PlainButton>
+    <PlainButton v-else size="xl" :loading="pending" @click="confirm({ token })">
+      {{ $t('checkout.reminders.confirm') }}
+    </PlainButton>
   </div>
 </template>

@@ -10,8 +10,15 @@ import ReviewForm from './ReviewForm.vue'
 /** A form or the customer's review for each shipped product of an order. */
 const props = defineProps<{ order: { id: string; status: string }; token?: string }>()
 const variables = computed(() => ({ orderId: props.order.id, token: props.token }))
-const { data, error, executeQuery } = useQuery({ query: ReviewableProductsQuery, variables, requestPolicy: 'network-only' })
-watch(() => props.order.status, () => executeQuery())
+const { data, error, executeQuery } = useQuery({
+  query: ReviewableProductsQuery,
+  variables,
+  requestPolicy: 'network-only',
+})
+watch(
+  () => props.order.status,
+  () => executeQuery(),
+)
 </script>
 
 <template>

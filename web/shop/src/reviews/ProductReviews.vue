@@ -14,7 +14,10 @@ import StarRating from './StarRating.vue'
 const props = defineProps<{ groupId: string; average: number; count: number }>()
 const { number } = useFormat()
 const after = ref<string | null>(null)
-const { data, error, fetching, executeQuery } = useQuery({ query: ProductReviewsQuery, variables: computed(() => ({ groupId: props.groupId, after: after.value })) })
+const { data, error, fetching, executeQuery } = useQuery({
+  query: ProductReviewsQuery,
+  variables: computed(() => ({ groupId: props.groupId, after: after.value })),
+})
 const loaded = reactive(new Map<string, ResultOf<typeof ReviewFields>>())
 watch(data, (page) => page?.reviews.edges.forEach(({ node }) => loaded.set(node.id, node)), { immediate: true })
 </script>
@@ -23,13 +26,23 @@ watch(data, (page) => page?.reviews.edges.forEach(({ node }) => loaded.set(node.
   <section id="reviews" class="mt-16 grid scroll-mt-24 gap-x-14 border-t border-default pt-12 md:grid-cols-[1fr_2fr]">
     <div class="space-y-3">
       <h2 class="text-heading font-semibold text-highlighted">{{ $t('reviews.title') }}</h2>
-      <p class="text-lg"><span aria-hidden="true" class="mr-1 font-semibold">{{ number(average) }}</span> <StarRating :value="average" :count="count" /></p>
+      <p class="text-lg">
+        <span aria-hidden="true" class="mr-1 font-semibold">{{ number(average) }}</span>
+        {{ ' ' }}
+        <StarRating :value="average" :count="count" />
+      </p>
       <p class="text-sm text-muted">{{ $t('reviews.policy') }}</p>
     </div>
     <div class="max-w-prose divide-y divide-default">
       <ReviewEntry v-for="[id, review] in loaded" :key="id" :review="review" class="py-5" />
       <FaultNotice v-if="error" :fault="error" @retry="executeQuery()" />
-      <PlainButton v-else-if="data?.reviews.pageInfo.hasNextPage" variant="outline" class="mt-5" :loading="fetching" @click="after = data.reviews.pageInfo.endCursor">
+      <PlainButton
+        v-else-if="data?.reviews.pageInfo.hasNextPage"
+        variant="outline"
+        class="mt-5"
+        :loading="fetching"
+        @click="after = data.reviews.pageInfo.endCursor"
+      >
         {{ $t('reviews.more') }}
       </PlainButton>
     </div>

@@ -8,8 +8,15 @@ const { number } = useFormat()
 
 <template>
   <span class="inline-flex flex-wrap items-baseline gap-x-2">
-    <span role="img" :aria-label="$t('reviews.outOf', { value: number(value) })" class="relative text-warning before:content-['☆☆☆☆☆']">
-      <span class="absolute left-0 overflow-hidden whitespace-nowrap before:content-['★★★★★']" :style="{ width: `${value * 20}%` }" />
+    <span
+      role="img"
+      :aria-label="$t('reviews.outOf', { value: number(value) })"
+      class="relative text-warning before:content-['☆☆☆☆☆']"
+    >
+      <span
+        class="absolute left-0 overflow-hidden whitespace-nowrap before:content-['★★★★★']"
+        :style="{ width: `${value * 20}%` }"
+      />
     </span>
     <span v-if="count" class="text-sm text-muted">{{ $t('reviews.count', count) }}</span>
   </span>

@@ -14,7 +14,10 @@ const MOST_TILES = 6
   <section v-if="section.categories.length > 0" class="page section">
     <div class="mb-8 flex items-baseline justify-between gap-4">
       <SectionIntro :section="section" :fallback="$t('catalog.categories')" />
-      <RouterLink :to="{ name: 'categories' }" class="shrink-0 font-medium text-primary underline-offset-4 hover:underline">
+      <RouterLink
+        :to="{ name: 'categories' }"
+        class="shrink-0 font-medium text-primary underline-offset-4 hover:underline"
+      >
         {{ $t('catalog.list.allCategories') }}
       </RouterLink>
     </div>

@@ -22,11 +22,26 @@ async function send() {
     <form class="grid gap-5 sm:grid-cols-2" @submit.prevent="send">
       <label class="text-sm font-medium">
         {{ $t('sections.contact.name') }}
-        <input v-model.trim="form.name" name="name" required maxlength="200" autocomplete="name" class="plain-input mt-1" />
+        <input
+          v-model.trim="form.name"
+          name="name"
+          required
+          maxlength="200"
+          autocomplete="name"
+          class="plain-input mt-1"
+        />
       </label>
       <label class="text-sm font-medium">
         {{ $t('sections.email') }}
-        <input v-model="form.email" name="email" type="email" required maxlength="254" autocomplete="email" class="plain-input mt-1" />
+        <input
+          v-model="form.email"
+          name="email"
+          type="email"
+          required
+          maxlength="254"
+          autocomplete="email"
+          class="plain-input mt-1"
+        />
       </label>
       <label class="col-span-full text-sm font-medium">
         {{ $t('sections.contact.message') }}

@@ -16,7 +16,10 @@ const LONG_HEADING = 40
 
 /** On an image the text has its own background, which keeps it readable whatever the image. */
 const LAYOUTS = {
-  banner: { frame: 'pt-5 md:pt-8', text: 'relative md:col-start-1 md:row-start-1 md:m-12 md:max-w-md md:self-end md:rounded-md md:bg-default md:p-10' },
+  banner: {
+    frame: 'pt-5 md:pt-8',
+    text: 'relative md:col-start-1 md:row-start-1 md:m-12 md:max-w-md md:self-end md:rounded-md md:bg-default md:p-10',
+  },
   products: { frame: 'pt-10 md:grid-cols-2 md:items-center md:pt-14', text: '' },
   plain: { frame: 'pt-16 md:pt-28', text: 'mx-auto flex max-w-4xl flex-col items-center text-center' },
 }
@@ -27,13 +30,24 @@ const images = computed(() => {
   const all = props.section.products.flatMap(({ imageUrl }) => imageUrl ?? [])
   return all.slice(0, all.length < 3 ? 1 : 3)
 })
-const layout = computed(() => LAYOUTS[props.section.imageUrl ? 'banner' : images.value.length > 0 ? 'products' : 'plain'])
+const layout = computed(
+  () => LAYOUTS[props.section.imageUrl ? 'banner' : images.value.length > 0 ? 'products' : 'plain'],
+)
 </script>
 
 <template>
   <section class="page grid grid-cols-1 gap-x-12 gap-y-8 pb-10 md:pb-14" :class="layout.frame">
-    <div v-if="section.imageUrl" class="relative max-md:aspect-[4/3] md:col-start-1 md:row-start-1 md:min-h-[min(36rem,44vw)]">
-      <ProductImage :src="section.imageUrl" :alt="section.imageAlt ?? ''" :eager="leading" size="banner" class="absolute size-full rounded-md object-cover!" />
+    <div
+      v-if="section.imageUrl"
+      class="relative max-md:aspect-[4/3] md:col-start-1 md:row-start-1 md:min-h-[min(36rem,44vw)]"
+    >
+      <ProductImage
+        :src="section.imageUrl"
+        :alt="section.imageAlt ?? ''"
+        :eager="leading"
+        size="banner"
+        class="absolute size-full rounded-md object-cover!"
+      />
     </div>
     <div :class="[layout.text, section.mirrored && (section.imageUrl ? 'md:justify-self-end' : 'md:order-last')]">
       <component
@@ -44,7 +58,9 @@ const layout = computed(() => LAYOUTS[props.section.imageUrl ? 'banner' : images
       >
         {{ heading }}
       </component>
-      <p v-if="section.text" :lang="catalogLanguage" class="mt-6 max-w-[40ch] text-lg whitespace-pre-line text-toned">{{ section.text }}</p>
+      <p v-if="section.text" :lang="catalogLanguage" class="mt-6 max-w-[40ch] text-lg whitespace-pre-line text-toned">
+        {{ section.text }}
+      </p>
       <SectionButton v-if="section.link || section.imageUrl || section.products.length > 0" :link="section.link" />
     </div>
     <div v-if="layout === LAYOUTS.products" class="grid grid-cols-3 gap-3 md:gap-4">

@@ -17,5 +17,7 @@ usePageDescription(() => hero.value?.text)
 <template>
   <SectionList v-if="sections || error" :sections="sections ?? []" />
   <div v-if="error && !sections" class="page py-16"><FaultNotice :fault="error" @retry="retry" /></div>
-  <LaterPart v-if="isEmpty"><p class="page py-10 text-center text-lg text-muted">{{ $t('sections.empty') }}</p></LaterPart>
+  <LaterPart v-if="isEmpty">
+    <p class="page py-10 text-center text-lg text-muted">{{ $t('sections.empty') }}</p>
+  </LaterPart>
 </template>

@@ -21,7 +21,12 @@ async function subscribe() {
 <template>
   <section class="page section">
     <div class="flex flex-col items-center rounded-md bg-muted px-5 pt-14 pb-8 md:pt-20 md:pb-14">
-      <SectionIntro :section="section" :fallback="$t('sections.newsletter.title')" large class="text-center *:mx-auto" />
+      <SectionIntro
+        :section="section"
+        :fallback="$t('sections.newsletter.title')"
+        large
+        class="text-center *:mx-auto"
+      />
       <form class="mt-8 flex w-full max-w-md gap-3 max-sm:flex-col" @submit.prevent="subscribe">
         <input
           v-model="email"
@@ -34,10 +39,14 @@ async function subscribe() {
           :aria-label="$t('sections.email')"
           :placeholder="$t('sections.email')"
         />
-        <PlainButton type="submit" size="xl" class="shrink-0" :loading="pending">{{ $t('sections.newsletter.subscribe') }}</PlainButton>
+        <PlainButton type="submit" size="xl" class="shrink-0" :loading="pending">
+          {{ $t('sections.newsletter.subscribe') }}
+        </PlainButton>
       </form>
       <ActionErrors :errors="userErrors" :fault="fault" domain="sections" class="mt-4" />
-      <p role="status" class="mt-3 min-h-6 text-center text-success">{{ payload?.accepted ? $t('sections.newsletter.sent') : '' }}</p>
+      <p role="status" class="mt-3 min-h-6 text-center text-success">
+        {{ payload?.accepted ? $t('sections.newsletter.sent') : '' }}
+      </p>
     </div>
   </section>
 </template>

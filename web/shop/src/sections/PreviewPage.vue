@@ -26,7 +26,13 @@ function scrollToFocus() {
   const index = shown.value?.focus
   const section = document.querySelector<HTMLElement>(`[data-section="${index}"]`)
   // `scrollIntoView` would scroll the editor too.
-  if (section) window.scrollTo({ top: index === 0 && !shown.value?.page ? 0 : section.offsetTop - (document.querySelector('header')?.offsetHeight ?? 0) })
+  if (section)
+    window.scrollTo({
+      top:
+        index === 0 && !shown.value?.page
+          ? 0
+          : section.offsetTop - (document.querySelector('header')?.offsetHeight ?? 0),
+    })
 }
 
 watch([() => shown.value?.focus, () => shown.value?.sections.length], scrollToFocus, { flush: 'post' })

@@ -14,7 +14,11 @@ const { t } = useI18n()
 const { departmentText } = useDepartmentText()
 
 const category = computed(() => props.section.categories[0])
-const fallback = computed(() => departmentText(category.value?.name) || t(props.section.productIds.length > 0 ? 'sections.featured' : 'sections.newest'))
+const fallback = computed(
+  () =>
+    departmentText(category.value?.name) ||
+    t(props.section.productIds.length > 0 ? 'sections.featured' : 'sections.newest'),
+)
 const isBeside = computed(() => Boolean(props.section.text) || props.section.mirrored)
 /** Chosen so that the last row is full where possible. */
 const columns = computed(() => {
@@ -24,8 +28,15 @@ const columns = computed(() => {
 </script>
 
 <template>
-  <section v-if="section.products.length > 0" class="page section grid grid-cols-1 gap-x-10 gap-y-8" :class="{ 'lg:grid-cols-3': isBeside }">
-    <div class="flex items-baseline gap-4" :class="[isBeside ? 'flex-col' : 'justify-between', { 'lg:order-last': section.mirrored }]">
+  <section
+    v-if="section.products.length > 0"
+    class="page section grid grid-cols-1 gap-x-10 gap-y-8"
+    :class="{ 'lg:grid-cols-3': isBeside }"
+  >
+    <div
+      class="flex items-baseline gap-4"
+      :class="[isBeside ? 'flex-col' : 'justify-between', { 'lg:order-last': section.mirrored }]"
+    >
       <SectionIntro :section="section" :fallback="fallback" :large="isBeside" />
       <SiteLink
         v-if="section.link || category || !isBeside"
@@ -38,7 +49,11 @@ const columns = computed(() => {
     <!-- On a phone, an odd number of cards scrolls sideways instead of leaving a gap. -->
     <ul
       class="grid gap-x-4 gap-y-10 sm:gap-x-6"
-      :class="[columns, { 'lg:col-span-2': isBeside }, section.products.length % 2 ? 'max-md:swipe-row' : 'grid-cols-2']"
+      :class="[
+        columns,
+        { 'lg:col-span-2': isBeside },
+        section.products.length % 2 ? 'max-md:swipe-row' : 'grid-cols-2',
+      ]"
     >
       <li v-for="product in section.products" :key="product.id"><ProductCard :product="product" /></li>
     </ul>

@@ -17,6 +17,12 @@ const catalogLanguage = useCatalogLanguage()
     >
       {{ section.heading ?? fallback }}
     </h2>
-    <p v-if="section.text" :lang="catalogLanguage" class="max-w-prose text-lg whitespace-pre-line text-muted not-first:mt-4">{{ section.text }}</p>
+    <p
+      v-if="section.text"
+      :lang="catalogLanguage"
+      class="max-w-prose text-lg whitespace-pre-line text-muted not-first:mt-4"
+    >
+      {{ section.text }}
+    </p>
   </div>
 </template>

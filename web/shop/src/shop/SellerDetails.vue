@@ -22,7 +22,12 @@ const lines = computed(() => {
       <a :href="`mailto:${seller.email}`" class="inline-block py-1 underline hover:text-primary">{{ seller.email }}</a>
     </p>
     <p v-if="seller.phone">
-      <a :href="`tel:${seller.phone.replace(/\(0\)|[^+\d]/g, '')}`" class="inline-block py-1 underline hover:text-primary">{{ seller.phone }}</a>
+      <a
+        :href="`tel:${seller.phone.replace(/\(0\)|[^+\d]/g, '')}`"
+        class="inline-block py-1 underline hover:text-primary"
+      >
+        {{ seller.phone }}
+      </a>
     </p>
   </address>
 </template>

@@ -15,5 +15,10 @@ const failedUrl = ref<string | null>()
     class="h-9 max-w-full rounded bg-white object-contain"
     @error="failedUrl = shop.logoUrl"
   />
-  <span v-else class="line-clamp-2 font-heading font-bold tracking-(--text-display--letter-spacing) wrap-anywhere text-primary">{{ shop.name }}</span>
+  <span
+    v-else
+    class="line-clamp-2 font-heading font-bold tracking-(--text-display--letter-spacing) wrap-anywhere text-primary"
+  >
+    {{ shop.name }}
+  </span>
 </template>

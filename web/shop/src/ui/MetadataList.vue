@@ -8,8 +8,11 @@ defineProps<{ entries: readonly MetadataItem[] }>()
 <template>
   <dl v-if="entries.length > 0" class="text-sm [overflow-wrap:anywhere]">
     <div v-for="{ key, value, label, text } in entries" :key="key">
+      <!-- prettier-ignore -->
       <dt class="mr-1 inline text-muted"><bdi>{{ label ?? key }}</bdi>:</dt>
-      <dd class="inline whitespace-pre-line"><bdi>{{ text ?? value }}</bdi></dd>
+      <dd class="inline whitespace-pre-line">
+        <bdi>{{ text ?? value }}</bdi>
+      </dd>
     </div>
   </dl>
 </template>

@@ -12,7 +12,11 @@ const props = defineProps<{
   texts: { first: string; previous: string; next: string }
   size?: 'sm'
 }>()
-const { first, previous, next: following } = usePageTurns(
+const {
+  first,
+  previous,
+  next: following,
+} = usePageTurns(
   () => props.after,
   () => props.next,
   (after) => props.pageAt(after),

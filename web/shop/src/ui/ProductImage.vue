@@ -31,7 +31,12 @@ const failedSrc = ref<string>()
     class="aspect-square bg-white object-contain outline -outline-offset-1 outline-black/8"
     @error="failedSrc = src"
   />
-  <span v-else class="grid aspect-square place-items-center bg-elevated" :role="alt ? 'img' : undefined" :aria-label="alt || undefined">
+  <span
+    v-else
+    class="grid aspect-square place-items-center bg-elevated"
+    :role="alt ? 'img' : undefined"
+    :aria-label="alt || undefined"
+  >
     <UIcon name="i-lucide-image" class="size-2/5 max-h-14 max-w-14 text-dimmed opacity-50" />
   </span>
 </template>

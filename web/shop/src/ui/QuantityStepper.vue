@@ -5,7 +5,10 @@ import { allowedQuantity } from './quantities'
 import type { QuantityRule } from './quantities'
 
 /** A quantity field with plus and minus buttons. */
-const props = withDefaults(defineProps<{ label: string; rule?: Partial<QuantityRule> | null; size?: 'md' | 'xl' }>(), { rule: null, size: 'md' })
+const props = withDefaults(defineProps<{ label: string; rule?: Partial<QuantityRule> | null; size?: 'md' | 'xl' }>(), {
+  rule: null,
+  size: 'md',
+})
 const quantity = defineModel<number>({ required: true })
 
 const min = computed(() => allowedQuantity(0, props.rule))

@@ -9,7 +9,12 @@ import { localLink } from '@/app/i18n/preferred'
  * `verbatim` leaves links and videos as they are stored, for the editor.
  */
 const props = defineProps<{ html: string; verbatim?: boolean }>()
-const linked = computed(() => props.html.replace(/(<a href=")([^"]*)/g, (_, start: string, url: string) => start + (props.verbatim ? url : localLink(url))))
+const linked = computed(() =>
+  props.html.replace(
+    /(<a href=")([^"]*)/g,
+    (_, start: string, url: string) => start + (props.verbatim ? url : localLink(url)),
+  ),
+)
 const { t } = useI18n()
 const root = useTemplateRef('root')
 

@@ -17,7 +17,9 @@ const value = defineModel<string>({ required: true })
       class="w-full rounded-md border border-accented bg-default text-highlighted"
       :class="large ? 'h-9 px-3 text-base md:text-sm' : 'h-8 px-2.5 text-sm'"
     >
-      <option v-for="option in options" :key="option.value" :value="option.value" :lang="option.lang">{{ option.text }}</option>
+      <option v-for="option in options" :key="option.value" :value="option.value" :lang="option.lang">
+        {{ option.text }}
+      </option>
     </select>
   </label>
 </template>

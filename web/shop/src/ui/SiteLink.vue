@@ -14,6 +14,8 @@ const isCurrent = computed(() => {
 </script>
 
 <template>
-  <RouterLink v-if="target && target.name !== 'not-found'" :to="url" :aria-current="isCurrent ? 'page' : undefined"><slot /></RouterLink>
+  <RouterLink v-if="target && target.name !== 'not-found'" :to="url" :aria-current="isCurrent ? 'page' : undefined">
+    <slot />
+  </RouterLink>
   <a v-else :href="url"><slot /></a>
 </template>

@@ -44,12 +44,19 @@ async function save({ id, address, isDefault }: Omit<SavedAddress, 'id'> & { id?
     <template v-else>
       <ul v-if="addresses.length > 0" :aria-label="$t('account.addresses.title')">
         <li v-for="entry in addresses" :key="entry.id" class="mb-5 border-b border-default pb-5">
-          <p v-if="entry.isDefault" class="mb-1 text-sm font-medium text-primary">{{ $t('account.addresses.default') }}</p>
+          <p v-if="entry.isDefault" class="mb-1 text-sm font-medium text-primary">
+            {{ $t('account.addresses.default') }}
+          </p>
           <AddressLines :id="entry.id" :address="entry.address" />
           <div role="group" :aria-labelledby="entry.id" class="mt-3 flex flex-wrap gap-2">
             <UButton color="neutral" variant="outline" @click="edit(entry)">{{ $t('account.addresses.edit') }}</UButton>
             <UButton color="neutral" variant="outline" @click="remove(entry)">{{ $t('cart.remove') }}</UButton>
-            <UButton v-if="!entry.isDefault" color="neutral" variant="outline" @click="save({ ...entry, isDefault: true })">
+            <UButton
+              v-if="!entry.isDefault"
+              color="neutral"
+              variant="outline"
+              @click="save({ ...entry, isDefault: true })"
+            >
               {{ $t('account.addresses.makeDefault') }}
             </UButton>
           </div>
@@ -58,7 +65,9 @@ async function save({ id, address, isDefault }: Omit<SavedAddress, 'id'> & { id?
       <div role="status">
         <p v-if="removed" class="mb-5 text-sm text-muted">
           {{ $t('account.addresses.removed') }}
-          <UButton variant="link" class="underline" @click="save({ ...removed, id: undefined })">{{ $t('account.addresses.undo') }}</UButton>
+          <UButton variant="link" class="underline" @click="save({ ...removed, id: undefined })">
+            {{ $t('account.addresses.undo') }}
+          </UButton>
         </p>
       </div>
       <ActionErrors
@@ -68,7 +77,9 @@ async function save({ id, address, isDefault }: Omit<SavedAddress, 'id'> & { id?
         class="mb-5"
       />
       <p v-if="isFull" class="text-sm text-muted">{{ $t('checkout.errors.TOO_MANY_ADDRESSES') }}</p>
-      <UButton v-else color="neutral" variant="outline" size="lg" icon="i-lucide-plus" @click="edit()">{{ $t('account.addresses.add') }}</UButton>
+      <UButton v-else color="neutral" variant="outline" size="lg" icon="i-lucide-plus" @click="edit()">
+        {{ $t('account.addresses.add') }}
+      </UButton>
     </template>
     <SavedAddressDialog v-if="isEditing" v-model:open="isEditing" :entry="edited" @tried="refresh" />
   </div>

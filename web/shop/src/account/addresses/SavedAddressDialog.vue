@@ -30,7 +30,11 @@ async function save() {
 </script>
 
 <template>
-  <UModal v-model:open="open" :title="$t(entry ? 'account.addresses.editTitle' : 'account.addresses.add')" :description="$t('account.addresses.editText')">
+  <UModal
+    v-model:open="open"
+    :title="$t(entry ? 'account.addresses.editTitle' : 'account.addresses.add')"
+    :description="$t('account.addresses.editText')"
+  >
     <template #body>
       <FieldForm :state="form.state" domain="checkout" :errors="errors" :rules="form.faults" @submit="save">
         <AddressInputs :address="form" :reach="everywhere" />

@@ -45,8 +45,21 @@ async function submit() {
           class="mt-8"
           @submit="submit"
         >
-          <TextField :model-value="invitation.email" name="email" :label="$t('account.email')" type="email" autocomplete="username" readonly />
-          <TextField v-if="!invitation.hasAccount" v-model="form.username" name="username" :label="$t('account.username')" autocomplete="nickname" />
+          <TextField
+            :model-value="invitation.email"
+            name="email"
+            :label="$t('account.email')"
+            type="email"
+            autocomplete="username"
+            readonly
+          />
+          <TextField
+            v-if="!invitation.hasAccount"
+            v-model="form.username"
+            name="username"
+            :label="$t('account.username')"
+            autocomplete="nickname"
+          />
           <TextField
             v-model="form.password"
             name="password"
@@ -60,7 +73,10 @@ async function submit() {
           <UButton type="submit" size="xl" block :loading="pending">{{ $t('account.invitation.accept') }}</UButton>
         </FieldForm>
         <p v-if="invitation.hasAccount" class="mt-4 text-sm">
-          <RouterLink :to="{ name: 'forgotten-password' }" class="text-muted underline underline-offset-4 hover:text-default">
+          <RouterLink
+            :to="{ name: 'forgotten-password' }"
+            class="text-muted underline underline-offset-4 hover:text-default"
+          >
             {{ $t('account.forgotten.link') }}
           </RouterLink>
         </p>
@@ -68,7 +84,9 @@ async function submit() {
       <FaultNotice v-else-if="error" :fault="error" class="mt-8" @retry="retry" />
       <template v-else-if="invitation === null">
         <p class="mt-4 text-muted">{{ $t('account.invitation.invalid') }}</p>
-        <UButton to="/console" size="xl" color="neutral" variant="outline" class="mt-8">{{ $t('account.login') }}</UButton>
+        <UButton to="/console" size="xl" color="neutral" variant="outline" class="mt-8">
+          {{ $t('account.login') }}
+        </UButton>
       </template>
       <USkeleton v-else class="mt-8 h-64" aria-hidden="true" />
     </div>

@@ -20,13 +20,17 @@ watch(() => route.hash, verify, { immediate: true, flush: 'post' })
 <template>
   <div class="page py-14 sm:py-20">
     <div role="status">
-      <h1 class="text-title font-semibold text-highlighted">{{ $t(isDone ? 'account.verify.done' : 'account.verify.title') }}</h1>
+      <h1 class="text-title font-semibold text-highlighted">
+        {{ $t(isDone ? 'account.verify.done' : 'account.verify.title') }}
+      </h1>
     </div>
     <USkeleton v-if="pending" class="mt-6 h-24 max-w-prose" aria-hidden="true" />
     <FaultNotice v-else-if="fault" :fault="fault" class="mt-6" @retry="verify" />
     <div v-else class="mt-6 max-w-prose space-y-6">
       <ActionErrors :errors="userErrors" domain="account" />
-      <p class="wrap-anywhere text-muted">{{ $t(isDone ? 'account.verify.doneText' : 'account.verify.as', { email: user?.email }) }}</p>
+      <p class="wrap-anywhere text-muted">
+        {{ $t(isDone ? 'account.verify.doneText' : 'account.verify.as', { email: user?.email }) }}
+      </p>
       <div class="flex flex-wrap gap-3">
         <UButton :to="{ name: 'orders' }" replace size="lg">{{ $t('account.orders') }}</UButton>
         <UButton v-if="!isDone" :to="loginFrom(route.fullPath)" color="neutral" variant="outline" size="lg">

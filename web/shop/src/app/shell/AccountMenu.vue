@@ -30,7 +30,9 @@ const items = computed(() => [
     ...(isStaff.value ? [{ label: t('app.menu.console'), icon: 'i-lucide-gauge', to: { name: 'console' } }] : []),
   ],
   // A guest who logs in gets the orders back by confirming the email address.
-  ...(user.value?.isGuest && sendsEmail.value ? [[{ label: t('app.login'), icon: 'i-lucide-arrow-right', to: props.login }]] : []),
+  ...(user.value?.isGuest && sendsEmail.value
+    ? [[{ label: t('app.login'), icon: 'i-lucide-arrow-right', to: props.login }]]
+    : []),
   // A guest who logs out would lose access to the orders. The account page warns of that beside its button.
   ...(user.value?.isGuest
     ? []

@@ -17,7 +17,9 @@ const { cart, count, refresh } = useCart()
 const { isOpen } = useCartDrawer()
 
 /** Such a cart must also move when the shop no longer has markets. */
-const isForeign = computed(() => cart.value?.hasListPrices && cart.value.total.currencyCode !== useShop().shop.value.currency)
+const isForeign = computed(
+  () => cart.value?.hasListPrices && cart.value.total.currencyCode !== useShop().shop.value.currency,
+)
 
 /** Stays mounted after the first opening, so that it can close with a transition. */
 const isWanted = ref(false)

@@ -29,6 +29,16 @@ async function choose(language: string) {
 </script>
 
 <template>
-  <SelectField v-if="options.length > 2" :model-value="locale" :label="$t('app.language')" :options="options" label-hidden class="shrink-0" @update:model-value="choose" />
-  <PlainButton v-else-if="other" variant="ghost" :lang="other.value" @click="choose(other.value)">{{ other.text }}</PlainButton>
+  <SelectField
+    v-if="options.length > 2"
+    :model-value="locale"
+    :label="$t('app.language')"
+    :options="options"
+    label-hidden
+    class="shrink-0"
+    @update:model-value="choose"
+  />
+  <PlainButton v-else-if="other" variant="ghost" :lang="other.value" @click="choose(other.value)">
+    {{ other.text }}
+  </PlainButton>
 </template>

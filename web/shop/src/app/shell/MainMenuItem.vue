@@ -7,7 +7,8 @@ import type { MenuItem } from './useMenus'
 /** A link, or a button that discloses the links below it. */
 defineProps<{ item: MenuItem }>()
 
-const ITEM = 'flex h-11 max-w-72 cursor-pointer items-center gap-1 px-3 font-medium -outline-offset-2 hover:text-primary'
+const ITEM =
+  'flex h-11 max-w-72 cursor-pointer items-center gap-1 px-3 font-medium -outline-offset-2 hover:text-primary'
 const LINK = 'block w-56 rounded-sm px-3 py-2 wrap-anywhere -outline-offset-2 hover:bg-elevated'
 const LONGEST_COLUMN = 9
 
@@ -35,7 +36,12 @@ useEventListener(
 
 <template>
   <li ref="root" class="relative" @keydown.esc="escape">
-    <SiteLink v-if="item.items.length === 0" :url="item.url" :class="ITEM" class="aria-[current]:text-primary aria-[current]:shadow-[inset_0_-2px]">
+    <SiteLink
+      v-if="item.items.length === 0"
+      :url="item.url"
+      :class="ITEM"
+      class="aria-[current]:text-primary aria-[current]:shadow-[inset_0_-2px]"
+    >
       <span :lang="item.lang" class="truncate">{{ item.title }}</span>
     </SiteLink>
     <button v-else ref="button" type="button" :class="ITEM" :aria-expanded="isOpen" @click="toggle">
@@ -48,7 +54,11 @@ useEventListener(
       :class="{ 'right-0': opensLeft, 'columns-2': item.items.length > LONGEST_COLUMN }"
       @click="isOpen = false"
     >
-      <li v-for="({ title, url, lang }, index) in [item, ...item.items]" :key="index" class="first:font-semibold first:text-highlighted">
+      <li
+        v-for="({ title, url, lang }, index) in [item, ...item.items]"
+        :key="index"
+        class="first:font-semibold first:text-highlighted"
+      >
         <SiteLink :url="url" :lang="lang" :class="LINK">{{ title }}</SiteLink>
       </li>
     </ul>

@@ -14,7 +14,8 @@ defineProps<{ items: readonly MenuItem[] }>()
 const { shop } = useShop()
 const expanded = ref<number>()
 
-const LINK = 'block px-5 py-3 wrap-anywhere -outline-offset-2 aria-[current]:text-primary aria-[current]:underline underline-offset-4'
+const LINK =
+  'block px-5 py-3 wrap-anywhere -outline-offset-2 aria-[current]:text-primary aria-[current]:underline underline-offset-4'
 </script>
 
 <template>
@@ -23,7 +24,9 @@ const LINK = 'block px-5 py-3 wrap-anywhere -outline-offset-2 aria-[current]:tex
       <ul class="py-3">
         <li v-for="(item, index) in items" :key="index">
           <div class="flex items-center pr-2 text-lg font-medium text-highlighted">
-            <SiteLink :url="item.url" :lang="item.lang" :class="LINK" class="grow" @click="close">{{ item.title }}</SiteLink>
+            <SiteLink :url="item.url" :lang="item.lang" :class="LINK" class="grow" @click="close">
+              {{ item.title }}
+            </SiteLink>
             <PlainButton
               v-if="item.items.length > 0"
               variant="ghost"
@@ -41,7 +44,11 @@ const LINK = 'block px-5 py-3 wrap-anywhere -outline-offset-2 aria-[current]:tex
           </ul>
         </li>
       </ul>
-      <MarketForm v-if="markets.length > 0 && $route.name !== 'checkout'" class="border-t border-default" @saved="close" />
+      <MarketForm
+        v-if="markets.length > 0 && $route.name !== 'checkout'"
+        class="border-t border-default"
+        @saved="close"
+      />
     </template>
     <template #footer>
       <LanguageSwitch v-if="shop.languages.length > 1" />

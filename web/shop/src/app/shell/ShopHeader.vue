@@ -24,7 +24,9 @@ const isMenuOpen = ref(false)
 
 <template>
   <header class="sticky top-0 z-30 border-b border-default bg-default">
-    <div class="page grid grid-cols-[minmax(0,1fr)_4.5rem] items-center gap-x-4 gap-y-2 py-2.5 md:h-(--ui-header-height) md:grid-cols-[minmax(0,1fr)_minmax(0,1fr)_1fr] md:py-0">
+    <div
+      class="page grid grid-cols-[minmax(0,1fr)_4.5rem] items-center gap-x-4 gap-y-2 py-2.5 md:h-(--ui-header-height) md:grid-cols-[minmax(0,1fr)_minmax(0,1fr)_1fr] md:py-0"
+    >
       <div class="flex min-w-0 items-center gap-1">
         <PlainButton
           variant="ghost"

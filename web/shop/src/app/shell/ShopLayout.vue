@@ -19,7 +19,9 @@ const { shop, testMode } = useShop()
 const { main, footer, isFooterAutomatic } = useMenus()
 const hasPage = usePageTurn()
 
-const LinkedCode = defineAsyncComponent(() => addBundle(checkoutTexts).then(() => import('@/checkout/codes/LinkedCode.vue')))
+const LinkedCode = defineAsyncComponent(() =>
+  addBundle(checkoutTexts).then(() => import('@/checkout/codes/LinkedCode.vue')),
+)
 const route = useRoute()
 const linkedCode = useLocalStorage<string | null>('prost.discount', null, { writeDefaults: false })
 const hadCode = computed<boolean>((had) => had || Boolean(linkedCode.value ?? route.query.discount))

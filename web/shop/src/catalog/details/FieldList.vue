@@ -5,10 +5,14 @@ import RichText from '@/ui/RichText.vue'
 import LinkedPage from './LinkedPage.vue'
 
 /** A product's custom fields: short values as a table, then longer texts and linked pages. */
-const props = defineProps<{ fields: readonly { key: string; label: string; type: string; text: string; html: string | null }[] }>()
+const props = defineProps<{
+  fields: readonly { key: string; label: string; type: string; text: string; html: string | null }[]
+}>()
 
 const SHORT_TEXT = 80
-const short = computed(() => props.fields.filter(({ type, html, text }) => type !== 'PAGE' && html === null && text.length <= SHORT_TEXT))
+const short = computed(() =>
+  props.fields.filter(({ type, html, text }) => type !== 'PAGE' && html === null && text.length <= SHORT_TEXT),
+)
 </script>
 
 <template>

@@ -12,11 +12,19 @@ const { data } = useQuery({ query: LinkedPageQuery, variables: computed(() => ({
 
 <template>
   <details v-if="data?.page?.html" class="group rounded-md border border-default px-4">
-    <summary class="flex cursor-pointer items-center gap-2 py-3 font-semibold text-highlighted [&::-webkit-details-marker]:hidden">
+    <summary
+      class="flex cursor-pointer items-center gap-2 py-3 font-semibold text-highlighted [&::-webkit-details-marker]:hidden"
+    >
       {{ label }}
       <UIcon name="i-lucide-chevron-down" class="ml-auto size-4 shrink-0 text-muted group-open:rotate-180" />
     </summary>
     <RichText :html="data.page.html" class="pb-4" />
   </details>
-  <RouterLink v-else-if="data?.page" :to="`/pages/${slug}`" class="block font-semibold text-highlighted underline underline-offset-4">{{ label }}</RouterLink>
+  <RouterLink
+    v-else-if="data?.page"
+    :to="`/pages/${slug}`"
+    class="block font-semibold text-highlighted underline underline-offset-4"
+  >
+    {{ label }}
+  </RouterLink>
 </template>

@@ -11,7 +11,13 @@ import { lacksHouseNumber } from '../typos'
 import type { AddressFormState } from './useAddressForm'
 
 /** The fields of an address in its country's order, for a form around them. */
-const props = defineProps<{ address: AddressFormState; reach: Reach; countryHelp?: string; countryError?: string; billed?: boolean }>()
+const props = defineProps<{
+  address: AddressFormState
+  reach: Reach
+  countryHelp?: string
+  countryError?: string
+  billed?: boolean
+}>()
 
 const TOKENS = { city: 'address-level2', regionCode: 'address-level1', postalCode: 'postal-code' }
 

@@ -10,7 +10,9 @@ const chosen = defineModel<string>({ required: true })
 const { locale } = useI18n()
 const { id, ariaAttrs } = useFormField()
 
-const options = computed(() => [...props.regions].sort((one, other) => one.name.localeCompare(other.name, locale.value)))
+const options = computed(() =>
+  [...props.regions].sort((one, other) => one.name.localeCompare(other.name, locale.value)),
+)
 </script>
 
 <template>

@@ -13,7 +13,13 @@ import type { CartCode } from './useDiscountCodes'
 import type { GiftCards } from './useGiftCards'
 
 /** The field for discount and gift card codes, and the entered ones with their status. */
-const props = defineProps<{ cartId: string; codes: readonly CartCode[]; giftCards: GiftCards; label?: string; disabled?: boolean }>()
+const props = defineProps<{
+  cartId: string
+  codes: readonly CartCode[]
+  giftCards: GiftCards
+  label?: string
+  disabled?: boolean
+}>()
 
 const MAX_CODE_CHARS = 64
 
@@ -131,9 +137,15 @@ function toneOf({ applied, blocksCheckout }: CartCode) {
             {{ $t('cart.remove') }}
           </UButton>
         </li>
-        <li v-for="{ code, lastCharacters, balance } in cards" :key="code" class="flex items-start justify-between gap-3 text-sm">
+        <li
+          v-for="{ code, lastCharacters, balance } in cards"
+          :key="code"
+          class="flex items-start justify-between gap-3 text-sm"
+        >
           <p class="min-w-0">
-            <span class="block font-medium text-highlighted">{{ $t('checkout.giftCards.one', { lastCharacters }) }}</span>
+            <span class="block font-medium text-highlighted">
+              {{ $t('checkout.giftCards.one', { lastCharacters }) }}
+            </span>
             <span class="block text-muted">{{ $t('checkout.giftCards.available', { amount: money(balance) }) }}</span>
           </p>
           <UButton

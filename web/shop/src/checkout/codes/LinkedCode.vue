@@ -34,13 +34,18 @@ async function tryCode() {
   const isApplied = await apply(code)
   const [error] = applying.userErrors.value
   if (!isApplied && !error) return
-  notice.value = error ? problemText(problemOf(error, applying.payload.value?.refusal)) : t('checkout.codes.added', { code })
+  notice.value = error
+    ? problemText(problemOf(error, applying.payload.value?.refusal))
+    : t('checkout.codes.added', { code })
   if (!error || !PASSING.test(error.code)) waiting.value = null
 }
 
 watch(() => route.query.discount, take, { immediate: true })
 watch([waiting, content], tryCode, { immediate: true })
-watch(() => route.path, () => (notice.value = ''))
+watch(
+  () => route.path,
+  () => (notice.value = ''),
+)
 </script>
 
 <template>

@@ -14,8 +14,13 @@ const pathOf = ({ kind, slug, version }: PageLink) => (kind === 'TERMS' ? `/term
     <p>{{ $t(shown.some(({ kind }) => kind === 'TERMS') ? 'checkout.terms.accept' : 'checkout.terms.read') }}</p>
     <ul class="flex flex-wrap gap-x-5 wrap-anywhere">
       <li v-for="page in shown" :key="page.slug">
-        <RouterLink :to="pathOf(page)" target="_blank" class="inline-block py-1.5 font-medium text-primary underline underline-offset-4">
-          {{ page.title }} <span class="sr-only">{{ $t('checkout.terms.newTab') }}</span>
+        <RouterLink
+          :to="pathOf(page)"
+          target="_blank"
+          class="inline-block py-1.5 font-medium text-primary underline underline-offset-4"
+        >
+          {{ page.title }}
+          <span class="sr-only">{{ $t('checkout.terms.newTab') }}</span>
         </RouterLink>
       </li>
     </ul>

@@ -21,7 +21,8 @@ function keyOf(method: string) {
   return `checkout.methods.${method === 'hosted' && options.value?.otherMethods ? 'online' : method}`
 }
 
-const textKeyOf = (method: string) => `${keyOf(method)}.${props.digital && method === 'bank_transfer' ? 'digital' : 'text'}`
+const textKeyOf = (method: string) =>
+  `${keyOf(method)}.${props.digital && method === 'bank_transfer' ? 'digital' : 'text'}`
 </script>
 
 <template>
@@ -40,10 +41,20 @@ const textKeyOf = (method: string) => `${keyOf(method)}.${props.digital && metho
       <p v-if="testMode && takesCards" class="mt-1 text-sm text-muted">{{ $t('checkout.payment.lead') }}</p>
       <ChoiceGroup :label="$t('checkout.payment.legend')" :error="error">
         <label v-for="method in methods" :key="method" class="cursor-pointer">
-          <input v-model="chosen" type="radio" name="paymentMethod" :value="method" class="mt-0.5 size-5 shrink-0 accent-primary outline-none" />
+          <input
+            v-model="chosen"
+            type="radio"
+            name="paymentMethod"
+            :value="method"
+            class="mt-0.5 size-5 shrink-0 accent-primary outline-none"
+          />
           <span class="min-w-0">
-            <span class="block font-medium wrap-anywhere text-highlighted">{{ pageOf(method)?.name ?? $t(`${keyOf(method)}.name`) }}</span>
-            <span class="block text-sm text-muted">{{ $t(textKeyOf(method), { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}</span>
+            <span class="block font-medium wrap-anywhere text-highlighted">
+              {{ pageOf(method)?.name ?? $t(`${keyOf(method)}.name`) }}
+            </span>
+            <span class="block text-sm text-muted">
+              {{ $t(textKeyOf(method), { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}
+            </span>
           </span>
         </label>
         <label v-for="{ method, obstacle } in unavailable" :key="method" class="text-muted">

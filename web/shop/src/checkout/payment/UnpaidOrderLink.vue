@@ -6,5 +6,7 @@ defineProps<{ id: string }>()
 </script>
 
 <template>
-  <RouterLink :to="{ name: 'order', params: { id } }" class="block w-fit text-sm text-default underline">{{ $t('checkout.unpaid.view') }}</RouterLink>
+  <RouterLink :to="{ name: 'order', params: { id } }" class="block w-fit text-sm text-default underline">
+    {{ $t('checkout.unpaid.view') }}
+  </RouterLink>
 </template>

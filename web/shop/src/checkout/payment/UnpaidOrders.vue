@@ -14,8 +14,12 @@ const orders = useUnpaidOrders()
       <p class="font-medium text-highlighted">{{ $t('checkout.unpaid.title', { number }) }}</p>
       <p class="mt-0.5 text-muted">{{ $t('checkout.unpaid.text', { total: money(balanceDue) }) }}</p>
       <div class="mt-3 flex flex-wrap gap-3">
-        <UButton :to="{ name: 'order', params: { id } }" @click="intendToPay(id)">{{ $t('checkout.unpaid.resume') }}</UButton>
-        <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline">{{ $t('checkout.unpaid.view') }}</UButton>
+        <UButton :to="{ name: 'order', params: { id } }" @click="intendToPay(id)">
+          {{ $t('checkout.unpaid.resume') }}
+        </UButton>
+        <UButton :to="{ name: 'order', params: { id } }" color="neutral" variant="outline">
+          {{ $t('checkout.unpaid.view') }}
+        </UButton>
       </div>
     </li>
   </ul>

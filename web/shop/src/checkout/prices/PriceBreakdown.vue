@@ -26,7 +26,9 @@ function labelOf({ kind, name }: Row) {
 
 function detailOf({ detail, percent }: Row) {
   if (!percent) return detail
-  return numberFormat(region.value, { style: 'unit', unit: 'percent', maximumFractionDigits: 4 }).format(percent as `${number}`)
+  return numberFormat(region.value, { style: 'unit', unit: 'percent', maximumFractionDigits: 4 }).format(
+    percent as `${number}`,
+  )
 }
 
 const isFree = ({ kind, amount }: Row) => (kind === 'shipping' || kind === 'pickup') && amount && isZero(amount.amount)
@@ -35,9 +37,15 @@ const isFree = ({ kind, amount }: Row) => (kind === 'shipping' || kind === 'pick
 <template>
   <dl :aria-busy="busy" class="space-y-2 text-sm text-muted">
     <div v-for="(row, index) in rows" :key="`${row.kind} ${index}`" class="flex items-baseline justify-between gap-4">
-      <dt class="min-w-0 [overflow-wrap:anywhere]" :class="{ 'text-base font-medium text-highlighted': row.kind === 'total' }">
+      <dt
+        class="min-w-0 [overflow-wrap:anywhere]"
+        :class="{ 'text-base font-medium text-highlighted': row.kind === 'total' }"
+      >
         <span :lang="row.kind === 'discount' && row.name ? catalogLanguage : undefined">{{ labelOf(row) }}</span>
-        <template v-if="detailOf(row)">{{ ' ' }}<span>({{ detailOf(row) }})</span></template>
+        <template v-if="detailOf(row)">
+          {{ ' ' }}
+          <span>({{ detailOf(row) }})</span>
+        </template>
       </dt>
       <dd class="shrink-0" :class="{ 'text-heading font-semibold text-highlighted': row.kind === 'total' }">
         <template v-if="!busy && isFree(row)">{{ $t('checkout.free') }}</template>

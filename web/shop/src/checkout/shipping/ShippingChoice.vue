@@ -19,8 +19,13 @@ const catalogLanguage = useCatalogLanguage()
 
 function noteOf(option: ShippingOption) {
   if (!option.available) return t(`checkout.delivery.limits.${option.unavailableReason ?? 'OTHER'}`)
-  const freeFrom = option.freeFrom && !isZero(option.price.amount) && t('checkout.delivery.freeFrom', { amount: money(option.freeFrom) })
-  return [option.pickup && option.name && t('checkout.delivery.collect'), estimateOf(option), freeFrom].filter(Boolean).join(' · ')
+  const freeFrom =
+    option.freeFrom &&
+    !isZero(option.price.amount) &&
+    t('checkout.delivery.freeFrom', { amount: money(option.freeFrom) })
+  return [option.pickup && option.name && t('checkout.delivery.collect'), estimateOf(option), freeFrom]
+    .filter(Boolean)
+    .join(' · ')
 }
 </script>
 
@@ -28,7 +33,11 @@ function noteOf(option: ShippingOption) {
   <section>
     <h2 class="text-xl font-semibold text-highlighted">{{ $t('checkout.delivery.legend') }}</h2>
     <ChoiceGroup :label="$t('checkout.delivery.legend')" :error="error">
-      <label v-for="option in options" :key="option.id" :class="option.available ? 'cursor-pointer text-highlighted' : 'text-muted'">
+      <label
+        v-for="option in options"
+        :key="option.id"
+        :class="option.available ? 'cursor-pointer text-highlighted' : 'text-muted'"
+      >
         <input
           v-model="methodId"
           type="radio"
@@ -40,7 +49,9 @@ function noteOf(option: ShippingOption) {
         <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
           <span :lang="option.name ? catalogLanguage : undefined" class="block font-medium">{{ nameOf(option) }}</span>
           <span v-if="noteOf(option)" class="block text-sm text-muted">{{ noteOf(option) }}</span>
-          <span v-if="option.description" :lang="catalogLanguage" class="block text-sm whitespace-pre-line text-muted">{{ option.description }}</span>
+          <span v-if="option.description" :lang="catalogLanguage" class="block text-sm whitespace-pre-line text-muted">
+            {{ option.description }}
+          </span>
         </span>
         <span v-if="option.available" class="whitespace-nowrap">
           {{ isZero(option.price.amount) ? $t('checkout.free') : money(option.price) }}
@@ -48,7 +59,14 @@ function noteOf(option: ShippingOption) {
       </label>
     </ChoiceGroup>
     <!-- A carrier's rate can be missing for just a moment. -->
-    <UButton v-if="error && !methodId" color="neutral" variant="outline" icon="i-lucide-rotate-cw" class="mt-3" @click="$emit('reload')">
+    <UButton
+      v-if="error && !methodId"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-rotate-cw"
+      class="mt-3"
+      @click="$emit('reload')"
+    >
       {{ $t('checkout.delivery.reload') }}
     </UButton>
   </section>

@@ -13,6 +13,8 @@ const { nameOf, estimateOf } = useShippingText()
   <div class="[overflow-wrap:anywhere]">
     <p :lang="method.name ? catalogLanguage : undefined">{{ nameOf(method) }}</p>
     <p v-if="estimateOf(method)" class="text-sm text-muted">{{ estimateOf(method) }}</p>
-    <p v-if="method.description" :lang="catalogLanguage" class="text-sm whitespace-pre-line text-muted">{{ method.description }}</p>
+    <p v-if="method.description" :lang="catalogLanguage" class="text-sm whitespace-pre-line text-muted">
+      {{ method.description }}
+    </p>
   </div>
 </template>

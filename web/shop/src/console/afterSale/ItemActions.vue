@@ -30,7 +30,14 @@ const listeners = { tried: () => emit('tried'), close: () => (asked.value = null
 
 <template>
   <div class="flex flex-wrap gap-2">
-    <UButton v-for="action in possible" :key="action" color="neutral" variant="outline" size="sm" @click="asked = action">
+    <UButton
+      v-for="action in possible"
+      :key="action"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="asked = action"
+    >
       {{ $t(`consoleAfterSale.actions.${action}`) }}
     </UButton>
     <EditOrderDialog v-if="asked === 'edit'" :order="order" v-on="listeners" />

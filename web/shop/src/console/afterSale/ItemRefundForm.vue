@@ -24,7 +24,11 @@ const finish = useFinish(emit)
 
 // Fixed while the dialog is open, so that a retry after a lost response is the same request.
 const items: readonly ConsoleItem[] = props.order.items
-const lines = linesOf(items, (item) => item.refundableQuantity, (item) => item.refundFailedQuantity)
+const lines = linesOf(
+  items,
+  (item) => item.refundableQuantity,
+  (item) => item.refundFailedQuantity,
+)
 const hasSplitLine = items.some((item) => item.shippedQuantity > 0 && item.unshippedQuantity > 0)
 const hasShipping = hasShippingCost(props.order)
 
@@ -42,10 +46,14 @@ function suggested(suggestion: () => boolean) {
 }
 // Units that never left are still on the shelf.
 const restock = suggested(() => scope.value !== null || items.every((item) => item.shippedQuantity === 0))
-const refundShipping = suggested(() => hasShipping && (scope.value === 'order' || takesAllGoods(props.order, chosen.value ?? [])))
+const refundShipping = suggested(
+  () => hasShipping && (scope.value === 'order' || takesAllGoods(props.order, chosen.value ?? [])),
+)
 
 /** Cancelling a whole order always refunds its shipping, and to its payments. */
-const isCancelling = computed(() => (scope.value === 'order' ? refundShipping.value === hasShipping && !destination.value : scope.value !== null))
+const isCancelling = computed(() =>
+  scope.value === 'order' ? refundShipping.value === hasShipping && !destination.value : scope.value !== null,
+)
 
 const selection = computed(() => {
   if (!chosen.value || (chosen.value.length === 0 && !refundShipping.value)) return null
@@ -63,8 +71,15 @@ async function confirm() {
   if (!selection.value || !preview.value) return
   const { amount, currencyCode } = preview.value.amount
   const payout = { recordLater: isPaidDirectly(props.order), destination: destination.value || null }
-  const input = { ...selection.value, reason: reason.value.trim() || null, expectedAmount: { amount, currencyCode }, ...payout }
-  const payload = await (isCancelling.value ? cancel.run(input) : refund.run({ ...input, onlyShipped: onlyShipped.value }))
+  const input = {
+    ...selection.value,
+    reason: reason.value.trim() || null,
+    expectedAmount: { amount, currencyCode },
+    ...payout,
+  }
+  const payload = await (isCancelling.value
+    ? cancel.run(input)
+    : refund.run({ ...input, onlyShipped: onlyShipped.value }))
   if (action.value.userErrors.value.length > 0) void reload()
   finish(payload, `consoleAfterSale.refund.${isCancelling.value ? 'cancelled' : 'done'}`)
 }
@@ -98,6 +113,12 @@ async function confirm() {
     </UFormField>
     <UncollectedNotice v-if="chosen && !scope" :order="order" :items="chosen" />
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
-    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="destination" />
+    <RefundSummary
+      v-else-if="errors.length === 0"
+      :preview="preview"
+      :loading="loading"
+      :order="order"
+      :destination="destination"
+    />
   </ActionForm>
 </template>

@@ -29,7 +29,10 @@ const { download, pending: downloading, failure } = useDownload()
 
 const nameOf = ({ kind, number }: Invoice) => t(`consoleAfterSale.invoices.${kind}`, { number })
 const dayOf = ({ issuedOn }: Invoice) => formatDate(`${issuedOn}T00:00:00Z`, { dateStyle: 'medium', timeZone: 'UTC' })
-const filesOf = ({ pdfUrl, xmlUrl }: Invoice) => [{ format: 'pdf', url: pdfUrl }, ...(xmlUrl ? [{ format: 'xml', url: xmlUrl }] : [])]
+const filesOf = ({ pdfUrl, xmlUrl }: Invoice) => [
+  { format: 'pdf', url: pdfUrl },
+  ...(xmlUrl ? [{ format: 'xml', url: xmlUrl }] : []),
+]
 
 const isAsking = ref(false)
 const isRequested = ref(false)
@@ -54,7 +57,11 @@ async function issue() {
   <section v-if="order.invoices.length > 0 || isSold(order.status)" class="text-sm">
     <SectionHead :title="$t('consoleAfterSale.invoices.title')" class="text-base" />
     <ul v-if="order.invoices.length > 0" class="mb-2 divide-y divide-(--ui-border-muted) border-y border-default">
-      <li v-for="invoice in order.invoices" :key="invoice.id" class="flex flex-wrap items-center gap-x-5 gap-y-1.5 py-2.5">
+      <li
+        v-for="invoice in order.invoices"
+        :key="invoice.id"
+        class="flex flex-wrap items-center gap-x-5 gap-y-1.5 py-2.5"
+      >
         <span class="font-medium text-highlighted">{{ nameOf(invoice) }}</span>
         <MoneyText :value="signedTotal(invoice)" />
         <span class="text-muted">{{ dayOf(invoice) }}</span>
@@ -65,7 +72,9 @@ async function issue() {
           <UButton
             v-for="{ format, url } in filesOf(invoice)"
             :key="format"
-            :aria-label="$t('consoleAfterSale.invoices.download', { name: nameOf(invoice), format: format.toUpperCase() })"
+            :aria-label="
+              $t('consoleAfterSale.invoices.download', { name: nameOf(invoice), format: format.toUpperCase() })
+            "
             :loading="downloading === url"
             color="neutral"
             variant="outline"
@@ -81,7 +90,11 @@ async function issue() {
     <p v-if="failure" role="alert" class="mb-2 text-error">{{ $t('consoleAfterSale.invoices.failed') }}</p>
     <div class="flex flex-wrap items-center gap-x-4 gap-y-2">
       <p aria-live="polite" class="text-muted">{{ missing ? $t(`consoleAfterSale.invoices.${missing}`) : '' }}</p>
-      <RouterLink v-if="missing === 'inactive' && can('SETTINGS_WRITE')" :to="{ name: 'console-settings' }" class="py-1 font-medium text-primary hover:underline">
+      <RouterLink
+        v-if="missing === 'inactive' && can('SETTINGS_WRITE')"
+        :to="{ name: 'console-settings' }"
+        class="py-1 font-medium text-primary hover:underline"
+      >
         {{ $t('consoleAfterSale.invoices.settings') }}
       </RouterLink>
       <UButton

@@ -26,7 +26,11 @@ const isChangeable = computed(() => props.order.status !== 'DELIVERED' && can('O
 
 function exportLabel(parcel: ConsoleParcel) {
   const rows = [parcelLabelRow(props.order, parcel, region.value)]
-  save(`label-${props.order.number}-${parcel.number}.csv`, 'text/csv', writeCarrierCsv(LABEL_COLUMNS, rows, region.value))
+  save(
+    `label-${props.order.number}-${parcel.number}.csv`,
+    'text/csv',
+    writeCarrierCsv(LABEL_COLUMNS, rows, region.value),
+  )
 }
 </script>
 
@@ -37,7 +41,12 @@ function exportLabel(parcel: ConsoleParcel) {
       <li v-for="parcel in parcels" :key="parcel.id" class="space-y-1.5 py-3">
         <div class="flex flex-wrap items-baseline gap-x-5">
           <h3 class="font-medium text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</h3>
-          <OutcomeTag v-if="parcel.cancelledAt" :text="$t('consoleAfterSale.parcels.cancelled')" icon="i-lucide-ban" tone="quiet" />
+          <OutcomeTag
+            v-if="parcel.cancelledAt"
+            :text="$t('consoleAfterSale.parcels.cancelled')"
+            icon="i-lucide-ban"
+            tone="quiet"
+          />
           <ParcelLink v-else-if="parcel.tracking" :tracking="parcel.tracking" class="min-w-0 text-toned" />
           <TimeText :at="parcel.createdAt" class="ml-auto text-muted" />
         </div>
@@ -74,7 +83,13 @@ function exportLabel(parcel: ConsoleParcel) {
           >
             {{ $t('consoleOrders.acts.track.action') }}
           </UButton>
-          <UButton v-if="isChangeable" color="neutral" variant="outline" size="sm" @click="asked = { parcel, mode: 'cancel' }">
+          <UButton
+            v-if="isChangeable"
+            color="neutral"
+            variant="outline"
+            size="sm"
+            @click="asked = { parcel, mode: 'cancel' }"
+          >
             {{ $t('consoleAfterSale.parcels.cancel.action') }}
           </UButton>
         </div>

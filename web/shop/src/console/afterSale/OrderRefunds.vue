@@ -23,8 +23,11 @@ const LOOKS = {
   FAILED: { icon: 'i-lucide-circle-x', tone: 'bad' },
 } as const
 
-const refunds = computed(() => props.order.refunds.filter(({ byItem, exchange, paidOut }) => byItem && !(exchange && isZero(paidOut.amount))))
-const isAllOffset = (refund: Refund) => refund.status === 'SUCCEEDED' && !isZero(refund.offset.amount) && isZero(refund.paidOut.amount)
+const refunds = computed(() =>
+  props.order.refunds.filter(({ byItem, exchange, paidOut }) => byItem && !(exchange && isZero(paidOut.amount))),
+)
+const isAllOffset = (refund: Refund) =>
+  refund.status === 'SUCCEEDED' && !isZero(refund.offset.amount) && isZero(refund.paidOut.amount)
 const returnNumber = (returnId: string | null) => props.order.returns.find(({ id }) => id === returnId)?.number
 </script>
 
@@ -48,20 +51,28 @@ const returnNumber = (returnId: string | null) => props.order.returns.find(({ id
         <p v-if="refund.exchange" class="text-muted">{{ $t('consoleAfterSale.refunds.forExchange') }}</p>
         <UnitList v-else :lines="order.items" :items="refund.items" />
         <p v-if="!isZero(refund.shipping.amount)" class="text-toned">
-          {{ $t('consoleAfterSale.preview.shipping') }} <MoneyText :value="refund.shipping" />
+          {{ $t('consoleAfterSale.preview.shipping') }}
+          <MoneyText :value="refund.shipping" />
         </p>
         <p v-if="returnNumber(refund.returnId)" class="text-muted">
           {{ $t('consoleAfterSale.refunds.forReturn', { number: returnNumber(refund.returnId) }) }}
         </p>
-        <p v-else-if="refund.reason && !refund.exchange" class="text-muted [overflow-wrap:anywhere]">{{ refundReasonOf(refund.reason) }}</p>
-        <p v-if="!refund.exchange && !isZero(refund.offset.amount)" class="text-muted">{{ $t('consoleAfterSale.refunds.offset', { amount: money(refund.offset) }) }}</p>
+        <p v-else-if="refund.reason && !refund.exchange" class="text-muted [overflow-wrap:anywhere]">
+          {{ refundReasonOf(refund.reason) }}
+        </p>
+        <p v-if="!refund.exchange && !isZero(refund.offset.amount)" class="text-muted">
+          {{ $t('consoleAfterSale.refunds.offset', { amount: money(refund.offset) }) }}
+        </p>
         <p v-if="refund.storeCredit && !isAllOffset(refund)" class="text-muted">
           {{ $t('consoleAfterSale.refunds.storeCredit', { amount: money(refund.paidOut) }) }}
         </p>
         <template v-if="refund.status === 'FAILED'">
           <p v-if="refund.failureReason" lang="en" class="text-error">{{ refund.failureReason }}</p>
         </template>
-        <p v-else-if="order.payments?.some(({ refundDue }) => refundDue) && refund.status === 'PENDING'" class="border-l-2 border-warning pl-3">
+        <p
+          v-else-if="order.payments?.some(({ refundDue }) => refundDue) && refund.status === 'PENDING'"
+          class="border-l-2 border-warning pl-3"
+        >
           {{ $t('consoleAfterSale.refunds.manual') }}
         </p>
       </li>

@@ -12,7 +12,10 @@ import type { Destination } from './payout'
 const props = defineProps<{ order: ConsoleOrder; amount: Money; offset?: Money; destination: Destination }>()
 const { money } = useFormat()
 
-const payout = computed(() => ({ ...props.amount, amount: remaining(props.amount.amount, props.offset?.amount ?? '0') }))
+const payout = computed(() => ({
+  ...props.amount,
+  amount: remaining(props.amount.amount, props.offset?.amount ?? '0'),
+}))
 const deducted = computed(() => ({ ...props.amount, amount: remaining(props.amount.amount, payout.value.amount) }))
 
 const note = computed(() => {
@@ -26,7 +29,9 @@ const note = computed(() => {
 </script>
 
 <template>
-  <p v-if="!isZero(deducted.amount)" class="text-sm">{{ $t('consoleAfterSale.preview.offset', { amount: money(deducted) }) }}</p>
+  <p v-if="!isZero(deducted.amount)" class="text-sm">
+    {{ $t('consoleAfterSale.preview.offset', { amount: money(deducted) }) }}
+  </p>
   <p v-if="note" class="border-l-2 border-warning pl-3 text-sm font-medium text-highlighted">
     {{ $t(`consoleAfterSale.preview.${note}`, { amount: money(payout) }) }}
   </p>

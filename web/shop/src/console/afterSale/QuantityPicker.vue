@@ -33,7 +33,9 @@ function setAll(isOn: boolean) {
             class="w-20 shrink-0"
             @update:model-value="set(line, $event)"
           />
-          <span class="figures min-w-12 whitespace-nowrap text-muted">{{ $t('consoleAfterSale.picker.of', { n: line.max }) }}</span>
+          <span class="figures min-w-12 whitespace-nowrap text-muted">
+            {{ $t('consoleAfterSale.picker.of', { n: line.max }) }}
+          </span>
         </div>
         <p v-if="quantityOf(line, typed) === null" role="alert" class="mt-1 text-error">
           {{ $t('consoleAfterSale.picker.invalid', { n: line.max }) }}

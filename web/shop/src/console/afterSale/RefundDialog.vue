@@ -23,7 +23,10 @@ const methodOf = useMethodName()
 // Fixed while the dialog is open, so that a retry after a lost response is the same request.
 const kinds = refundKinds(props.order).map((value) => ({ value, label: t(`consoleAfterSale.refund.kinds.${value}`) }))
 const payments = refundablePayments(props.order)
-const options = payments.map((it) => ({ value: it.id, text: `${methodOf(it, props.order.paymentMethod)} · ${money(it.captured)}` }))
+const options = payments.map((it) => ({
+  value: it.id,
+  text: `${methodOf(it, props.order.paymentMethod)} · ${money(it.captured)}`,
+}))
 
 const kind = ref(kinds[0]?.value)
 const paymentId = ref((payments.findLast(({ method }) => method !== 'gift_card') ?? payments[0])?.id ?? '')
@@ -43,7 +46,12 @@ const payment = computed(() => payments.find(({ id }) => id === paymentId.value)
       <ItemRefundForm v-if="kind === 'items'" :order="order" v-on="listeners" />
       <ItemAmountForm v-else-if="kind === 'price'" :order="order" v-on="listeners" />
       <template v-else-if="payment">
-        <SelectField v-if="payments.length > 1" v-model="paymentId" :label="$t('consoleAfterSale.destination.label')" :options="options" />
+        <SelectField
+          v-if="payments.length > 1"
+          v-model="paymentId"
+          :label="$t('consoleAfterSale.destination.label')"
+          :options="options"
+        />
         <PaymentRefundForm :key="payment.id" :payment="payment" :action="paymentRefund" v-on="listeners" />
       </template>
     </template>

@@ -37,7 +37,9 @@ const catalogLanguage = useCatalogLanguage()
       </dl>
       <p v-if="!isZero(preview.tax.amount)">{{ $t('consoleAfterSale.preview.tax', { amount: money(preview.tax) }) }}</p>
       <p v-if="preview.cancelsOrder">{{ $t('consoleAfterSale.preview.cancelsOrder') }}</p>
-      <p v-else-if="preview.cancelledQuantity > 0">{{ $t('consoleAfterSale.preview.cancels', preview.cancelledQuantity) }}</p>
+      <p v-else-if="preview.cancelledQuantity > 0">
+        {{ $t('consoleAfterSale.preview.cancels', preview.cancelledQuantity) }}
+      </p>
       <PayoutNote :order="order" :amount="preview.amount" :offset="preview.offset" :destination="destination" />
     </template>
     <p v-else>{{ $t(`consoleAfterSale.preview.${loading ? 'loading' : 'empty'}`) }}</p>

@@ -12,12 +12,19 @@ const isChosen = ({ itemId }: { itemId: string }) => props.items.some((item) => 
 const parcels = computed(() => {
   // A delivered order's parcels cannot be cancelled.
   const open = hasBalance(props.order) && props.order.status !== 'DELIVERED' ? props.order.fulfillments : []
-  return open.flatMap(({ number, amountToCollect, items }) => (amountToCollect && items.some(isChosen) ? [{ number, amountToCollect }] : []))
+  return open.flatMap(({ number, amountToCollect, items }) =>
+    amountToCollect && items.some(isChosen) ? [{ number, amountToCollect }] : [],
+  )
 })
 </script>
 
 <template>
-  <p v-for="{ number, amountToCollect } in parcels" :key="number" role="alert" class="border-l-2 border-warning pl-3 text-sm text-highlighted">
+  <p
+    v-for="{ number, amountToCollect } in parcels"
+    :key="number"
+    role="alert"
+    class="border-l-2 border-warning pl-3 text-sm text-highlighted"
+  >
     {{ $t('consoleAfterSale.parcels.uncollected', { n: number, amount: money(amountToCollect) }) }}
   </p>
 </template>

@@ -8,5 +8,7 @@ const name = useApiKeyName(() => props.id)
 </script>
 
 <template>
-  <span :title="id">{{ name ? $t('consoleApiKeys.actor', { name }) : $t('consoleApiKeys.unnamedActor', { id: shortId(id) }) }}</span>
+  <span :title="id">
+    {{ name ? $t('consoleApiKeys.actor', { name }) : $t('consoleApiKeys.unnamedActor', { id: shortId(id) }) }}
+  </span>
 </template>

@@ -45,7 +45,9 @@ const columns = computed(() => [
 
 <template>
   <PageHead :title="$t('consoleApiKeys.title')" :text="$t('consoleApiKeys.lead')">
-    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleApiKeys.create.action') }}</UButton>
+    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+      {{ $t('consoleApiKeys.create.action') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error && keys.length === 0" :fault="error" @retry="refresh" />
   <DataTable

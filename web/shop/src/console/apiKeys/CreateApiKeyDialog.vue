@@ -29,12 +29,19 @@ const created = ref<{ secret: string | null } | null>(null)
 const openedAt = Date.now()
 const expiries = computed(() => [
   { value: '', text: t('consoleApiKeys.never') },
-  ...LIFETIMES_DAYS.map((n) => ({ value: new Date(openedAt + n * DAY_MS).toISOString(), text: t('consoleApiKeys.create.inDays', { n }) })),
+  ...LIFETIMES_DAYS.map((n) => ({
+    value: new Date(openedAt + n * DAY_MS).toISOString(),
+    text: t('consoleApiKeys.create.inDays', { n }),
+  })),
 ])
 const exampleWith = (secret: string) => curlExample(location.origin, secret, permissions.value)
 
 async function confirm() {
-  created.value = await run({ name: name.value.trim(), permissions: permissions.value, expiresAt: expiresAt.value || null })
+  created.value = await run({
+    name: name.value.trim(),
+    permissions: permissions.value,
+    expiresAt: expiresAt.value || null,
+  })
   if (created.value) emit('created')
 }
 </script>
@@ -67,7 +74,14 @@ async function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
-    <TextField v-model="name" name="name" :label="$t('consoleApiKeys.name')" :help="$t('consoleApiKeys.create.nameHelp')" maxlength="100" autocomplete="off" />
+    <TextField
+      v-model="name"
+      name="name"
+      :label="$t('consoleApiKeys.name')"
+      :help="$t('consoleApiKeys.create.nameHelp')"
+      maxlength="100"
+      autocomplete="off"
+    />
     <PermissionPicker v-model="permissions" />
     <SelectField v-model="expiresAt" :label="$t('consoleApiKeys.expires')" :options="expiries" large />
   </ActionDialog>

@@ -27,7 +27,9 @@ const steps = computed<Step[]>(() => ['edit', props.app.enabled ? 'disable' : 'e
 const step = ref<Step | null>(null)
 const rotated = ref<{ secret: string | null } | null>(null)
 
-const effects = computed(() => props.app.capabilities.map((name) => `consoleApps.${step.value}.${name}`).filter((key) => te(key)))
+const effects = computed(() =>
+  props.app.capabilities.map((name) => `consoleApps.${step.value}.${name}`).filter((key) => te(key)),
+)
 const progress = computed(() => {
   const { pending, userErrors, fault } = ACTIONS[step.value ?? 'edit']
   return { pending: pending.value, errors: userErrors.value, fault: fault.value }

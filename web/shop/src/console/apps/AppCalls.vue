@@ -33,7 +33,9 @@ const columns = computed(() => [
       :fetching="false"
       :empty="{ title: $t('consoleApps.calls.none'), text: $t('consoleApps.calls.noneText') }"
     >
-      <template #type="{ row }"><code>{{ row.type }}</code></template>
+      <template #type="{ row }">
+        <code>{{ row.type }}</code>
+      </template>
       <template #result="{ row }">
         <span v-if="row.error" lang="en" class="wrap-anywhere whitespace-normal text-error">{{ row.error }}</span>
         <OutcomeTag v-else icon="i-lucide-circle-check" tone="good" :text="$t('consoleApps.calls.ok')" />

@@ -29,7 +29,10 @@ const startsEnabled = ref(!live)
 
 const placed = computed(() => splitErrors(props.errors, ['url']))
 const isUrlInvalid = ref(false)
-watch(() => form.url, () => (isUrlInvalid.value = false))
+watch(
+  () => form.url,
+  () => (isUrlInvalid.value = false),
+)
 watch(placed, ({ atFields }) => (isUrlInvalid.value = atFields.length > 0))
 
 const isFixed = (name: string) => name === 'PAYMENT' && props.app?.capabilities.includes(name)
@@ -37,7 +40,8 @@ const isFixed = (name: string) => name === 'PAYMENT' && props.app?.capabilities.
 function confirm() {
   const url = form.url.trim()
   isUrlInvalid.value = !isEndpointUrl(url)
-  if (!isUrlInvalid.value) emit('save', { ...form, name: form.name.trim(), url, enabled: props.app?.enabled ?? startsEnabled.value })
+  if (!isUrlInvalid.value)
+    emit('save', { ...form, name: form.name.trim(), url, enabled: props.app?.enabled ?? startsEnabled.value })
 }
 </script>
 
@@ -61,17 +65,42 @@ function confirm() {
     <fieldset>
       <legend class="text-sm font-medium text-default">{{ $t('consoleApps.capabilities') }}</legend>
       <label v-for="name in CAPABILITIES" :key="name" class="mt-2 flex items-start gap-2 text-sm">
-        <input v-model="form.capabilities" type="checkbox" :value="name" :disabled="isFixed(name)" class="mt-0.5 size-4 shrink-0 accent-primary" />
+        <input
+          v-model="form.capabilities"
+          type="checkbox"
+          :value="name"
+          :disabled="isFixed(name)"
+          class="mt-0.5 size-4 shrink-0 accent-primary"
+        />
         <span>
           <span class="block text-highlighted">{{ $t(`consoleApps.${name}.name`) }}</span>
-          <span class="text-muted">{{ $t(isFixed(name) ? 'consoleApps.form.fixed' : `consoleApps.${name}.text`) }}</span>
+          <span class="text-muted">
+            {{ $t(isFixed(name) ? 'consoleApps.form.fixed' : `consoleApps.${name}.text`) }}
+          </span>
         </span>
       </label>
     </fieldset>
     <div class="space-y-4 border-t border-default pt-4 empty:hidden">
-      <CheckField v-if="form.capabilities.includes('CHECKOUT_RULES')" v-model="form.allowOnFailure" name="allowOnFailure" :label="$t('consoleApps.form.allowOnFailure')" />
-      <CheckField v-if="form.capabilities.includes('PAYMENT')" v-model="form.testMode" name="testMode" :label="$t('consoleApps.testMode')" :help="$t('consoleApps.form.testModeHelp')" />
-      <CheckField v-if="!app" v-model="startsEnabled" name="enabled" :label="$t('consoleApps.form.enabled')" :help="$t('consoleApps.form.enabledHelp')" />
+      <CheckField
+        v-if="form.capabilities.includes('CHECKOUT_RULES')"
+        v-model="form.allowOnFailure"
+        name="allowOnFailure"
+        :label="$t('consoleApps.form.allowOnFailure')"
+      />
+      <CheckField
+        v-if="form.capabilities.includes('PAYMENT')"
+        v-model="form.testMode"
+        name="testMode"
+        :label="$t('consoleApps.testMode')"
+        :help="$t('consoleApps.form.testModeHelp')"
+      />
+      <CheckField
+        v-if="!app"
+        v-model="startsEnabled"
+        name="enabled"
+        :label="$t('consoleApps.form.enabled')"
+        :help="$t('consoleApps.form.enabledHelp')"
+      />
     </div>
   </ActionDialog>
 </template>

@@ -32,7 +32,11 @@ const notices = computed(() => {
   <div v-if="notices.length > 0" class="max-w-3xl space-y-3">
     <p v-for="name in notices" :key="name" class="border-l-2 border-warning py-1 pl-4 text-sm text-toned">
       {{ $t(`consoleApps.notices.${name}`) }}
-      <RouterLink v-if="name.startsWith('noZones')" :to="{ name: 'console-destinations' }" class="font-medium text-primary underline underline-offset-4">
+      <RouterLink
+        v-if="name.startsWith('noZones')"
+        :to="{ name: 'console-destinations' }"
+        class="font-medium text-primary underline underline-offset-4"
+      >
         {{ $t('consoleApps.notices.addZone') }}
       </RouterLink>
     </p>

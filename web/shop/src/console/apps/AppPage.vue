@@ -15,7 +15,10 @@ const { app, error, refresh } = useApp(() => props.id)
 </script>
 
 <template>
-  <PageHead :title="app?.name ?? $t('consoleApps.app')" :up="{ to: { name: 'console-apps' }, text: $t('consoleApps.title') }">
+  <PageHead
+    :title="app?.name ?? $t('consoleApps.app')"
+    :up="{ to: { name: 'console-apps' }, text: $t('consoleApps.title') }"
+  >
     <template #beside><AppHealth v-if="app" :app="app" class="text-sm" /></template>
     <AppActions v-if="app" :app="app" />
   </PageHead>
@@ -32,7 +35,9 @@ const { app, error, refresh } = useApp(() => props.id)
       </template>
       <template v-if="app.paymentMethod">
         <dt>{{ $t('consoleApps.paymentMethod') }}</dt>
-        <dd class="wrap-anywhere"><code>{{ app.paymentMethod }}</code></dd>
+        <dd class="wrap-anywhere">
+          <code>{{ app.paymentMethod }}</code>
+        </dd>
       </template>
       <dt>{{ $t('consoleApps.created') }}</dt>
       <dd>{{ full(app.createdAt) }}</dd>
@@ -40,6 +45,8 @@ const { app, error, refresh } = useApp(() => props.id)
     <AppCalls :calls="app.calls" />
   </div>
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  <p v-else-if="app === null" class="border-t border-default py-10 text-muted">{{ $t('console.errors.APP_NOT_FOUND') }}</p>
+  <p v-else-if="app === null" class="border-t border-default py-10 text-muted">
+    {{ $t('console.errors.APP_NOT_FOUND') }}
+  </p>
   <USkeleton v-else class="h-64 w-full" />
 </template>

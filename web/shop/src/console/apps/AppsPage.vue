@@ -40,7 +40,12 @@ const columns = computed(() => [
   >
     <template #name="{ row }">
       <div class="wrap-anywhere whitespace-normal">
-        <RouterLink :to="{ name: 'console-app', params: { id: row.id } }" class="font-medium text-primary hover:underline">{{ row.name }}</RouterLink>
+        <RouterLink
+          :to="{ name: 'console-app', params: { id: row.id } }"
+          class="font-medium text-primary hover:underline"
+        >
+          {{ row.name }}
+        </RouterLink>
         <p class="text-toned">{{ capabilitiesOf(row) }}</p>
         <p class="text-xs text-muted">{{ row.url }}</p>
       </div>

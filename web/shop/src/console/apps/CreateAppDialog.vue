@@ -14,6 +14,10 @@ const id = computed(() => payload.value?.app?.id)
 </script>
 
 <template>
-  <AppSecret v-if="id" :secret="payload?.secret ?? null" @close="router.push({ name: 'console-app', params: { id } })" />
+  <AppSecret
+    v-if="id"
+    :secret="payload?.secret ?? null"
+    @close="router.push({ name: 'console-app', params: { id } })"
+  />
   <AppForm v-else :pending="pending" :errors="userErrors" :fault="fault" @save="run" @close="emit('close')" />
 </template>

@@ -28,7 +28,12 @@ const { start, pending, receivedBytes, failureText } = useBookDownload()
         color="neutral"
         variant="outline"
         class="shrink-0"
-        :aria-label="$t('consoleBooks.downloads.action', { file: $t(`consoleBooks.files.${file.id}.title`), type: file.type.toUpperCase() })"
+        :aria-label="
+          $t('consoleBooks.downloads.action', {
+            file: $t(`consoleBooks.files.${file.id}.title`),
+            type: file.type.toUpperCase(),
+          })
+        "
         :loading="pending?.startsWith(pathOf(file)) ?? false"
         :disabled="pending !== null"
         @click="start(file, { from, to })"

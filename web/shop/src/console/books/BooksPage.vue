@@ -27,12 +27,20 @@ const { orders: imported } = useImportedOrders(() => ({ first: 1 }))
   <div v-else class="grid gap-10 xl:grid-cols-2">
     <section>
       <SectionHead :title="$t('consoleBooks.summary.title')">
-        <RouterLink v-if="can('SETTINGS_READ')" :to="{ name: 'console-taxes', query: { tab: 'report', ...period } }" class="text-sm text-primary hover:underline">
+        <RouterLink
+          v-if="can('SETTINGS_READ')"
+          :to="{ name: 'console-taxes', query: { tab: 'report', ...period } }"
+          class="text-sm text-primary hover:underline"
+        >
           {{ $t('consoleTaxes.report.title') }}
         </RouterLink>
       </SectionHead>
       <SalesSummary :from="period.from" :to="period.to" />
-      <RouterLink v-if="imported.length > 0" :to="{ name: 'console-imported-orders', query: { tab: 'sales' } }" class="mt-4 block text-sm text-primary hover:underline">
+      <RouterLink
+        v-if="imported.length > 0"
+        :to="{ name: 'console-imported-orders', query: { tab: 'sales' } }"
+        class="mt-4 block text-sm text-primary hover:underline"
+      >
         {{ $t('consoleImportedOrders.sales.link') }}
       </RouterLink>
     </section>

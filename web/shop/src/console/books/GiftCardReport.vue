@@ -32,7 +32,13 @@ const { data, error, isCurrent, refresh } = usePolledQuery({ query: GiftCardRepo
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="!isCurrent" :count="LINES.length" />
     <div v-else class="space-y-6 text-sm">
-      <SumTable v-for="totals in data?.giftCardReport" :key="totals.opening.currencyCode" :lines="LINES" :amounts="totals" texts="consoleBooks.giftCards.lines">
+      <SumTable
+        v-for="totals in data?.giftCardReport"
+        :key="totals.opening.currencyCode"
+        :lines="LINES"
+        :amounts="totals"
+        texts="consoleBooks.giftCards.lines"
+      >
         {{ $t('consoleBooks.giftCards.caption', { currency: totals.opening.currencyCode }) }}
       </SumTable>
       <p class="text-muted">{{ $t('consoleBooks.giftCards.text') }}</p>

@@ -29,13 +29,23 @@ const { data, error, isCurrent, refresh } = usePolledQuery({ query: SalesSummary
 <template>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="!isCurrent || !data" :count="LINES.length" />
-  <p v-else-if="data.salesSummary.length === 0" class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleBooks.summary.empty') }}</p>
+  <p v-else-if="data.salesSummary.length === 0" class="border-t border-default py-4 text-sm text-muted">
+    {{ $t('consoleBooks.summary.empty') }}
+  </p>
   <div v-else class="space-y-6 text-sm">
     <div v-for="summary in data.salesSummary" :key="summary.total.currencyCode">
       <SumTable :lines="LINES" :amounts="summary" texts="consoleBooks.summary.lines">
-        {{ $t('consoleBooks.summary.orders', { n: number(summary.orders), currency: summary.total.currencyCode }, summary.orders) }}
+        {{
+          $t(
+            'consoleBooks.summary.orders',
+            { n: number(summary.orders), currency: summary.total.currencyCode },
+            summary.orders,
+          )
+        }}
       </SumTable>
-      <p v-if="Number(summary.exchanges.amount) !== 0" class="pt-2 text-muted">{{ $t('consoleBooks.summary.exchanges', { amount: money(summary.exchanges) }) }}</p>
+      <p v-if="Number(summary.exchanges.amount) !== 0" class="pt-2 text-muted">
+        {{ $t('consoleBooks.summary.exchanges', { amount: money(summary.exchanges) }) }}
+      </p>
     </div>
     <p class="text-muted">{{ $t('consoleBooks.summary.text') }}</p>
   </div>

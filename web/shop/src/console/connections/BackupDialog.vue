@@ -76,7 +76,13 @@ function download({ fileName, file }: { fileName: string; file: string }) {
         <template v-if="key">
           <p class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.keepKey') }}</p>
           <p v-if="saved.url" class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.earlierKey') }}</p>
-          <UButton color="neutral" variant="outline" size="lg" :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'" @click="download(key)">
+          <UButton
+            color="neutral"
+            variant="outline"
+            size="lg"
+            :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'"
+            @click="download(key)"
+          >
             {{ $t('consoleConnections.BACKUPS.download') }}
           </UButton>
         </template>
@@ -84,10 +90,19 @@ function download({ fileName, file }: { fileName: string; file: string }) {
         <template v-else>
           <ConnectionField v-model="form.url" name="url" :help="$t('consoleConnections.help.url')" />
           <div class="grid gap-4 sm:grid-cols-2">
-            <ConnectionField v-model="form.endpoint" name="endpoint" inputmode="url" :help="$t('consoleConnections.help.endpoint')" />
+            <ConnectionField
+              v-model="form.endpoint"
+              name="endpoint"
+              inputmode="url"
+              :help="$t('consoleConnections.help.endpoint')"
+            />
             <ConnectionField v-model="form.region" name="region" :help="$t('consoleConnections.help.region')" />
           </div>
-          <ConnectionField v-model="form.accessKeyId" name="accessKeyId" :help="$t('consoleConnections.help.accessKeyId')" />
+          <ConnectionField
+            v-model="form.accessKeyId"
+            name="accessKeyId"
+            :help="$t('consoleConnections.help.accessKeyId')"
+          />
           <ConnectionField v-model="form.secretAccessKey" name="secretAccessKey" secret />
           <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
         </template>

@@ -19,8 +19,14 @@ const provider = providerOf(props.kind, props.setup)
 const { source, unreadable, disconnecting } = props.connections[props.kind]
 const keepsSaved = props.kind !== 'EMAIL' && source === 'CONSOLE' && !unreadable && !disconnecting
 const context = { kind: props.kind, keepsSaved, asksForShopUrl: !props.connections.shopUrl }
-const form = ref({ ...EMPTY_FORM, mode: provider?.isLive ? 'live' : 'sandbox', shopUrl: context.asksForShopUrl && !keepsSaved ? location.origin : '' })
-const backendUrl = computed(() => props.connections.backendUrl ?? props.connections.shopUrl ?? (form.value.shopUrl || location.origin))
+const form = ref({
+  ...EMPTY_FORM,
+  mode: provider?.isLive ? 'live' : 'sandbox',
+  shopUrl: context.asksForShopUrl && !keepsSaved ? location.origin : '',
+})
+const backendUrl = computed(
+  () => props.connections.backendUrl ?? props.connections.shopUrl ?? (form.value.shopUrl || location.origin),
+)
 
 async function submit() {
   if (await save(form.value)) emit('done')
@@ -28,7 +34,14 @@ async function submit() {
 </script>
 
 <template>
-  <UModal open :title="title" :description="$t('consoleConnections.dialog')" :dismissible="!pending" :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }" @update:open="emit('close')">
+  <UModal
+    open
+    :title="title"
+    :description="$t('consoleConnections.dialog')"
+    :dismissible="!pending"
+    :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }"
+    @update:open="emit('close')"
+  >
     <template #body>
       <ConnectionFormFrame
         :state="form"
@@ -46,10 +59,19 @@ async function submit() {
           name="shopUrl"
           inputmode="url"
           :placeholder="keepsSaved ? $t('consoleConnections.keep') : undefined"
-          :help="$t(isLoopback(form.shopUrl) ? 'consoleConnections.help.loopback' : `consoleConnections.${kind}.shopUrl`)"
+          :help="
+            $t(isLoopback(form.shopUrl) ? 'consoleConnections.help.loopback' : `consoleConnections.${kind}.shopUrl`)
+          "
         />
         <EmailFields v-if="kind === 'EMAIL'" v-model:form="form" />
-        <ProviderFields v-else v-model:form="form" :kind="kind" :backend-url="backendUrl" :keeps-saved="keepsSaved" :has-webhook="provider?.hasWebhook ?? false" />
+        <ProviderFields
+          v-else
+          v-model:form="form"
+          :kind="kind"
+          :backend-url="backendUrl"
+          :keeps-saved="keepsSaved"
+          :has-webhook="provider?.hasWebhook ?? false"
+        />
         <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
       </ConnectionFormFrame>
     </template>

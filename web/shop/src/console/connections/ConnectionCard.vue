@@ -29,11 +29,14 @@ const isWorking = computed(() => state.value === 'connected' || state.value === 
 const connectText = computed(() => textOf(isWorking.value ? 'change' : 'connect'))
 
 const notes = computed(() => {
-  if (state.value === 'unreadable' || state.value === 'disconnecting') return [t(`consoleConnections.notes.${state.value}`)]
+  if (state.value === 'unreadable' || state.value === 'disconnecting')
+    return [t(`consoleConnections.notes.${state.value}`)]
   const provider = providerOf(props.kind, props.setup)
   if (!provider) return []
   const applies = { testMode: !provider.isLive, noWebhook: !provider.hasWebhook, noShopUrl: !provider.hasShopUrl }
-  return Object.entries(applies).flatMap(([note, isSo]) => (isSo ? t(`consoleConnections.notes.${note}`, { name: textOf('name') }) : []))
+  return Object.entries(applies).flatMap(([note, isSo]) =>
+    isSo ? t(`consoleConnections.notes.${note}`, { name: textOf('name') }) : [],
+  )
 })
 
 /** Why the connection cannot be changed here. */
@@ -41,12 +44,17 @@ const lock = computed(() => {
   if (!isAdmin.value) return 'staff'
   if (connection.value?.source === 'ENVIRONMENT') return 'environment'
   if (props.connections?.editable === false) return 'off'
-  if (props.kind === 'BACKUPS' && props.connections?.bucket.supported === false && connection.value?.source === 'NONE') return 'separate'
+  if (props.kind === 'BACKUPS' && props.connections?.bucket.supported === false && connection.value?.source === 'NONE')
+    return 'separate'
   return props.setup.callerIsDemo ? 'demo' : null
 })
 const mayChange = computed(() => connection.value !== undefined && !lock.value)
-const hasSavedBucket = computed(() => props.kind === 'BACKUPS' && isWorking.value && connection.value?.source === 'CONSOLE')
-const mayTest = computed(() => (props.kind === 'BACKUPS' ? hasSavedBucket.value : isWorking.value && can('SETTINGS_WRITE')))
+const hasSavedBucket = computed(
+  () => props.kind === 'BACKUPS' && isWorking.value && connection.value?.source === 'CONSOLE',
+)
+const mayTest = computed(() =>
+  props.kind === 'BACKUPS' ? hasSavedBucket.value : isWorking.value && can('SETTINGS_WRITE'),
+)
 
 const dialog = ref<'connect' | 'key' | 'disconnect' | null>(null)
 
@@ -66,7 +74,9 @@ function finish(text: 'connected' | 'disconnected') {
       </div>
       <p class="mt-1 text-muted">
         {{ textOf('text') }}
-        <template v-if="connection?.savedAt && isWorking">{{ $t('consoleConnections.savedAt', { time: dateTime(connection.savedAt) }) }}</template>
+        <template v-if="connection?.savedAt && isWorking">
+          {{ $t('consoleConnections.savedAt', { time: dateTime(connection.savedAt) }) }}
+        </template>
       </p>
     </div>
     <BackupNote v-if="kind === 'BACKUPS' && isWorking && can('SYSTEM_READ')" />
@@ -80,13 +90,25 @@ function finish(text: 'connected' | 'disconnected') {
         {{ isWorking ? $t('consoleConnections.change') : connectText }}
       </UButton>
       <ConnectionTest v-if="mayTest" :key="connection?.savedAt ?? ''" :kind="kind" />
-      <UButton v-if="mayChange && hasSavedBucket" color="neutral" variant="outline" @click="dialog = 'key'">{{ textOf('replaceKey') }}</UButton>
-      <UButton v-if="mayChange && connection?.source === 'CONSOLE' && !connection.disconnecting" color="neutral" variant="ghost" @click="dialog = 'disconnect'">
+      <UButton v-if="mayChange && hasSavedBucket" color="neutral" variant="outline" @click="dialog = 'key'">
+        {{ textOf('replaceKey') }}
+      </UButton>
+      <UButton
+        v-if="mayChange && connection?.source === 'CONSOLE' && !connection.disconnecting"
+        color="neutral"
+        variant="ghost"
+        @click="dialog = 'disconnect'"
+      >
         {{ $t('consoleConnections.disconnect') }}
       </UButton>
     </div>
 
-    <DisconnectDialog v-if="dialog === 'disconnect'" :kind="kind" @done="finish('disconnected')" @close="dialog = null" />
+    <DisconnectDialog
+      v-if="dialog === 'disconnect'"
+      :kind="kind"
+      @done="finish('disconnected')"
+      @close="dialog = null"
+    />
     <template v-else-if="dialog && connections">
       <BackupDialog
         v-if="kind === 'BACKUPS'"
@@ -96,7 +118,15 @@ function finish(text: 'connected' | 'disconnected') {
         @done="finish('connected')"
         @close="dialog = null"
       />
-      <ConnectDialog v-else :kind="kind" :title="connectText" :setup="setup" :connections="connections" @done="finish('connected')" @close="dialog = null" />
+      <ConnectDialog
+        v-else
+        :kind="kind"
+        :title="connectText"
+        :setup="setup"
+        :connections="connections"
+        @done="finish('connected')"
+        @close="dialog = null"
+      />
     </template>
   </section>
 </template>

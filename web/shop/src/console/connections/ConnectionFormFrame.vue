@@ -22,12 +22,17 @@ const { t } = useI18n()
 const rules = () =>
   Object.entries(props.validity)
     .filter(([, isValid]) => !isValid)
-    .map(([name]) => ({ name, message: t(name === 'password' ? 'consoleConnections.noPassword' : `consoleConnections.errors.${name}`) }))
+    .map(([name]) => ({
+      name,
+      message: t(name === 'password' ? 'consoleConnections.noPassword' : `consoleConnections.errors.${name}`),
+    }))
 
 // Read once, so that typing does not bring back the server's errors.
 const names = Object.keys(props.validity)
 const isAtField = ({ field }: UserError) => names.includes(field?.at(-1) ?? '')
-const atFields = computed(() => props.errors.filter(isAtField).map((error) => ({ ...error, field: error.field?.slice(-1) ?? null })))
+const atFields = computed(() =>
+  props.errors.filter(isAtField).map((error) => ({ ...error, field: error.field?.slice(-1) ?? null })),
+)
 const general = computed(() => props.errors.filter((error) => !isAtField(error)))
 const reason = computed(() => general.value.find(({ code }) => code.endsWith('_CONNECTION_FAILED'))?.message)
 </script>
@@ -37,10 +42,14 @@ const reason = computed(() => general.value.find(({ code }) => code.endsWith('_C
     <slot />
     <div v-if="general.length > 0 || fault">
       <ActionErrors domain="console" :errors="general" :fault="fault" />
-      <p v-if="reason" lang="en" class="border-l-2 border-error pb-1 pl-4 text-sm wrap-anywhere text-toned">{{ reason }}</p>
+      <p v-if="reason" lang="en" class="border-l-2 border-error pb-1 pl-4 text-sm wrap-anywhere text-toned">
+        {{ reason }}
+      </p>
     </div>
     <div class="flex justify-end gap-2">
-      <UButton color="neutral" variant="ghost" :disabled="pending" @click="emit('cancel')">{{ $t('console.cancel') }}</UButton>
+      <UButton color="neutral" variant="ghost" :disabled="pending" @click="emit('cancel')">
+        {{ $t('console.cancel') }}
+      </UButton>
       <UButton type="submit" :loading="pending" :disabled="disabled">{{ confirm }}</UButton>
     </div>
   </FieldForm>

@@ -11,10 +11,17 @@ const { run, result, userErrors, fault, pending } = useConnectionTest(props.kind
 </script>
 
 <template>
-  <UButton color="neutral" variant="outline" :loading="pending" @click="run()">{{ $t(`consoleConnections.${kind}.test`) }}</UButton>
-  <p role="status" class="text-sm wrap-anywhere" :class="[result ? 'order-last w-full' : 'sr-only', result?.failure ? 'text-error' : 'text-success']">
+  <UButton color="neutral" variant="outline" :loading="pending" @click="run()">
+    {{ $t(`consoleConnections.${kind}.test`) }}
+  </UButton>
+  <p
+    role="status"
+    class="text-sm wrap-anywhere"
+    :class="[result ? 'order-last w-full' : 'sr-only', result?.failure ? 'text-error' : 'text-success']"
+  >
     <template v-if="result?.failure">
-      {{ $t('consoleConnections.testFailed') }} <span lang="en">{{ result.failure }}</span>
+      {{ $t('consoleConnections.testFailed') }}
+      <span lang="en">{{ result.failure }}</span>
     </template>
     <template v-else-if="result">{{ $t(`consoleConnections.${kind}.tested`, { email: user?.email }) }}</template>
   </p>

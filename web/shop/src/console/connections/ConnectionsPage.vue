@@ -22,7 +22,14 @@ const { connections, error: connectionsError, refresh: refreshConnections } = us
     <OwnAdminNotice v-if="setup.callerIsDemo" :needs-own-admin="setup.needsOwnAdmin" />
     <section v-for="(kinds, step) in KINDS_BY_STEP" :key="step" class="space-y-3">
       <SectionHead :title="$t(`consoleSetup.steps.${step}.title`)" />
-      <ConnectionCard v-for="kind in kinds" :key="kind" :kind="kind" :setup="setup" :connections="connections" @changed="refreshConnections" />
+      <ConnectionCard
+        v-for="kind in kinds"
+        :key="kind"
+        :kind="kind"
+        :setup="setup"
+        :connections="connections"
+        @changed="refreshConnections"
+      />
     </section>
   </div>
 </template>

@@ -8,14 +8,26 @@ import type { ConnectionForm } from './connectionForm'
 
 const form = defineModel<ConnectionForm>('form', { required: true })
 const { t } = useI18n()
-const securities = computed(() => Object.keys(MAIL_PORTS).map((value) => ({ value, text: t(`consoleConnections.securities.${value}`) })))
+const securities = computed(() =>
+  Object.keys(MAIL_PORTS).map((value) => ({ value, text: t(`consoleConnections.securities.${value}`) })),
+)
 </script>
 
 <template>
   <ConnectionField v-model="form.host" name="host" inputmode="url" :help="$t('consoleConnections.help.host')" />
   <div class="grid grid-cols-2 gap-4">
-    <SelectField v-model="form.security" :label="$t('consoleConnections.fields.security')" :options="securities" large />
-    <ConnectionField v-model="form.port" name="port" inputmode="numeric" :placeholder="String(MAIL_PORTS[form.security])" />
+    <SelectField
+      v-model="form.security"
+      :label="$t('consoleConnections.fields.security')"
+      :options="securities"
+      large
+    />
+    <ConnectionField
+      v-model="form.port"
+      name="port"
+      inputmode="numeric"
+      :placeholder="String(MAIL_PORTS[form.security])"
+    />
   </div>
   <p v-if="form.security === 'NONE'" class="text-sm text-warning">{{ $t('consoleConnections.help.unencrypted') }}</p>
   <div class="grid gap-4 sm:grid-cols-2">

@@ -33,7 +33,14 @@ async function confirm(accountId: string) {
     <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
     <template v-else-if="groupId !== undefined">
       <p class="text-sm wrap-anywhere">{{ nameOf(groupId) ?? $t('console.none') }}</p>
-      <UButton v-if="can('CUSTOMERS_WRITE')" color="neutral" variant="outline" size="sm" class="mt-3" @click="chosen = groupId">
+      <UButton
+        v-if="can('CUSTOMERS_WRITE')"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        class="mt-3"
+        @click="chosen = groupId"
+      >
         {{ $t('consoleCustomerGroups.change') }}
       </UButton>
       <ActionDialog
@@ -48,7 +55,12 @@ async function confirm(accountId: string) {
         @update:open="chosen = undefined"
         @confirm="confirm(accountId)"
       >
-        <SelectField v-model="chosen" :label="$t('consoleCustomerGroups.group')" :options="[{ value: '', text: $t('console.none') }, ...options]" large />
+        <SelectField
+          v-model="chosen"
+          :label="$t('consoleCustomerGroups.group')"
+          :options="[{ value: '', text: $t('console.none') }, ...options]"
+          large
+        />
       </ActionDialog>
     </template>
   </section>

@@ -54,8 +54,12 @@ async function remove({ id }: CustomerGroup) {
 
 <template>
   <PageHead :title="$t('consoleCustomerGroups.title')" :text="$t('consoleCustomerGroups.lead')">
-    <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">{{ $t('consolePriceLists.title') }}</UButton>
-    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">{{ $t('consoleCustomerGroups.new') }}</UButton>
+    <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">
+      {{ $t('consolePriceLists.title') }}
+    </UButton>
+    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">
+      {{ $t('consoleCustomerGroups.new') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <DataTable
@@ -68,14 +72,28 @@ async function remove({ id }: CustomerGroup) {
     :empty="{ title: $t('consoleCustomerGroups.empty.title'), text: $t('consoleCustomerGroups.empty.text') }"
   >
     <template #name="{ row }">
-      <RouterLink :to="withChanges({ group: row.id })" class="font-medium wrap-anywhere text-primary hover:underline" aria-current-value="false">{{ row.name }}</RouterLink>
+      <RouterLink
+        :to="withChanges({ group: row.id })"
+        class="font-medium wrap-anywhere text-primary hover:underline"
+        aria-current-value="false"
+      >
+        {{ row.name }}
+      </RouterLink>
       <p v-if="row.showNetPrices" class="text-muted">{{ $t('consoleCustomerGroups.seesNetPrices') }}</p>
     </template>
     <template #members="{ row }">{{ number(row.memberCount) }}</template>
     <template #actions="{ row }">
       <div v-if="can('CUSTOMERS_WRITE')" class="flex">
-        <IconButton icon="i-lucide-pencil" :label="$t('consoleCustomerGroups.editOf', { name: row.name })" @click="editing = row" />
-        <IconButton icon="i-lucide-trash-2" :label="$t('consoleCustomerGroups.deleteOf', { name: row.name })" @click="askToDelete(row)" />
+        <IconButton
+          icon="i-lucide-pencil"
+          :label="$t('consoleCustomerGroups.editOf', { name: row.name })"
+          @click="editing = row"
+        />
+        <IconButton
+          icon="i-lucide-trash-2"
+          :label="$t('consoleCustomerGroups.deleteOf', { name: row.name })"
+          @click="askToDelete(row)"
+        />
       </div>
     </template>
   </DataTable>

@@ -42,7 +42,17 @@ async function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
-    <TextField v-model="form.name" name="groupName" :label="$t('consoleCustomerGroups.name')" maxlength="100" autocomplete="off" />
-    <UCheckbox v-model="form.showNetPrices" :label="$t('consoleCustomerGroups.showNetPrices')" :description="$t('consoleCustomerGroups.showNetPricesHelp')" />
+    <TextField
+      v-model="form.name"
+      name="groupName"
+      :label="$t('consoleCustomerGroups.name')"
+      maxlength="100"
+      autocomplete="off"
+    />
+    <UCheckbox
+      v-model="form.showNetPrices"
+      :label="$t('consoleCustomerGroups.showNetPrices')"
+      :description="$t('consoleCustomerGroups.showNetPricesHelp')"
+    />
   </ActionDialog>
 </template>

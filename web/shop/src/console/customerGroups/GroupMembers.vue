@@ -27,11 +27,21 @@ const page = computed(() => (isCurrent.value ? data.value?.customerGroupMembers 
     <template v-else>
       <ul class="text-sm md:columns-2">
         <li v-for="{ node } in page.edges" :key="node.accountId" class="py-1.5 wrap-anywhere">
-          <RouterLink v-if="node.email" :to="{ name: 'console-customer', params: { id: node.accountId } }" class="text-primary hover:underline">{{ node.email }}</RouterLink>
+          <RouterLink
+            v-if="node.email"
+            :to="{ name: 'console-customer', params: { id: node.accountId } }"
+            class="text-primary hover:underline"
+          >
+            {{ node.email }}
+          </RouterLink>
           <span v-else class="text-muted">{{ $t('consoleCustomerGroups.closed') }}</span>
         </li>
       </ul>
-      <PageTurner :after="filters.after" :next="page.pageInfo.hasNextPage ? page.pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+      <PageTurner
+        :after="filters.after"
+        :next="page.pageInfo.hasNextPage ? page.pageInfo.endCursor : null"
+        :page-at="(after) => withChanges({ after })"
+      />
     </template>
   </section>
 </template>

@@ -33,7 +33,8 @@ async function store(addresses: AddressForm[]) {
   try {
     // The mutation replaces the whole list.
     const { customer } = await read(CustomerQuery, { id })
-    if (customer && JSON.stringify(customer.savedAddresses.map(toForm)) !== opened) userErrors.value = [CHANGED_ELSEWHERE]
+    if (customer && JSON.stringify(customer.savedAddresses.map(toForm)) !== opened)
+      userErrors.value = [CHANGED_ELSEWHERE]
     else if (await run({ id, addresses: addresses.map(toInput) })) emit('close')
   } catch (error) {
     fault.value = error as CombinedError
@@ -59,7 +60,9 @@ function save() {
         <UCheckbox v-if="at > 0" v-model="movesFirst" :label="$t('consoleCustomers.address.prefer')" />
         <ActionErrors :errors="errors.general" :fault="fault" domain="console" />
         <div class="flex flex-wrap justify-end gap-2">
-          <UButton v-if="saved[at]" color="error" variant="ghost" class="mr-auto" @click="store(others)">{{ $t('consoleCustomers.address.remove') }}</UButton>
+          <UButton v-if="saved[at]" color="error" variant="ghost" class="mr-auto" @click="store(others)">
+            {{ $t('consoleCustomers.address.remove') }}
+          </UButton>
           <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
           <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
         </div>

@@ -34,8 +34,12 @@ const dialog = ref<'email' | 'role' | null>(null)
       <dd>{{ $t(account.emailVerified ? 'console.yes' : 'console.no') }}</dd>
     </DetailList>
     <div v-if="isAdmin" class="mt-3 flex flex-wrap gap-2">
-      <UButton color="neutral" variant="outline" size="sm" @click="dialog = 'role'">{{ $t('consoleCustomers.change.action') }}</UButton>
-      <UButton v-if="isStaff" color="neutral" variant="outline" size="sm" @click="dialog = 'email'">{{ $t('consoleCustomers.correct.action') }}</UButton>
+      <UButton color="neutral" variant="outline" size="sm" @click="dialog = 'role'">
+        {{ $t('consoleCustomers.change.action') }}
+      </UButton>
+      <UButton v-if="isStaff" color="neutral" variant="outline" size="sm" @click="dialog = 'email'">
+        {{ $t('consoleCustomers.correct.action') }}
+      </UButton>
     </div>
     <EmailDialog v-if="dialog === 'email'" :account="account" @saved="$emit('emailChanged')" @close="dialog = null" />
     <RoleDialog v-if="dialog === 'role'" :account="account" @close="dialog = null" />

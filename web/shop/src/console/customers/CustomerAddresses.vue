@@ -13,7 +13,9 @@ const MAX_SAVED = 20
 
 const { can } = useSession()
 const saved = computed(() => props.customer.savedAddresses)
-const ofOrders = computed(() => props.customer.addresses.filter((one) => !saved.value.some((other) => isSameAddress(toForm(one), toForm(other)))))
+const ofOrders = computed(() =>
+  props.customer.addresses.filter((one) => !saved.value.some((other) => isSameAddress(toForm(one), toForm(other)))),
+)
 const editing = ref<number | null>(null)
 </script>
 
@@ -24,9 +26,17 @@ const editing = ref<number | null>(null)
     <div v-for="(address, at) in [...saved, ...ofOrders]" :key="at" class="mb-3">
       <AddressLines :address="address" />
       <p v-if="at >= saved.length" class="text-muted">{{ $t('consoleCustomers.address.ofOrder') }}</p>
-      <UButton v-else-if="can('CUSTOMERS_WRITE')" variant="link" class="px-0" @click="editing = at">{{ $t('consoleCustomers.address.edit') }}</UButton>
+      <UButton v-else-if="can('CUSTOMERS_WRITE')" variant="link" class="px-0" @click="editing = at">
+        {{ $t('consoleCustomers.address.edit') }}
+      </UButton>
     </div>
-    <UButton v-if="can('CUSTOMERS_WRITE') && saved.length < MAX_SAVED" color="neutral" variant="outline" size="sm" @click="editing = saved.length">
+    <UButton
+      v-if="can('CUSTOMERS_WRITE') && saved.length < MAX_SAVED"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="editing = saved.length"
+    >
       {{ $t('consoleCustomers.address.add') }}
     </UButton>
     <AddressDialog v-if="editing !== null" :customer="customer" :at="editing" @close="editing = null" />

@@ -23,7 +23,9 @@ const changes = computed(() => changesOf(before, form))
 async function confirm() {
   const { customer } = props
   if (customer && Object.keys(changes.value).length === 0) return emit('close')
-  const saved = await (customer ? update.run({ id: customer.id, ...changes.value }) : creation.run({ email: '', ...changes.value }))
+  const saved = await (customer
+    ? update.run({ id: customer.id, ...changes.value })
+    : creation.run({ email: '', ...changes.value }))
   if (!saved?.customer) return
   emit('saved', saved.customer.id)
   emit('close')
@@ -43,11 +45,22 @@ async function confirm() {
     @confirm="confirm"
   >
     <TextField v-model="form.name" name="name" :label="$t('consoleCustomers.name')" maxlength="200" />
-    <TextField v-if="!isStaff" v-model="form.email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocapitalize="off" />
-    <p v-if="customer && changes.email" role="alert" class="text-sm text-warning">{{ $t('consoleCustomers.emailWarning') }}</p>
+    <TextField
+      v-if="!isStaff"
+      v-model="form.email"
+      name="email"
+      :label="$t('consoleCustomers.email')"
+      inputmode="email"
+      autocapitalize="off"
+    />
+    <p v-if="customer && changes.email" role="alert" class="text-sm text-warning">
+      {{ $t('consoleCustomers.emailWarning') }}
+    </p>
     <TextField v-model="form.phone" name="phone" :label="$t('consoleCustomers.phone')" type="tel" maxlength="40" />
     <TagsField v-model="form.tags" />
-    <UFormField :label="$t('consoleCustomers.note')"><UTextarea v-model="form.note" maxlength="5000" class="w-full" /></UFormField>
+    <UFormField :label="$t('consoleCustomers.note')">
+      <UTextarea v-model="form.note" maxlength="5000" class="w-full" />
+    </UFormField>
     <UCheckbox v-model="form.newsletterConsent" :label="$t('consoleCustomers.consent')" />
     <ActionErrors domain="consoleCustomers" :errors="userErrors.filter(({ code }) => code === 'VALIDATION_FAILED')" />
   </ActionDialog>

@@ -10,7 +10,10 @@ import { useCustomerOrders } from './useCustomers'
 
 const props = defineProps<{ id: string; hasImported: boolean }>()
 const { filters, withChanges } = useFilters()
-const { orders, pageInfo, error, fetching, retry } = useCustomerOrders(() => ({ id: props.id, after: filters.value.after || null }))
+const { orders, pageInfo, error, fetching, retry } = useCustomerOrders(() => ({
+  id: props.id,
+  after: filters.value.after || null,
+}))
 const imported = useImportedOrders(() => (props.hasImported ? { first: 15, customerId: props.id } : null))
 </script>
 
@@ -19,7 +22,11 @@ const imported = useImportedOrders(() => (props.hasImported ? { first: 15, custo
     <SectionHead :title="$t('console.orders')" />
     <FaultNotice v-if="error && orders.length === 0" :fault="error" @retry="retry" />
     <OrderTable v-else :orders="orders" :fetching="fetching" :empty-text="$t('consoleCustomers.noOrders')" />
-    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    <PageTurner
+      :after="filters.after"
+      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+      :page-at="(after) => withChanges({ after })"
+    />
   </section>
   <ImportedMatches :list="imported" />
 </template>

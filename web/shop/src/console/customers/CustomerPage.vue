@@ -37,17 +37,32 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
 </script>
 
 <template>
-  <PageHead :title="name || $t('consoleCustomers.customer')" :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }">
-    <UButton v-if="customer && can('CUSTOMERS_WRITE')" color="neutral" variant="outline" icon="i-lucide-pencil" @click="isEditing = true">
+  <PageHead
+    :title="name || $t('consoleCustomers.customer')"
+    :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }"
+  >
+    <UButton
+      v-if="customer && can('CUSTOMERS_WRITE')"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-pencil"
+      @click="isEditing = true"
+    >
       {{ $t('consoleCustomers.edit') }}
     </UButton>
-    <UButton v-if="customer && can('ORDERS_WRITE')" :to="{ name: 'console-draft-new', query: { customer: customer.id } }" icon="i-lucide-plus">
+    <UButton
+      v-if="customer && can('ORDERS_WRITE')"
+      :to="{ name: 'console-draft-new', query: { customer: customer.id } }"
+      icon="i-lucide-plus"
+    >
       {{ $t('consoleDrafts.create') }}
     </UButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" class="mb-8" @retry="retry" />
   <div v-if="customer" class="space-y-8">
-    <dl class="grid grid-cols-2 gap-4 border-y border-default py-4 md:grid-cols-4 [&_dd]:text-lg [&_dd]:font-semibold [&_dt]:text-sm [&_dt]:text-muted">
+    <dl
+      class="grid grid-cols-2 gap-4 border-y border-default py-4 md:grid-cols-4 [&_dd]:text-lg [&_dd]:font-semibold [&_dt]:text-sm [&_dt]:text-muted"
+    >
       <div>
         <dt>{{ $t('consoleCustomers.spentNet') }}</dt>
         <dd><SpentText :sums="customer.totalSpent" /></dd>
@@ -72,23 +87,37 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
           <SectionHead :title="$t('consoleCustomers.note')" />
           <p class="max-w-prose text-sm wrap-anywhere whitespace-pre-line">{{ customer.note }}</p>
         </section>
-        <CustomerOrders v-if="can('ORDERS_READ')" :id="customer.id" :key="customer.email" :has-imported="Boolean(customer.lastImportedOrder)" />
+        <CustomerOrders
+          v-if="can('ORDERS_READ')"
+          :id="customer.id"
+          :key="customer.email"
+          :has-imported="Boolean(customer.lastImportedOrder)"
+        />
       </div>
       <div class="space-y-8">
         <section>
           <SectionHead :title="$t('consoleCustomers.contact')" />
           <p class="mb-3 text-sm wrap-anywhere text-primary *:block *:py-0.5 *:hover:underline">
-            <a v-if="customer.email" :href="`mailto:${encodeURIComponent(customer.email).replace('%40', '@')}`">{{ customer.email }}</a>
+            <a v-if="customer.email" :href="`mailto:${encodeURIComponent(customer.email).replace('%40', '@')}`">
+              {{ customer.email }}
+            </a>
             <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
           </p>
           <DetailList class="wrap-anywhere">
             <dt>{{ $t('consoleCustomers.filters.newsletter.label') }}</dt>
-            <dd v-if="customer.newsletterConsentAt">{{ $t('consoleCustomers.agreed', { at: date(customer.newsletterConsentAt) }) }}</dd>
+            <dd v-if="customer.newsletterConsentAt">
+              {{ $t('consoleCustomers.agreed', { at: date(customer.newsletterConsentAt) }) }}
+            </dd>
             <dd v-else>{{ $t('consoleCustomers.filters.newsletter.no') }}</dd>
             <dt>{{ $t('console.tags.label') }}</dt>
             <dd v-if="customer.tags.length === 0">{{ $t('console.none') }}</dd>
             <dd v-else class="flex flex-wrap gap-1">
-              <RouterLink v-for="tag in customer.tags" :key="tag" :to="{ name: 'console-customers', query: { tag } }" class="rounded bg-elevated px-2 py-0.5">
+              <RouterLink
+                v-for="tag in customer.tags"
+                :key="tag"
+                :to="{ name: 'console-customers', query: { tag } }"
+                class="rounded bg-elevated px-2 py-0.5"
+              >
                 {{ tag }}
               </RouterLink>
             </dd>
@@ -101,9 +130,17 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
         <CustomerPrivacy :customer="customer" />
       </div>
     </div>
-    <CustomerDialog v-if="isEditing" :customer="customer" :is-staff="Boolean(account?.permissions.length)" @saved="show" @close="isEditing = false" />
+    <CustomerDialog
+      v-if="isEditing"
+      :customer="customer"
+      :is-staff="Boolean(account?.permissions.length)"
+      @saved="show"
+      @close="isEditing = false"
+    />
   </div>
   <USkeleton v-else-if="fetching" class="h-64 w-full" />
   <div v-else-if="account" class="max-w-md space-y-8"><CustomerAccount :account="account" /></div>
-  <p v-else-if="!error" class="border-t border-default py-10 text-muted">{{ $t('console.errors.CUSTOMER_NOT_FOUND') }}</p>
+  <p v-else-if="!error" class="border-t border-default py-10 text-muted">
+    {{ $t('console.errors.CUSTOMER_NOT_FOUND') }}
+  </p>
 </template>

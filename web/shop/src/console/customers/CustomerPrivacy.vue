@@ -47,8 +47,12 @@ async function erase() {
   <section v-if="can('ORDERS_READ') || can('CUSTOMERS_WRITE')">
     <SectionHead :title="$t('consoleCustomers.data')" />
     <div class="flex flex-wrap gap-2">
-      <UButton v-if="can('ORDERS_READ')" color="neutral" variant="outline" size="sm" loading-auto @click="download">{{ $t('consoleCustomers.download') }}</UButton>
-      <UButton v-if="can('CUSTOMERS_WRITE')" color="error" variant="outline" size="sm" @click="isErasing = true">{{ $t('consoleCustomers.erase.action') }}</UButton>
+      <UButton v-if="can('ORDERS_READ')" color="neutral" variant="outline" size="sm" loading-auto @click="download">
+        {{ $t('consoleCustomers.download') }}
+      </UButton>
+      <UButton v-if="can('CUSTOMERS_WRITE')" color="error" variant="outline" size="sm" @click="isErasing = true">
+        {{ $t('consoleCustomers.erase.action') }}
+      </UButton>
     </div>
     <ActionErrors :errors="[]" :fault="downloadFault" domain="console" class="mt-3" />
     <ActionDialog

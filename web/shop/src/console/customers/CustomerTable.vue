@@ -14,7 +14,8 @@ const { t, locale } = useI18n()
 const countries = computed(() => new Intl.DisplayNames(locale.value, { type: 'region' }))
 // An imported address may have no country, or its name.
 const countryOf = (code: string) => (/^[a-z]{2}$/i.test(code) ? countries.value.of(code) : code)
-const placeOf = ({ addresses: [address] }: Customer) => address && [address.city, countryOf(address.countryCode)].filter(Boolean).join(', ')
+const placeOf = ({ addresses: [address] }: Customer) =>
+  address && [address.city, countryOf(address.countryCode)].filter(Boolean).join(', ')
 const columns = computed(() => [
   { id: 'name', header: t('consoleCustomers.customer'), class: 'whitespace-normal wrap-anywhere' },
   { id: 'place', header: t('consoleCustomers.place'), class: 'whitespace-normal max-md:hidden' },
@@ -35,13 +36,17 @@ const columns = computed(() => [
   >
     <template #name="{ row }">
       <RouterLink :to="{ name: 'console-customer', params: { id: row.id } }" class="group after:absolute after:inset-0">
-        <span class="block font-medium text-highlighted group-hover:underline">{{ row.name || row.email || row.phone || '–' }}</span>
+        <span class="block font-medium text-highlighted group-hover:underline">
+          {{ row.name || row.email || row.phone || '–' }}
+        </span>
         <span v-if="row.name" class="block text-muted">{{ row.email }}</span>
       </RouterLink>
     </template>
     <template #place="{ row }">{{ placeOf(row) }}</template>
     <template #orders="{ row }">{{ row.orderCount }}</template>
     <template #spent="{ row }"><SpentText :sums="row.totalSpent" /></template>
-    <template #last="{ row }"><TimeText v-if="lastOrderAt(row)" :at="lastOrderAt(row) ?? ''" class="text-muted" /></template>
+    <template #last="{ row }">
+      <TimeText v-if="lastOrderAt(row)" :at="lastOrderAt(row) ?? ''" class="text-muted" />
+    </template>
   </DataTable>
 </template>

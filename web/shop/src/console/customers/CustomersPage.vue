@@ -42,22 +42,41 @@ const filter = computed(() => ({
   hasAccount: flagOf(filters.value.account),
 }))
 const isFiltered = computed(() => Object.values(filter.value).some((value) => value !== null))
-const { customers, pageInfo, error, fetching, retry } = useCustomers(() => ({ ...filter.value, first: PER_PAGE, after: filters.value.after || null }))
+const { customers, pageInfo, error, fetching, retry } = useCustomers(() => ({
+  ...filter.value,
+  first: PER_PAGE,
+  after: filters.value.after || null,
+}))
 
 const optionsOf = (name: keyof typeof CHOICES) =>
   ['', ...CHOICES[name]].map((value) => ({ value, text: t(`consoleCustomers.filters.${name}.${value || 'all'}`) }))
-const exportPage = async (after: string | null) => (await read(CustomersQuery, { ...filter.value, first: PER_EXPORT_PAGE, after })).customers
+const exportPage = async (after: string | null) =>
+  (await read(CustomersQuery, { ...filter.value, first: PER_EXPORT_PAGE, after })).customers
 const rowsOf = (customer: Customer) => [csvRow(customer, shop.value.currency, region.value)]
 const isCreating = ref(false)
 </script>
 
 <template>
   <PageHead :title="$t('console.customers')">
-    <ExportButton v-if="customers.length > 0" :key="JSON.stringify(filter)" file-name="customers.csv" :columns="CSV_COLUMNS" :page-at="exportPage" :rows-of="rowsOf" />
-    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleCustomers.add') }}</UButton>
+    <ExportButton
+      v-if="customers.length > 0"
+      :key="JSON.stringify(filter)"
+      file-name="customers.csv"
+      :columns="CSV_COLUMNS"
+      :page-at="exportPage"
+      :rows-of="rowsOf"
+    />
+    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+      {{ $t('consoleCustomers.add') }}
+    </UButton>
   </PageHead>
   <div class="mb-5 grid grid-cols-2 gap-2 md:flex md:flex-wrap">
-    <SearchBox :model-value="filters.q" :label="$t('consoleCustomers.search')" class="col-span-2 grow" @update:model-value="retype({ q: $event })" />
+    <SearchBox
+      :model-value="filters.q"
+      :label="$t('consoleCustomers.search')"
+      class="col-span-2 grow"
+      @update:model-value="retype({ q: $event })"
+    />
     <SelectField
       v-for="(_, name) in CHOICES"
       :key="name"
@@ -67,16 +86,29 @@ const isCreating = ref(false)
       label-hidden
       @update:model-value="change({ [name]: $event })"
     />
-    <SearchBox :model-value="filters.tag" :label="$t('consoleCustomers.filters.tag')" class="md:w-36" @update:model-value="retype({ tag: $event })" />
+    <SearchBox
+      :model-value="filters.tag"
+      :label="$t('consoleCustomers.filters.tag')"
+      class="md:w-36"
+      @update:model-value="retype({ tag: $event })"
+    />
   </div>
   <FaultNotice v-if="error && customers.length === 0" :fault="error" @retry="retry" />
   <template v-else>
-    <CustomerTable :customers="customers" :fetching="fetching" :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')" />
+    <CustomerTable
+      :customers="customers"
+      :fetching="fetching"
+      :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')"
+    />
     <PageTurner
       :after="filters.after"
       :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
       :page-at="(after) => withChanges({ after })"
     />
   </template>
-  <CustomerDialog v-if="isCreating" @saved="router.push({ name: 'console-customer', params: { id: $event } })" @close="isCreating = false" />
+  <CustomerDialog
+    v-if="isCreating"
+    @saved="router.push({ name: 'console-customer', params: { id: $event } })"
+    @close="isCreating = false"
+  />
 </template>

@@ -40,7 +40,13 @@ async function confirm() {
     @confirm="confirm"
   >
     <!-- Not type="email": browsers refuse pasted and international addresses that the server accepts. -->
-    <TextField v-model="email" name="email" :label="$t('consoleCustomers.email')" inputmode="email" autocomplete="off" />
+    <TextField
+      v-model="email"
+      name="email"
+      :label="$t('consoleCustomers.email')"
+      inputmode="email"
+      autocomplete="off"
+    />
     <TextField
       v-model="password"
       name="currentPassword"

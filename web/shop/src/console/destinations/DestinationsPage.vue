@@ -34,7 +34,9 @@ const rows = computed(() => zonesOf(data.value?.destinations ?? []))
 function methodsOf({ countries }: Zone) {
   const keys = countries.map(keyOf)
   const distinct = new Map(data.value?.shippingMethods.map((method) => [method.id, method]))
-  return [...distinct.values()].filter(({ countryCode, price }) => keys.includes(keyOf({ countryCode, shipping: price })))
+  return [...distinct.values()].filter(({ countryCode, price }) =>
+    keys.includes(keyOf({ countryCode, shipping: price })),
+  )
 }
 
 function taxText({ countries }: Zone) {
@@ -47,13 +49,18 @@ function taxText({ countries }: Zone) {
 }
 
 const countriesText = ({ countries }: Zone) =>
-  countries.map(({ countryCode, taxPercent }) => `${nameOf(countryCode)} ${percent(taxPercent)}`).sort((one, other) => one.localeCompare(other)).join(' · ')
+  countries
+    .map(({ countryCode, taxPercent }) => `${nameOf(countryCode)} ${percent(taxPercent)}`)
+    .sort((one, other) => one.localeCompare(other))
+    .join(' · ')
 
 // A price list links here to add the zone that it lacks.
 const { filters, retype } = useFilters('currency', 'countries')
 const preset = computed(() => {
   const { currency, countries } = filters.value
-  return /^[A-Z]{3}$/.test(currency) ? { currencyCode: currency, countryCodes: countries.split(',').filter((code) => WORLD.includes(code)) } : undefined
+  return /^[A-Z]{3}$/.test(currency)
+    ? { currencyCode: currency, countryCodes: countries.split(',').filter((code) => WORLD.includes(code)) }
+    : undefined
 })
 
 const warnings = shallowRef<string[]>([])
@@ -85,12 +92,23 @@ function finish(zoneWarnings: string[] = []) {
 
 <template>
   <PageHead :title="$t('console.destinations')" :text="$t('consoleDestinations.lead')">
-    <UButton to="/console/taxes" color="neutral" variant="outline" icon="i-lucide-percent">{{ $t('consoleDestinations.toTaxes') }}</UButton>
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :disabled="!data" @click="set(null)">{{ $t('consoleDestinations.new') }}</UButton>
+    <UButton to="/console/taxes" color="neutral" variant="outline" icon="i-lucide-percent">
+      {{ $t('consoleDestinations.toTaxes') }}
+    </UButton>
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :disabled="!data" @click="set(null)">
+      {{ $t('consoleDestinations.new') }}
+    </UButton>
   </PageHead>
-  <div v-if="warnings.length > 0" ref="notice" role="alert" class="mb-6 max-w-2xl space-y-2 border-l-2 border-warning py-1 pl-4 text-sm">
+  <div
+    v-if="warnings.length > 0"
+    ref="notice"
+    role="alert"
+    class="mb-6 max-w-2xl space-y-2 border-l-2 border-warning py-1 pl-4 text-sm"
+  >
     <p v-for="warning in warnings" :key="warning">{{ warning }}</p>
-    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-lists' }" size="sm">{{ $t('consolePriceLists.title') }}</UButton>
+    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-lists' }" size="sm">
+      {{ $t('consolePriceLists.title') }}
+    </UButton>
   </div>
   <VatSchemeSetting v-if="rows.length > 0" />
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
@@ -99,26 +117,54 @@ function finish(zoneWarnings: string[] = []) {
     <p class="font-semibold text-highlighted">{{ $t('consoleDestinations.empty.title') }}</p>
     <p class="mt-1 max-w-prose text-sm text-muted">{{ $t('consoleDestinations.empty.text') }}</p>
   </div>
-  <section v-for="row in rows" :key="keyOf(row)" :aria-label="$t('consoleDestinations.zone', labelOf(row))" class="max-w-4xl border-t border-default py-5">
+  <section
+    v-for="row in rows"
+    :key="keyOf(row)"
+    :aria-label="$t('consoleDestinations.zone', labelOf(row))"
+    class="max-w-4xl border-t border-default py-5"
+  >
     <div class="flex items-start justify-between gap-3">
       <div class="min-w-0">
         <h2 class="font-semibold text-highlighted">{{ $t('consoleDestinations.zone', labelOf(row)) }}</h2>
         <p class="mt-0.5 text-sm text-muted">
-          {{ $t('consoleDestinations.tax') }}: {{ taxText(row) }} ·
-          {{ $t('consoleDestinations.shippingTax') }}: {{ $t(`consoleDestinations.shippingTaxes.${row.shippingTax}`) }}
+          {{ $t('consoleDestinations.tax') }}: {{ taxText(row) }} · {{ $t('consoleDestinations.shippingTax') }}:
+          {{ $t(`consoleDestinations.shippingTaxes.${row.shippingTax}`) }}
         </p>
       </div>
       <div v-if="can('SETTINGS_WRITE')" class="flex shrink-0">
-        <UButton icon="i-lucide-pencil" color="neutral" variant="ghost" size="sm" :aria-label="$t('consoleDestinations.changeOf', labelOf(row))" @click="set(row)" />
-        <UButton icon="i-lucide-trash-2" color="neutral" variant="ghost" size="sm" :aria-label="$t('consoleDestinations.removeOf', labelOf(row))" @click="removing = row" />
+        <UButton
+          icon="i-lucide-pencil"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleDestinations.changeOf', labelOf(row))"
+          @click="set(row)"
+        />
+        <UButton
+          icon="i-lucide-trash-2"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleDestinations.removeOf', labelOf(row))"
+          @click="removing = row"
+        />
       </div>
     </div>
     <details v-if="row.zoneId" class="text-sm text-muted">
-      <summary class="w-fit cursor-pointer py-1">{{ $t('consoleDestinations.countries.count', row.countries.length) }}</summary>
+      <summary class="w-fit cursor-pointer py-1">
+        {{ $t('consoleDestinations.countries.count', row.countries.length) }}
+      </summary>
       {{ countriesText(row) }}
     </details>
     <ZoneMethods :zone="row" :methods="methodsOf(row)" @changed="refresh" />
   </section>
-  <SetDestinationDialog v-if="isSetting && data" :zones="rows" :zone="changing" :preset="preset" @done="finish" @close="close" />
+  <SetDestinationDialog
+    v-if="isSetting && data"
+    :zones="rows"
+    :zone="changing"
+    :preset="preset"
+    @done="finish"
+    @close="close"
+  />
   <RemoveDestinationDialog v-if="removing" :zones="rows" :zone="removing" @done="finish" @close="close" />
 </template>

@@ -35,12 +35,24 @@ const form = reactive(methodFormOf(props.method, locale.value))
 const surcharges = ref(surchargeFormOf(props.method?.surcharges, locale.value))
 const currency = computed(() => props.zone.shipping.currencyCode)
 const isDefault = computed(() => props.method?.isDefault ?? false)
-const kinds = computed(() => ['delivery', 'pickup'].map((value) => ({ value, label: t(`consoleDestinations.method.${value}`) })))
-const places = computed(() => [{ value: '', text: t('consoleDestinations.method.atSeller') }, ...zones.value.filter(({ value }) => value)])
+const kinds = computed(() =>
+  ['delivery', 'pickup'].map((value) => ({ value, label: t(`consoleDestinations.method.${value}`) })),
+)
+const places = computed(() => [
+  { value: '', text: t('consoleDestinations.method.atSeller') },
+  ...zones.value.filter(({ value }) => value),
+])
 /** The form's name for a field of the input. */
 const inForm = (field: readonly string[] | null) =>
-  field?.[0] === 'pickupPlace' ? [Object.entries(PLACE).find(([name]) => name === field[1])?.[1] ?? 'pickupPlace'] : field && [...field]
-const errors = computed(() => splitErrors(userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })), Object.keys(form)))
+  field?.[0] === 'pickupPlace'
+    ? [Object.entries(PLACE).find(([name]) => name === field[1])?.[1] ?? 'pickupPlace']
+    : field && [...field]
+const errors = computed(() =>
+  splitErrors(
+    userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })),
+    Object.keys(form),
+  ),
+)
 
 const limits = useTemplateRef('limits')
 const surchargeDetails = useTemplateRef('surchargeDetails')
@@ -63,7 +75,10 @@ function rules() {
 }
 
 async function submit() {
-  const { name, price, ...rest } = { ...methodInputOf(form, currency.value), surcharges: surchargesOf(surcharges.value, currency.value) }
+  const { name, price, ...rest } = {
+    ...methodInputOf(form, currency.value),
+    surcharges: surchargesOf(surcharges.value, currency.value),
+  }
   if (!price) return
   const payload = props.method
     ? await update.run({ id: props.method.id, name, price, ...rest })
@@ -83,14 +98,59 @@ async function submit() {
     @update:open="emit('close')"
   >
     <template #body>
-      <FieldForm :state="{ ...form, ...amountsOf(surcharges) }" domain="console" :errors="errors.atFields" :rules="rules" @submit="submit">
-        <URadioGroup v-if="!isDefault" v-model="form.kind" :legend="$t('consoleDestinations.method.kind')" :items="kinds" orientation="horizontal" />
-        <TextField v-model="form.name" name="name" :label="$t('consoleDestinations.method.name')" :optional="isDefault" autocomplete="off" />
+      <FieldForm
+        :state="{ ...form, ...amountsOf(surcharges) }"
+        domain="console"
+        :errors="errors.atFields"
+        :rules="rules"
+        @submit="submit"
+      >
+        <URadioGroup
+          v-if="!isDefault"
+          v-model="form.kind"
+          :legend="$t('consoleDestinations.method.kind')"
+          :items="kinds"
+          orientation="horizontal"
+        />
+        <TextField
+          v-model="form.name"
+          name="name"
+          :label="$t('consoleDestinations.method.name')"
+          :optional="isDefault"
+          autocomplete="off"
+        />
         <div class="grid items-start gap-3 sm:grid-cols-2">
-          <TextField v-model="form.price" name="price" :label="$t('consoleDestinations.method.priceIn', { currency })" inputmode="decimal" autocomplete="off" />
-          <TextField v-model="form.freeFrom" name="freeFrom" :label="$t('consoleDestinations.freeFrom')" optional inputmode="decimal" autocomplete="off" />
-          <TextField v-model="form.minDays" name="minDays" :label="$t('consoleDestinations.method.minDays')" optional inputmode="numeric" autocomplete="off" />
-          <TextField v-model="form.maxDays" name="maxDays" :label="$t('consoleDestinations.method.maxDays')" optional inputmode="numeric" autocomplete="off" />
+          <TextField
+            v-model="form.price"
+            name="price"
+            :label="$t('consoleDestinations.method.priceIn', { currency })"
+            inputmode="decimal"
+            autocomplete="off"
+          />
+          <TextField
+            v-model="form.freeFrom"
+            name="freeFrom"
+            :label="$t('consoleDestinations.freeFrom')"
+            optional
+            inputmode="decimal"
+            autocomplete="off"
+          />
+          <TextField
+            v-model="form.minDays"
+            name="minDays"
+            :label="$t('consoleDestinations.method.minDays')"
+            optional
+            inputmode="numeric"
+            autocomplete="off"
+          />
+          <TextField
+            v-model="form.maxDays"
+            name="maxDays"
+            :label="$t('consoleDestinations.method.maxDays')"
+            optional
+            inputmode="numeric"
+            autocomplete="off"
+          />
         </div>
         <UFormField
           name="description"
@@ -101,17 +161,32 @@ async function submit() {
           <UTextarea v-model="form.description" :rows="2" class="w-full" />
         </UFormField>
         <template v-if="form.kind === 'pickup'">
-          <SelectField v-model="form.pickupCountry" :label="$t('consoleDestinations.method.pickupCountry')" :options="places" />
+          <SelectField
+            v-model="form.pickupCountry"
+            :label="$t('consoleDestinations.method.pickupCountry')"
+            :options="places"
+          />
           <div v-if="form.pickupCountry" class="grid items-start gap-3 sm:grid-cols-3">
-            <TextField v-for="name in PLACE" :key="name" v-model="form[name]" :name="name" :label="$t(`consoleDestinations.method.${name}`)" autocomplete="off" />
+            <TextField
+              v-for="name in PLACE"
+              :key="name"
+              v-model="form[name]"
+              :name="name"
+              :label="$t(`consoleDestinations.method.${name}`)"
+              autocomplete="off"
+            />
           </div>
         </template>
         <details ref="surchargeDetails" :open="Boolean(method?.surcharges)">
-          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.surcharges.title') }}</summary>
+          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+            {{ $t('consoleDestinations.surcharges.title') }}
+          </summary>
           <SurchargeFields v-model="surcharges" :currency="currency" />
         </details>
         <details ref="limits" :open="hadLimits">
-          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.method.limits') }}</summary>
+          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+            {{ $t('consoleDestinations.method.limits') }}
+          </summary>
           <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>
           <div class="mt-3 grid items-start gap-3 sm:grid-cols-2">
             <TextField

@@ -19,7 +19,18 @@ function range<Value>(min: Value | null, max: Value | null, format: (value: Valu
 const each = (price: Method['price']) => t('consoleDestinations.surcharges.each', { amount: money(price) })
 
 const terms = computed(() => {
-  const { pickup, price, surcharges, freeFrom, minDays, maxDays, minWeightGrams, maxWeightGrams, minSubtotal, maxSubtotal } = props.method
+  const {
+    pickup,
+    price,
+    surcharges,
+    freeFrom,
+    minDays,
+    maxDays,
+    minWeightGrams,
+    maxWeightGrams,
+    minSubtotal,
+    maxSubtotal,
+  } = props.method
   const ranges = {
     days: range(minDays, maxDays, number),
     weight: range(minWeightGrams, maxWeightGrams, (grams) => number(grams / 1000)),
@@ -29,9 +40,12 @@ const terms = computed(() => {
     pickup && t('consoleDestinations.method.pickup'),
     surcharges?.itemPrice && `+ ${each(surcharges.itemPrice)}`,
     ...(surcharges?.classes ?? []).map(
-      (one) => `${one.shippingClass ?? t('consoleDestinations.surcharges.noClass')}: + ${money(one.price)}${one.itemPrice ? ` + ${each(one.itemPrice)}` : ''}`,
+      (one) =>
+        `${one.shippingClass ?? t('consoleDestinations.surcharges.noClass')}: + ${money(one.price)}${one.itemPrice ? ` + ${each(one.itemPrice)}` : ''}`,
     ),
-    freeFrom && (surcharges || !isZero(price.amount)) && t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),
+    freeFrom &&
+      (surcharges || !isZero(price.amount)) &&
+      t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),
     ...Object.entries(ranges).map(([name, text]) => text && t(`consoleDestinations.terms.${name}`, { range: text })),
   ].filter(Boolean)
 })

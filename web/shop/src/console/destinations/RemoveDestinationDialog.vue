@@ -30,7 +30,8 @@ const text = computed(() => {
 
 async function confirm() {
   const { zoneId, countryCode, shipping } = props.zone
-  if (!(await (zoneId ? several.run({ zoneId }) : single.run({ countryCode, currencyCode: shipping.currencyCode })))) return
+  if (!(await (zoneId ? several.run({ zoneId }) : single.run({ countryCode, currencyCode: shipping.currencyCode }))))
+    return
   toast.add({ title: t('consoleDestinations.remove.done'), icon: 'i-lucide-check' })
   emit('done')
 }

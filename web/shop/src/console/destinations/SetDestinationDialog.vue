@@ -11,7 +11,17 @@ import { useCurrencies, useTaxClasses } from '../products/useProducts'
 import { useVatScheme } from '../taxes/useVatScheme'
 import type { VatScheme } from '../taxes/useVatScheme'
 import VatSchemeChoice from '../taxes/VatSchemeChoice.vue'
-import { EUROPEAN_UNION, SEVERAL, SHIPPING_TAXES, TAX_CATEGORIES, hasRatePerCountry, hasSeveral, read, toInput, toSeveralInput } from './destinationForm'
+import {
+  EUROPEAN_UNION,
+  SEVERAL,
+  SHIPPING_TAXES,
+  TAX_CATEGORIES,
+  hasRatePerCountry,
+  hasSeveral,
+  read,
+  toInput,
+  toSeveralInput,
+} from './destinationForm'
 import type { DestinationForm } from './destinationForm'
 import { SetDestinationMutation, SetDestinationsMutation } from './documents'
 import { useDestinationNames } from './useDestinationNames'
@@ -36,7 +46,9 @@ const several = useAction(SetDestinationsMutation)
 const isSeveral = computed(() => hasSeveral(form.value))
 const vat = useVatScheme()
 const scheme = ref<VatScheme>()
-const asksScheme = computed(() => form.value.countryCode === EUROPEAN_UNION && (vat.isInUnion.value || !vat.country.value))
+const asksScheme = computed(
+  () => form.value.countryCode === EUROPEAN_UNION && (vat.isInUnion.value || !vat.country.value),
+)
 const changesScheme = computed(() => asksScheme.value && scheme.value !== vat.current.value)
 const zoneAction = computed(() => (isSeveral.value ? several : single))
 const action = computed(() => (changesScheme.value ? vat.action : zoneAction.value))
@@ -53,13 +65,23 @@ const places = computed(() => [
   ...options.value,
 ])
 const day = computed(() => formatDate(`${VAT_RATES_DAY}T00:00:00Z`, { dateStyle: 'long', timeZone: 'UTC' }))
-const rateHelp = computed(() => t(`consoleDestinations.${!props.zone && form.value.countryCode in EU_VAT_RATES ? 'suggestedRate' : 'taxPercentHelp'}`, { day: day.value }))
+const rateHelp = computed(() =>
+  t(
+    `consoleDestinations.${!props.zone && form.value.countryCode in EU_VAT_RATES ? 'suggestedRate' : 'taxPercentHelp'}`,
+    { day: day.value },
+  ),
+)
 
-const shippingTaxes = computed(() => SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })))
+const shippingTaxes = computed(() =>
+  SHIPPING_TAXES.map((value) => ({ value, text: t(`consoleDestinations.shippingTaxes.${value}`) })),
+)
 
 const taxClasses = useTaxClasses()
 const shippingClasses = computed(() =>
-  [...new Set(['', ...taxClasses.value, form.value.shippingTaxClass])].map((value) => ({ value, text: value || t('consoleDestinations.classOfItems') })),
+  [...new Set(['', ...taxClasses.value, form.value.shippingTaxClass])].map((value) => ({
+    value,
+    text: value || t('consoleDestinations.classOfItems'),
+  })),
 )
 
 const isUntaxed = computed(() => isZero(read(form.value).taxPercent ?? '1'))
@@ -84,12 +106,18 @@ const mistakes = computed(() => {
   }
 })
 
-const title = computed(() => (props.zone ? t('consoleDestinations.changeOf', labelOf(props.zone)) : t('consoleDestinations.new')))
+const title = computed(() =>
+  props.zone ? t('consoleDestinations.changeOf', labelOf(props.zone)) : t('consoleDestinations.new'),
+)
 const text = computed(() => {
   if (props.zones.length === 0) return t('consoleDestinations.set.first')
-  const isChosen = (row: Zone['countries'][number]) => keyOf(row) === `${form.value.countryCode} ${form.value.currencyCode}`
-  if (props.zones.some(({ countries }) => countries.length > 1 && countries.some(isChosen))) return t('consoleDestinations.set.split')
-  return t(`consoleDestinations.set.${props.zone || taken.value.includes(form.value.countryCode) ? 'again' : 'another'}`)
+  const isChosen = (row: Zone['countries'][number]) =>
+    keyOf(row) === `${form.value.countryCode} ${form.value.currencyCode}`
+  if (props.zones.some(({ countries }) => countries.length > 1 && countries.some(isChosen)))
+    return t('consoleDestinations.set.split')
+  return t(
+    `consoleDestinations.set.${props.zone || taken.value.includes(form.value.countryCode) ? 'again' : 'another'}`,
+  )
 })
 
 function warningText({ code, message }: { code: string; message: string }) {
@@ -102,7 +130,10 @@ async function confirm() {
   if (asksScheme.value && scheme.value && !(await vat.save(scheme.value))) return
   // The form has warned of each country that it takes from another zone.
   const rejoin = taken.value.some((code) => code in form.value.rates)
-  const payload = 'countryCodes' in input.value ? await several.run({ ...input.value, zoneId: props.zone?.zoneId, rejoin }) : await single.run(input.value)
+  const payload =
+    'countryCodes' in input.value
+      ? await several.run({ ...input.value, zoneId: props.zone?.zoneId, rejoin })
+      : await single.run(input.value)
   if (!payload) return
   toast.add({ title: t('consoleDestinations.set.done'), icon: 'i-lucide-check' })
   emit('done', payload.warnings.map(warningText))
@@ -144,7 +175,13 @@ async function confirm() {
     </div>
     <VatSchemeChoice v-if="asksScheme" v-model="scheme" :country="vat.country.value" />
     <ZoneCountries v-if="isSeveral" v-model:form="form" :taken="taken" :left-out="leftOut" @add="addCountries" />
-    <UFormField v-if="!hasRatePerCountry(form)" :label="$t('consoleDestinations.taxPercent')" :help="rateHelp" required :error="mistakes.taxPercent">
+    <UFormField
+      v-if="!hasRatePerCountry(form)"
+      :label="$t('consoleDestinations.taxPercent')"
+      :help="rateHelp"
+      required
+      :error="mistakes.taxPercent"
+    >
       <UInput v-model="form.taxPercent" inputmode="decimal" class="w-24" autocomplete="off" />
     </UFormField>
     <template v-if="isUntaxed">
@@ -180,7 +217,12 @@ async function confirm() {
       :options="shippingTaxes"
       @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
     />
-    <SelectField v-if="form.shippingTax !== 'UNTAXED'" v-model="form.shippingTaxClass" :label="$t('consoleDestinations.shippingTaxClass')" :options="shippingClasses" />
+    <SelectField
+      v-if="form.shippingTax !== 'UNTAXED'"
+      v-model="form.shippingTaxClass"
+      :label="$t('consoleDestinations.shippingTaxClass')"
+      :options="shippingClasses"
+    />
     <UCheckbox
       v-if="hasSuggestedRates"
       v-model="areRatesConfirmed"

@@ -9,24 +9,59 @@ const form = defineModel<SurchargeForm>({ required: true })
 
 <template>
   <div class="mt-3 space-y-3">
-    <TextField v-model="form.itemPrice" name="itemPrice" :label="$t('consoleDestinations.surcharges.itemPrice', { currency })" inputmode="decimal" autocomplete="off" />
+    <TextField
+      v-model="form.itemPrice"
+      name="itemPrice"
+      :label="$t('consoleDestinations.surcharges.itemPrice', { currency })"
+      inputmode="decimal"
+      autocomplete="off"
+    />
     <p class="text-sm text-muted">{{ $t('consoleDestinations.surcharges.classesHelp') }}</p>
     <div v-for="(row, at) in form.classes" :key="at" class="grid grid-cols-[2fr_1fr_1fr_auto] items-end gap-2">
-      <TextField v-model="row.shippingClass" :name="`class${at}`" :label="$t('consoleDestinations.surcharges.class')" maxlength="100" autocomplete="off" />
-      <TextField v-model="row.price" :name="`price${at}`" :label="$t('consoleDestinations.surcharges.perOrder')" inputmode="decimal" autocomplete="off" />
-      <TextField v-model="row.itemPrice" :name="`itemPrice${at}`" :label="$t('consoleDestinations.surcharges.perItem')" inputmode="decimal" autocomplete="off" />
+      <TextField
+        v-model="row.shippingClass"
+        :name="`class${at}`"
+        :label="$t('consoleDestinations.surcharges.class')"
+        maxlength="100"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="row.price"
+        :name="`price${at}`"
+        :label="$t('consoleDestinations.surcharges.perOrder')"
+        inputmode="decimal"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="row.itemPrice"
+        :name="`itemPrice${at}`"
+        :label="$t('consoleDestinations.surcharges.perItem')"
+        inputmode="decimal"
+        autocomplete="off"
+      />
       <UButton
         icon="i-lucide-x"
         color="neutral"
         variant="ghost"
         size="lg"
-        :aria-label="$t('console.list.remove', { name: row.shippingClass || $t('consoleDestinations.surcharges.noClass') })"
+        :aria-label="
+          $t('console.list.remove', { name: row.shippingClass || $t('consoleDestinations.surcharges.noClass') })
+        "
         @click="form.classes.splice(at, 1)"
       />
     </div>
-    <UButton color="neutral" variant="outline" size="sm" @click="form.classes.push({ shippingClass: '', price: '', itemPrice: '' })">
+    <UButton
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="form.classes.push({ shippingClass: '', price: '', itemPrice: '' })"
+    >
       {{ $t('consoleDestinations.surcharges.add') }}
     </UButton>
-    <UCheckbox v-if="form.classes.length > 1" v-model="form.highestClassOnly" :label="$t('consoleDestinations.surcharges.highestOnly')" />
+    <UCheckbox
+      v-if="form.classes.length > 1"
+      v-model="form.highestClassOnly"
+      :label="$t('consoleDestinations.surcharges.highestOnly')"
+    />
   </div>
 </template>

@@ -19,7 +19,10 @@ const picked = ref('')
 const chosen = computed(() => countryOptions(Object.keys(form.value.rates), locale.value))
 const others = computed(() => [
   { value: '', text: t('consoleSettings.countries.choose') },
-  ...countryOptions(WORLD.filter((code) => !(code in form.value.rates)), locale.value),
+  ...countryOptions(
+    WORLD.filter((code) => !(code in form.value.rates)),
+    locale.value,
+  ),
 ])
 const moved = computed(() => props.taken.filter((code) => code in form.value.rates))
 const kept = computed(() => props.taken.filter((code) => props.leftOut.includes(code)))
@@ -56,13 +59,30 @@ function remove(removed: string) {
         <IconButton icon="i-lucide-x" :label="$t('console.list.remove', { name: text })" @click="remove(value)" />
       </li>
     </ul>
-    <p v-if="chosen.some(({ value }) => isWrong(value))" role="alert" class="text-error">{{ $t('consoleDestinations.wrongPercent') }}</p>
-    <p v-if="kept.length > 0" class="text-muted">{{ $t('consoleDestinations.countries.kept', { countries: summaryOf(kept) }) }}</p>
-    <p v-if="moved.length > 0" role="alert" class="text-warning">{{ $t('consoleDestinations.countries.moved', { countries: summaryOf(moved) }) }}</p>
+    <p v-if="chosen.some(({ value }) => isWrong(value))" role="alert" class="text-error">
+      {{ $t('consoleDestinations.wrongPercent') }}
+    </p>
+    <p v-if="kept.length > 0" class="text-muted">
+      {{ $t('consoleDestinations.countries.kept', { countries: summaryOf(kept) }) }}
+    </p>
+    <p v-if="moved.length > 0" role="alert" class="text-warning">
+      {{ $t('consoleDestinations.countries.moved', { countries: summaryOf(moved) }) }}
+    </p>
     <div class="flex gap-2">
-      <SelectField v-model="picked" :label="$t('consoleDestinations.countries.add')" :options="others" label-hidden class="min-w-0" @focusout="add" />
+      <SelectField
+        v-model="picked"
+        :label="$t('consoleDestinations.countries.add')"
+        :options="others"
+        label-hidden
+        class="min-w-0"
+        @focusout="add"
+      />
       <UButton color="neutral" variant="outline" @click="add">{{ $t('consoleSettings.countries.add') }}</UButton>
     </div>
-    <UCheckbox v-model="form.hasOneRate" :label="$t('consoleDestinations.countries.oneRate')" :description="$t('consoleDestinations.countries.oneRateHelp')" />
+    <UCheckbox
+      v-model="form.hasOneRate"
+      :label="$t('consoleDestinations.countries.oneRate')"
+      :description="$t('consoleDestinations.countries.oneRateHelp')"
+    />
   </fieldset>
 </template>

@@ -56,11 +56,19 @@ async function remove() {
       <div class="min-w-0 flex-1 wrap-anywhere">
         <p>
           <span class="font-medium text-highlighted">{{ nameOf(method) }}</span>
-          <span v-if="method.isDefault" class="ml-2 rounded bg-elevated px-1.5 py-0.5 text-xs text-highlighted">{{ $t('consoleDestinations.method.default') }}</span>
+          <span v-if="method.isDefault" class="ml-2 rounded bg-elevated px-1.5 py-0.5 text-xs text-highlighted">
+            {{ $t('consoleDestinations.method.default') }}
+          </span>
         </p>
         <MethodTerms :method="method" />
       </div>
-      <span class="font-medium whitespace-nowrap text-highlighted">{{ isZero(method.price.amount) && !method.surcharges ? $t('consoleDestinations.method.free') : money(method.price) }}</span>
+      <span class="font-medium whitespace-nowrap text-highlighted">
+        {{
+          isZero(method.price.amount) && !method.surcharges
+            ? $t('consoleDestinations.method.free')
+            : money(method.price)
+        }}
+      </span>
       <div v-if="can('SETTINGS_WRITE')" class="-my-1 flex w-14 shrink-0">
         <UButton
           icon="i-lucide-pencil"
@@ -83,7 +91,16 @@ async function remove() {
     </li>
   </ul>
   <p v-if="isFull" class="text-sm text-muted">{{ $t('consoleDestinations.method.full', { max: MAX_METHODS }) }}</p>
-  <UButton v-else-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" color="neutral" variant="outline" size="sm" @click="editing = null">{{ $t('consoleDestinations.method.add') }}</UButton>
+  <UButton
+    v-else-if="can('SETTINGS_WRITE')"
+    icon="i-lucide-plus"
+    color="neutral"
+    variant="outline"
+    size="sm"
+    @click="editing = null"
+  >
+    {{ $t('consoleDestinations.method.add') }}
+  </UButton>
   <MethodDialog v-if="editing !== undefined" :zone="zone" :method="editing" @done="finish" @close="close" />
   <ActionDialog
     v-if="deleting"

@@ -33,7 +33,11 @@ const state = computed(() => {
   return stateOf({ ...form.value, selection, buys })
 })
 const methods = computed(() =>
-  METHODS.map((value) => ({ value, label: t(`consoleDiscounts.methods.${value}`), description: t(`consoleDiscounts.help.${value}`) })),
+  METHODS.map((value) => ({
+    value,
+    label: t(`consoleDiscounts.methods.${value}`),
+    description: t(`consoleDiscounts.help.${value}`),
+  })),
 )
 
 function rules() {
@@ -53,22 +57,58 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
 </script>
 
 <template>
-  <FieldForm :state="state" domain="console" :errors="errors.atFields" :rules="rules" class="**:scroll-mb-20" @submit="submit">
+  <FieldForm
+    :state="state"
+    domain="console"
+    :errors="errors.atFields"
+    :rules="rules"
+    class="**:scroll-mb-20"
+    @submit="submit"
+  >
     <div class="grid items-start gap-x-12 gap-y-6 xl:grid-cols-[minmax(0,42rem)_20rem]">
       <div class="min-w-0 space-y-6">
         <FormSection :title="$t('consoleDiscounts.sections.general')">
-          <URadioGroup v-if="!discount" v-model="form.method" :legend="$t('consoleDiscounts.fields.method')" :items="methods" />
-          <UFormField v-if="form.method === 'code'" name="code" :label="$t('consoleDiscounts.fields.code')" :help="$t('consoleDiscounts.help.letterCase')">
+          <URadioGroup
+            v-if="!discount"
+            v-model="form.method"
+            :legend="$t('consoleDiscounts.fields.method')"
+            :items="methods"
+          />
+          <UFormField
+            v-if="form.method === 'code'"
+            name="code"
+            :label="$t('consoleDiscounts.fields.code')"
+            :help="$t('consoleDiscounts.help.letterCase')"
+          >
             <div class="flex gap-2">
-              <UInput v-model="form.code" size="lg" class="min-w-0 flex-1" autocomplete="off" autocapitalize="characters" spellcheck="false" />
-              <UButton color="neutral" variant="outline" @click="form.code = randomCode()">{{ $t('consoleDiscounts.randomCode') }}</UButton>
+              <UInput
+                v-model="form.code"
+                size="lg"
+                class="min-w-0 flex-1"
+                autocomplete="off"
+                autocapitalize="characters"
+                spellcheck="false"
+              />
+              <UButton color="neutral" variant="outline" @click="form.code = randomCode()">
+                {{ $t('consoleDiscounts.randomCode') }}
+              </UButton>
             </div>
           </UFormField>
-          <TextField v-model="form.name" name="name" :label="$t('consoleDiscounts.fields.name')" :help="$t('consoleDiscounts.help.name')" optional autocomplete="off" />
+          <TextField
+            v-model="form.name"
+            name="name"
+            :label="$t('consoleDiscounts.fields.name')"
+            :help="$t('consoleDiscounts.help.name')"
+            optional
+            autocomplete="off"
+          />
         </FormSection>
         <DiscountValue v-model:form="form" />
         <template v-if="form.kind === 'amount' || form.minSubtotal">
-          <p v-if="form.method === 'automatic' && form.currencyCode !== shop.currency" class="border-l-2 border-warning pl-3 text-sm">
+          <p
+            v-if="form.method === 'automatic' && form.currencyCode !== shop.currency"
+            class="border-l-2 border-warning pl-3 text-sm"
+          >
             {{ $t('consoleDiscounts.help.oneCurrency', { currency: form.currencyCode }) }}
           </p>
           <MissingRateNotice v-else />
@@ -83,20 +123,46 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
               inputmode="decimal"
               autocomplete="off"
             />
-            <TextField v-model="form.minQuantity" name="minQuantity" :label="$t('consoleDiscounts.fields.minQuantity')" optional inputmode="numeric" autocomplete="off" />
+            <TextField
+              v-model="form.minQuantity"
+              name="minQuantity"
+              :label="$t('consoleDiscounts.fields.minQuantity')"
+              optional
+              inputmode="numeric"
+              autocomplete="off"
+            />
           </div>
           <p v-if="form.scope === 'some'" class="text-sm text-muted">{{ $t('consoleDiscounts.help.minimums') }}</p>
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.dates')">
           <div class="grid gap-4 sm:grid-cols-2">
-            <TextField v-model="form.startsOn" name="startsOn" type="date" :label="$t('consoleDiscounts.fields.startsOn')" optional />
-            <TextField v-model="form.endsOn" name="endsOn" type="date" :label="$t('consoleDiscounts.fields.endsOn')" optional />
+            <TextField
+              v-model="form.startsOn"
+              name="startsOn"
+              type="date"
+              :label="$t('consoleDiscounts.fields.startsOn')"
+              optional
+            />
+            <TextField
+              v-model="form.endsOn"
+              name="endsOn"
+              type="date"
+              :label="$t('consoleDiscounts.fields.endsOn')"
+              optional
+            />
           </div>
           <p class="text-sm text-muted">{{ $t('consoleDiscounts.help.dates', { zone: shop.timeZone }) }}</p>
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.limits')">
           <div class="grid gap-4 sm:grid-cols-2">
-            <TextField v-model="form.usageLimit" name="usageLimit" :label="$t('consoleDiscounts.fields.usageLimit')" optional inputmode="numeric" autocomplete="off" />
+            <TextField
+              v-model="form.usageLimit"
+              name="usageLimit"
+              :label="$t('consoleDiscounts.fields.usageLimit')"
+              optional
+              inputmode="numeric"
+              autocomplete="off"
+            />
             <TextField
               v-model="form.perCustomerLimit"
               name="perCustomerLimit"
@@ -110,12 +176,28 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
           <CountriesField v-model="form.countryCodes" name="countryCodes" />
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.combinations')">
-          <UCheckbox v-model="form.combinable" :label="$t('consoleDiscounts.fields.combinable')" :description="$t('consoleDiscounts.help.combinable')" />
-          <UCheckbox v-model="form.excludeSaleItems" :label="$t('consoleDiscounts.fields.excludeSaleItems')" :description="$t('consoleDiscounts.help.excludeSaleItems')" />
+          <UCheckbox
+            v-model="form.combinable"
+            :label="$t('consoleDiscounts.fields.combinable')"
+            :description="$t('consoleDiscounts.help.combinable')"
+          />
+          <UCheckbox
+            v-model="form.excludeSaleItems"
+            :label="$t('consoleDiscounts.fields.excludeSaleItems')"
+            :description="$t('consoleDiscounts.help.excludeSaleItems')"
+          />
           <details ref="advanced">
-            <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDiscounts.advanced') }}</summary>
+            <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+              {{ $t('consoleDiscounts.advanced') }}
+            </summary>
             <div class="mt-3 max-w-sm">
-              <TextField v-model="form.priority" name="priority" :label="$t('consoleDiscounts.fields.priority')" :help="$t('consoleDiscounts.help.priority')" autocomplete="off" />
+              <TextField
+                v-model="form.priority"
+                name="priority"
+                :label="$t('consoleDiscounts.fields.priority')"
+                :help="$t('consoleDiscounts.help.priority')"
+                autocomplete="off"
+              />
             </div>
           </details>
         </FormSection>
@@ -126,7 +208,9 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <div class="flex gap-3">
         <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
-        <UButton :to="{ name: 'console-discounts' }" color="neutral" variant="ghost">{{ $t('console.cancel') }}</UButton>
+        <UButton :to="{ name: 'console-discounts' }" color="neutral" variant="ghost">
+          {{ $t('console.cancel') }}
+        </UButton>
       </div>
     </div>
   </FieldForm>

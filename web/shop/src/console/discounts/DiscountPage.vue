@@ -51,7 +51,9 @@ async function toggle() {
 <template>
   <PageHead :title="title" :up="{ to: { name: 'console-discounts' }, text: $t('consoleDiscounts.title') }">
     <template #beside><DiscountStatus v-if="discount" :status="discount.status" /></template>
-    <UButton v-if="discount && can('DISCOUNTS_WRITE')" color="neutral" variant="outline" @click="asked = offered">{{ $t(`consoleDiscounts.${offered}.action`) }}</UButton>
+    <UButton v-if="discount && can('DISCOUNTS_WRITE')" color="neutral" variant="outline" @click="asked = offered">
+      {{ $t(`consoleDiscounts.${offered}.action`) }}
+    </UButton>
   </PageHead>
   <div v-if="discount" :key="discount.id" class="space-y-6">
     <section :aria-label="$t('consoleDiscounts.performance')">
@@ -63,13 +65,19 @@ async function toggle() {
       </dl>
       <p class="mt-2 text-sm text-muted">{{ $t('consoleDiscounts.performanceHelp') }}</p>
     </section>
-    <GeneratedCodes v-if="methodOf(discount) === 'generated' || discount.generatedCodeCount > 0" :discount="discount" @generated="refresh" />
+    <GeneratedCodes
+      v-if="methodOf(discount) === 'generated' || discount.generatedCodeCount > 0"
+      :discount="discount"
+      @generated="refresh"
+    />
     <ReadOnlyUnless permission="DISCOUNTS_WRITE">
       <DiscountEditor :discount="discount" />
     </ReadOnlyUnless>
   </div>
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  <p v-else-if="discount === null" class="border-t border-default py-10 text-muted">{{ $t('consoleDiscounts.missing') }}</p>
+  <p v-else-if="discount === null" class="border-t border-default py-10 text-muted">
+    {{ $t('consoleDiscounts.missing') }}
+  </p>
   <LoadingLines v-else :count="8" />
   <ActionDialog
     v-if="asked"

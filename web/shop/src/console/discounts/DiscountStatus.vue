@@ -16,5 +16,10 @@ const LOOKS = {
 </script>
 
 <template>
-  <OutcomeTag :text="$t(`consoleDiscounts.statuses.${status}`)" :icon="LOOKS[status].icon" :tone="LOOKS[status].tone" class="text-sm" />
+  <OutcomeTag
+    :text="$t(`consoleDiscounts.statuses.${status}`)"
+    :icon="LOOKS[status].icon"
+    :tone="LOOKS[status].tone"
+    class="text-sm"
+  />
 </template>

@@ -16,12 +16,16 @@ const { money, number } = useFormat()
 const { offerOf, periodOf } = useDiscountTexts()
 
 const terms = computed(() => termsOf(props.form))
-const counted = (key: string, count: number | null) => count && t(`consoleDiscounts.summary.${key}`, { count: number(count) }, count)
+const counted = (key: string, count: number | null) =>
+  count && t(`consoleDiscounts.summary.${key}`, { count: number(count) }, count)
 
 const lines = computed(() => {
-  const { code, productIds, productGroupIds, categoryIds, minSubtotal, minQuantity, usageLimit, perCustomerLimit } = terms.value
+  const { code, productIds, productGroupIds, categoryIds, minSubtotal, minQuantity, usageLimit, perCustomerLimit } =
+    terms.value
   const { buyXGetY, combinable, startsOn, endsOn } = terms.value
-  const countries = countryOptions(terms.value.countryCodes, locale.value).map(({ text }) => text).join(', ')
+  const countries = countryOptions(terms.value.countryCodes, locale.value)
+    .map(({ text }) => text)
+    .join(', ')
   return [
     code ? t('consoleDiscounts.summary.code', { code }) : t(`consoleDiscounts.help.${props.form.method}`),
     counted('products', productIds.length + productGroupIds.length),
@@ -44,7 +48,9 @@ const lines = computed(() => {
 <template>
   <section :aria-label="$t('consoleDiscounts.summary.title')" class="rounded-lg bg-muted p-5">
     <h2 class="text-sm font-medium text-toned">{{ $t('consoleDiscounts.summary.title') }}</h2>
-    <p class="mt-1 text-lg font-semibold text-highlighted">{{ offerOf(terms) || $t('consoleDiscounts.summary.noValue') }}</p>
+    <p class="mt-1 text-lg font-semibold text-highlighted">
+      {{ offerOf(terms) || $t('consoleDiscounts.summary.noValue') }}
+    </p>
     <ul class="mt-3 list-disc space-y-1 pl-5 text-sm wrap-anywhere text-default">
       <li v-for="(line, index) in lines" :key="index">{{ line }}</li>
     </ul>

@@ -16,9 +16,14 @@ const { currencies, ownCurrency } = useCurrencies()
 
 const isBuyXGetY = computed(() => form.value.target === 'BUY_X_GET_Y')
 const targets = computed(() => TARGETS.map((value) => ({ value, label: t(`consoleDiscounts.targets.${value}`) })))
-const kinds = computed(() => ['percent', 'amount'].map((value) => ({ value, text: t(`consoleDiscounts.kinds.${value}`) })))
+const kinds = computed(() =>
+  ['percent', 'amount'].map((value) => ({ value, text: t(`consoleDiscounts.kinds.${value}`) })),
+)
 const currencyOptions = computed(() =>
-  [...new Set([ownCurrency.value, form.value.currencyCode, ...currencies.value])].map((code) => ({ value: code, text: code })),
+  [...new Set([ownCurrency.value, form.value.currencyCode, ...currencies.value])].map((code) => ({
+    value: code,
+    text: code,
+  })),
 )
 
 // Shipping and the Y of "Buy X, get Y" are usually free. The suggestion must not turn into a free order when the target changes again.
@@ -28,7 +33,8 @@ watch(
   (target) => {
     if (isSuggested && form.value.percent === '100') form.value.percent = ''
     if (isBuyXGetY.value) form.value.kind = 'percent'
-    isSuggested = (target === 'SHIPPING' || isBuyXGetY.value) && form.value.kind === 'percent' && form.value.percent === ''
+    isSuggested =
+      (target === 'SHIPPING' || isBuyXGetY.value) && form.value.kind === 'percent' && form.value.percent === ''
     if (isSuggested) form.value.percent = '100'
   },
 )
@@ -50,9 +56,29 @@ watch(
       />
     </div>
     <div class="grid items-start gap-4 sm:grid-cols-[1fr_1fr_6rem]">
-      <SelectField v-if="!isBuyXGetY" v-model="form.kind" :label="$t('consoleDiscounts.fields.kind')" :options="kinds" large />
-      <TextField v-if="form.kind === 'percent'" v-model="form.percent" name="percent" :label="$t('consoleDiscounts.fields.percent')" inputmode="decimal" autocomplete="off" />
-      <TextField v-else v-model="form.amount" name="amount" :label="$t('consoleDiscounts.fields.amount')" inputmode="decimal" autocomplete="off" />
+      <SelectField
+        v-if="!isBuyXGetY"
+        v-model="form.kind"
+        :label="$t('consoleDiscounts.fields.kind')"
+        :options="kinds"
+        large
+      />
+      <TextField
+        v-if="form.kind === 'percent'"
+        v-model="form.percent"
+        name="percent"
+        :label="$t('consoleDiscounts.fields.percent')"
+        inputmode="decimal"
+        autocomplete="off"
+      />
+      <TextField
+        v-else
+        v-model="form.amount"
+        name="amount"
+        :label="$t('consoleDiscounts.fields.amount')"
+        inputmode="decimal"
+        autocomplete="off"
+      />
       <SelectField
         v-if="form.kind === 'amount' || form.minSubtotal"
         v-model="form.currencyCode"
@@ -64,8 +90,18 @@ watch(
     <p v-if="form.kind === 'amount'" class="text-sm text-muted">{{ $t('consoleDiscounts.help.amount') }}</p>
     <template v-if="isBuyXGetY">
       <p class="text-sm text-muted">{{ $t('consoleDiscounts.help.buyXGetY') }}</p>
-      <SelectionField :model-value="form" name="selection" :label="$t('consoleDiscounts.fields.gets')" :all-text="$t('consoleDiscounts.scopes.all')" />
-      <SelectionField v-model="form.buys" name="buys" :label="$t('consoleDiscounts.fields.buys')" :all-text="$t('consoleDiscounts.scopes.same')" />
+      <SelectionField
+        :model-value="form"
+        name="selection"
+        :label="$t('consoleDiscounts.fields.gets')"
+        :all-text="$t('consoleDiscounts.scopes.all')"
+      />
+      <SelectionField
+        v-model="form.buys"
+        name="buys"
+        :label="$t('consoleDiscounts.fields.buys')"
+        :all-text="$t('consoleDiscounts.scopes.same')"
+      />
     </template>
     <SelectionField
       v-else-if="form.target === 'PRODUCT' || form.scope === 'some'"

@@ -40,15 +40,25 @@ const empty = computed(() => {
 })
 
 const detailOf = (row: Discount) => [row.name, offerOf(row)].filter((text) => text && text !== titleOf(row)).join(' · ')
-const usageOf = ({ usageCount, usageLimit }: Discount) => number(usageCount) + (usageLimit ? ` / ${number(usageLimit)}` : '')
+const usageOf = ({ usageCount, usageLimit }: Discount) =>
+  number(usageCount) + (usageLimit ? ` / ${number(usageLimit)}` : '')
 </script>
 
 <template>
   <PageHead :title="$t('consoleDiscounts.title')" :text="$t('consoleDiscounts.lead')">
-    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">{{ $t('consolePriceLists.new.sale.title') }}</UButton>
-    <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">{{ $t('consoleDiscounts.new') }}</UButton>
+    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">
+      {{ $t('consolePriceLists.new.sale.title') }}
+    </UButton>
+    <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">
+      {{ $t('consoleDiscounts.new') }}
+    </UButton>
   </PageHead>
-  <SearchBox :model-value="filters.q" :label="$t('consoleDiscounts.search')" class="mb-5 max-w-lg" @update:model-value="retype({ q: $event })" />
+  <SearchBox
+    :model-value="filters.q"
+    :label="$t('consoleDiscounts.search')"
+    class="mb-5 max-w-lg"
+    @update:model-value="retype({ q: $event })"
+  />
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <template v-else>
     <DataTable
@@ -70,7 +80,9 @@ const usageOf = ({ usageCount, usageLimit }: Discount) => number(usageCount) + (
       </template>
       <template #status="{ row }"><DiscountStatus :status="row.status" /></template>
       <template #method="{ row }">{{ $t(`consoleDiscounts.methods.${methodOf(row)}`) }}</template>
-      <template #period="{ row }"><span class="text-muted">{{ periodOf(row) }}</span></template>
+      <template #period="{ row }">
+        <span class="text-muted">{{ periodOf(row) }}</span>
+      </template>
       <template #used="{ row }">{{ usageOf(row) }}</template>
       <template #revenue="{ row }">{{ sumsOf(row.revenue) }}</template>
     </DataTable>

@@ -27,7 +27,11 @@ function rules() {
   const prefix = form.prefix.trim()
   const problems = [
     integerProblem('count', form.count.trim() || '0', 1, MAX_CODES_PER_RUN),
-    (!/^[\w-]*$/.test(prefix) || prefix.length > MAX_PREFIX_LENGTH) && { name: 'prefix', problem: 'prefix', max: MAX_PREFIX_LENGTH },
+    (!/^[\w-]*$/.test(prefix) || prefix.length > MAX_PREFIX_LENGTH) && {
+      name: 'prefix',
+      problem: 'prefix',
+      max: MAX_PREFIX_LENGTH,
+    },
   ]
   return translate(problems.filter((problem) => problem !== false))
 }
@@ -39,7 +43,16 @@ async function submit() {
 }
 
 const close = () => (isRunning.value ? stop() : emit('close'))
-const download = () => save('new-discount-codes.csv', 'text/csv', writeCsv(['code'], codes.value.map((code) => [code]), region.value))
+const download = () =>
+  save(
+    'new-discount-codes.csv',
+    'text/csv',
+    writeCsv(
+      ['code'],
+      codes.value.map((code) => [code]),
+      region.value,
+    ),
+  )
 </script>
 
 <template>
@@ -53,17 +66,42 @@ const download = () => save('new-discount-codes.csv', 'text/csv', writeCsv(['cod
     <template #body>
       <FieldForm :state="form" domain="console" :rules="rules" @submit="submit">
         <fieldset :disabled="isRunning || codes.length > 0" class="grid min-w-0 grid-cols-2 items-start gap-3">
-          <TextField v-model="form.count" name="count" :label="$t('consoleDiscounts.codes.number')" inputmode="numeric" autocomplete="off" />
-          <TextField v-model="form.prefix" name="prefix" :label="$t('consoleDiscounts.codes.prefix')" optional autocomplete="off" spellcheck="false" />
+          <TextField
+            v-model="form.count"
+            name="count"
+            :label="$t('consoleDiscounts.codes.number')"
+            inputmode="numeric"
+            autocomplete="off"
+          />
+          <TextField
+            v-model="form.prefix"
+            name="prefix"
+            :label="$t('consoleDiscounts.codes.prefix')"
+            optional
+            autocomplete="off"
+            spellcheck="false"
+          />
         </fieldset>
-        <progress v-if="total > 0" :value="codes.length" :max="total" :aria-label="$t('consoleDiscounts.codes.generate')" class="block w-full accent-primary" />
+        <progress
+          v-if="total > 0"
+          :value="codes.length"
+          :max="total"
+          :aria-label="$t('consoleDiscounts.codes.generate')"
+          class="block w-full accent-primary"
+        />
         <p role="status" class="text-sm text-toned">
-          {{ total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : '' }}
+          {{
+            total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : ''
+          }}
         </p>
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
         <div class="flex flex-wrap justify-end gap-2">
-          <UButton color="neutral" variant="ghost" @click="close">{{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}</UButton>
-          <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">{{ $t('consoleDiscounts.codes.downloadNew') }}</UButton>
+          <UButton color="neutral" variant="ghost" @click="close">
+            {{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}
+          </UButton>
+          <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">
+            {{ $t('consoleDiscounts.codes.downloadNew') }}
+          </UButton>
           <UButton v-if="!isDone" type="submit" :loading="isRunning">
             {{ $t(codes.length > 0 && !isRunning ? 'consoleDiscounts.codes.resume' : 'consoleDiscounts.codes.start') }}
           </UButton>

@@ -26,17 +26,45 @@ async function download() {
 
 <template>
   <FormSection :title="$t('consoleDiscounts.methods.generated')">
-    <p class="text-sm text-toned">{{ $t('consoleDiscounts.codes.count', { count: number(discount.generatedCodeCount) }, discount.generatedCodeCount) }}</p>
+    <p class="text-sm text-toned">
+      {{
+        $t('consoleDiscounts.codes.count', { count: number(discount.generatedCodeCount) }, discount.generatedCodeCount)
+      }}
+    </p>
     <div class="flex flex-wrap items-center gap-2">
-      <UButton v-if="can('DISCOUNTS_WRITE')" color="neutral" variant="outline" icon="i-lucide-plus" @click="isGenerating = true">{{ $t('consoleDiscounts.codes.generate') }}</UButton>
-      <UButton v-if="discount.generatedCodeCount > 0" color="neutral" variant="outline" icon="i-lucide-download" :loading="count !== null" @click="download">
+      <UButton
+        v-if="can('DISCOUNTS_WRITE')"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-plus"
+        @click="isGenerating = true"
+      >
+        {{ $t('consoleDiscounts.codes.generate') }}
+      </UButton>
+      <UButton
+        v-if="discount.generatedCodeCount > 0"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-download"
+        :loading="count !== null"
+        @click="download"
+      >
         {{ $t('consoleDiscounts.codes.downloadAll') }}
       </UButton>
       <p role="status" class="text-sm text-muted">
-        {{ count === null ? '' : $t('consoleDiscounts.codes.read', { done: number(count), total: number(discount.generatedCodeCount) }) }}
+        {{
+          count === null
+            ? ''
+            : $t('consoleDiscounts.codes.read', { done: number(count), total: number(discount.generatedCodeCount) })
+        }}
       </p>
     </div>
     <ActionErrors domain="console" :errors="[]" :fault="fault" />
-    <GenerateCodesDialog v-if="isGenerating" :discount-id="discount.id" @generated="emit('generated')" @close="isGenerating = false" />
+    <GenerateCodesDialog
+      v-if="isGenerating"
+      :discount-id="discount.id"
+      @generated="emit('generated')"
+      @close="isGenerating = false"
+    />
   </FormSection>
 </template>

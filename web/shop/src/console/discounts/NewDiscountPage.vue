@@ -4,6 +4,9 @@ import DiscountEditor from './DiscountEditor.vue'
 </script>
 
 <template>
-  <PageHead :title="$t('consoleDiscounts.new')" :up="{ to: { name: 'console-discounts' }, text: $t('consoleDiscounts.title') }" />
+  <PageHead
+    :title="$t('consoleDiscounts.new')"
+    :up="{ to: { name: 'console-discounts' }, text: $t('consoleDiscounts.title') }"
+  />
   <DiscountEditor />
 </template>

@@ -22,8 +22,14 @@ const scopes = computed(() => [
 ])
 
 const named = (ids: string[], names: { get: (id: string) => string | null | undefined }) =>
-  ids.map((id) => ({ id, name: names.get(id) ?? t(names.get(id) === null ? 'consoleSettings.products.deleted' : 'console.loading') }))
-const products = computed(() => [...named(selection.value.productGroupIds, groupNames), ...named(selection.value.productIds, variantNames)])
+  ids.map((id) => ({
+    id,
+    name: names.get(id) ?? t(names.get(id) === null ? 'consoleSettings.products.deleted' : 'console.loading'),
+  }))
+const products = computed(() => [
+  ...named(selection.value.productGroupIds, groupNames),
+  ...named(selection.value.productIds, variantNames),
+])
 
 function remove(removed: string) {
   selection.value.productGroupIds = selection.value.productGroupIds.filter((id) => id !== removed)

@@ -30,7 +30,11 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
   <ActionDialog
     open
     :title="$t('consoleDrafts.complete.title', { total: money(draft.total) })"
-    :text="$t('consoleDrafts.complete.text', { customer: [draft.shippingAddress.fullName, draft.email].filter(Boolean).join(', ') })"
+    :text="
+      $t('consoleDrafts.complete.text', {
+        customer: [draft.shippingAddress.fullName, draft.email].filter(Boolean).join(', '),
+      })
+    "
     :confirm="$t(isLink && sendsEmail ? 'consoleDrafts.complete.send' : 'consoleDrafts.create')"
     :disabled="!method || typedCode !== '' || short.length > 0"
     :pending="pending"
@@ -40,19 +44,37 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
   >
     <DraftGiftCards v-if="short.length === 0" v-model="cards" v-model:typed="typedCode" :split="split" />
     <div v-if="short.length > 0" role="alert" class="space-y-2 text-sm text-error">
-      <p v-for="(item, at) in short" :key="at">{{ item.name }}: {{ $t('consoleDrafts.short', { n: item.stockQuantity }) }}</p>
+      <p v-for="(item, at) in short" :key="at">
+        {{ item.name }}: {{ $t('consoleDrafts.short', { n: item.stockQuantity }) }}
+      </p>
     </div>
     <fieldset v-else-if="method !== 'none'" class="space-y-2 text-sm">
       <legend class="sr-only">{{ $t('consoleDrafts.complete.payment') }}</legend>
-      <label v-for="{ value, kind, name } in methods" :key="value" class="flex cursor-pointer gap-3 rounded-md border border-accented p-3 has-checked:border-primary">
-        <input v-model="chosen" type="radio" name="paymentMethod" :value="value" class="mt-0.5 size-4 shrink-0 accent-primary" />
+      <label
+        v-for="{ value, kind, name } in methods"
+        :key="value"
+        class="flex cursor-pointer gap-3 rounded-md border border-accented p-3 has-checked:border-primary"
+      >
+        <input
+          v-model="chosen"
+          type="radio"
+          name="paymentMethod"
+          :value="value"
+          class="mt-0.5 size-4 shrink-0 accent-primary"
+        />
         <span>
-          <span class="block font-medium text-highlighted">{{ name ? $t('consoleDrafts.complete.namedLink', { name }) : $t(`consoleDrafts.complete.${kind}.name`) }}</span>
+          <span class="block font-medium text-highlighted">
+            {{ name ? $t('consoleDrafts.complete.namedLink', { name }) : $t(`consoleDrafts.complete.${kind}.name`) }}
+          </span>
           <span class="block text-muted">{{ $t(`consoleDrafts.complete.${kind}.text`) }}</span>
         </span>
       </label>
-      <p v-if="!draft.email && method === 'bank_transfer'" class="text-warning">{{ $t('consoleDrafts.complete.noAddress') }}</p>
-      <p v-else-if="!sendsEmail && (isLink || method === 'bank_transfer')" class="text-warning">{{ $t('consoleDrafts.complete.noEmail') }}</p>
+      <p v-if="!draft.email && method === 'bank_transfer'" class="text-warning">
+        {{ $t('consoleDrafts.complete.noAddress') }}
+      </p>
+      <p v-else-if="!sendsEmail && (isLink || method === 'bank_transfer')" class="text-warning">
+        {{ $t('consoleDrafts.complete.noEmail') }}
+      </p>
     </fieldset>
     <slot />
   </ActionDialog>

@@ -15,7 +15,9 @@ async function confirm() {
 </script>
 
 <template>
-  <UButton color="error" variant="ghost" size="lg" @click="isOpen = true">{{ $t('consoleDrafts.delete.action') }}</UButton>
+  <UButton color="error" variant="ghost" size="lg" @click="isOpen = true">
+    {{ $t('consoleDrafts.delete.action') }}
+  </UButton>
   <ActionDialog
     v-model:open="isOpen"
     :title="$t('consoleDrafts.delete.title')"

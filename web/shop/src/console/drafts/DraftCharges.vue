@@ -19,7 +19,10 @@ const { t, locale } = useI18n()
 const { money, currencySymbol } = useFormat()
 const { nameOf } = useShippingText()
 
-const kinds = computed(() => [{ value: 'percent', text: '%' }, { value: 'amount', text: currencySymbol(currency.value) }])
+const kinds = computed(() => [
+  { value: 'percent', text: '%' },
+  { value: 'amount', text: currencySymbol(currency.value) },
+])
 const methods = computed(() => [
   { value: '', text: t('consoleDrafts.defaultMethod') },
   ...props.preview.methods.map((method) => ({ value: method.id, text: `${nameOf(method)} · ${money(method.price)}` })),
@@ -32,7 +35,15 @@ const methods = computed(() => [
     <div class="mb-5 grid grid-cols-2 items-start gap-4 border-b border-default pb-6">
       <div class="space-y-3" :class="{ 'col-span-2': currencies.length < 2 }">
         <UFormField name="discountCodes" :label="$t('consoleDrafts.codes')">
-          <UInputTags v-model="form.discountCodes" :max="5" add-on-blur add-on-paste size="lg" class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+          <UInputTags
+            v-model="form.discountCodes"
+            :max="5"
+            add-on-blur
+            add-on-paste
+            size="lg"
+            class="w-full"
+            :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }"
+          />
         </UFormField>
         <UCheckbox v-model="form.automaticDiscounts" :label="$t('consoleDrafts.automatic')" />
       </div>
@@ -46,7 +57,14 @@ const methods = computed(() => [
       />
       <div class="grid grid-cols-[minmax(0,1fr)_auto] gap-2">
         <TextField v-model="form.discount" name="discount" :label="$t('consoleDrafts.discount')" inputmode="decimal" />
-        <SelectField v-model="form.discountKind" :label="$t('consoleDrafts.discountKind')" :options="kinds" label-hidden large class="mt-6" />
+        <SelectField
+          v-model="form.discountKind"
+          :label="$t('consoleDrafts.discountKind')"
+          :options="kinds"
+          label-hidden
+          large
+          class="mt-6"
+        />
       </div>
       <TextField
         v-model="form.discountName"
@@ -55,7 +73,13 @@ const methods = computed(() => [
         :placeholder="$t('consoleDrafts.discountHint')"
         maxlength="100"
       />
-      <SelectField v-if="preview.prices?.requiresShipping !== false" v-model="form.shippingMethodId" :label="$t('consoleDrafts.method')" :options="methods" large />
+      <SelectField
+        v-if="preview.prices?.requiresShipping !== false"
+        v-model="form.shippingMethodId"
+        :label="$t('consoleDrafts.method')"
+        :options="methods"
+        large
+      />
       <TextField
         v-if="preview.prices?.requiresShipping !== false || form.shippingPrice"
         v-model="form.shippingPrice"

@@ -23,13 +23,20 @@ const { can } = useSession()
 const { shop } = useShop()
 const vatCheck = computed(() => props.preview.prices?.vatIdCheck)
 const search = ref('')
-const { customers, error, fetching } = useCustomers(() => ({ first: 10, q: search.value }), () => !search.value)
+const { customers, error, fetching } = useCustomers(
+  () => ({ first: 10, q: search.value }),
+  () => !search.value,
+)
 const everywhere = reachOf([], '')
 
 const isOnlyBilled = computed(() => props.preview.prices?.requiresShipping === false && !hasBilling.value)
-const knownAt = computed(() => knownAddresses.value.findIndex((address) => isSameAddress(toForm(address), shipping.value.values)))
+const knownAt = computed(() =>
+  knownAddresses.value.findIndex((address) => isSameAddress(toForm(address), shipping.value.values)),
+)
 const known = computed(() => knownAddresses.value[knownAt.value])
-const addressOptions = computed(() => knownAddresses.value.map(({ formatted }, at) => ({ value: String(at), text: formatted.join(', ') })))
+const addressOptions = computed(() =>
+  knownAddresses.value.map(({ formatted }, at) => ({ value: String(at), text: formatted.join(', ') })),
+)
 const isEditing = ref(false)
 watchEffect(() => (isEditing.value ||= shipping.value.faults().length > 0))
 
@@ -73,7 +80,9 @@ function pick(customer: Customer) {
     />
     <EmailLanguage v-model="form.language" />
     <fieldset class="min-w-0 space-y-3">
-      <legend class="pt-2 text-sm font-semibold text-highlighted">{{ $t(isOnlyBilled ? 'checkout.address.billing' : 'checkout.address.title') }}</legend>
+      <legend class="pt-2 text-sm font-semibold text-highlighted">
+        {{ $t(isOnlyBilled ? 'checkout.address.billing' : 'checkout.address.title') }}
+      </legend>
       <SelectField
         v-if="addressOptions.length > 1"
         :model-value="String(knownAt)"
@@ -84,7 +93,9 @@ function pick(customer: Customer) {
       />
       <div v-if="known && !isEditing" class="flex items-start justify-between gap-3 text-sm">
         <AddressLines :address="known" />
-        <UButton color="neutral" variant="outline" size="sm" @click="isEditing = true">{{ $t('consoleCustomers.address.edit') }}</UButton>
+        <UButton color="neutral" variant="outline" size="sm" @click="isEditing = true">
+          {{ $t('consoleCustomers.address.edit') }}
+        </UButton>
       </div>
       <AddressInputs v-else :billed="isOnlyBilled" :address="shipping" :reach="everywhere" />
     </fieldset>
@@ -102,7 +113,9 @@ function pick(customer: Customer) {
       optional
       maxlength="30"
     />
-    <p v-if="vatCheck && !vatCheck.verified" role="status" class="text-sm text-warning">{{ $t('consoleDrafts.vatUnverified') }}</p>
+    <p v-if="vatCheck && !vatCheck.verified" role="status" class="text-sm text-warning">
+      {{ $t('consoleDrafts.vatUnverified') }}
+    </p>
     <UFormField name="note" :label="$t('consoleDrafts.note')" :hint="$t('ui.optional')">
       <UTextarea v-model="form.note" :rows="2" autoresize maxlength="1000" class="w-full" />
     </UFormField>

@@ -26,7 +26,9 @@ const toast = useToast()
 const sendsEmail = useSendsEmail()
 const editor = useDraftForm(props.draft ?? null, props.customer ?? null)
 const preview = usePreview(computed(() => editor.terms))
-const { saved, pending, errors, fault, save, complete } = useDraftActions(props.draft ?? null, (id) => leave({ name: 'console-order', params: { id } }))
+const { saved, pending, errors, fault, save, complete } = useDraftActions(props.draft ?? null, (id) =>
+  leave({ name: 'console-order', params: { id } }),
+)
 
 const entered = computed(() => JSON.stringify(editor.content))
 const lastSaved = ref(entered.value)
@@ -47,7 +49,8 @@ async function submit() {
   if (!(await save(editor.content)) || !saved.value) return
   lastSaved.value = sent
   const { id, items } = saved.value
-  for (const line of editor.form.lines) line.product = items.find(({ productId }) => productId === line.productId)?.product ?? line.product
+  for (const line of editor.form.lines)
+    line.product = items.find(({ productId }) => productId === line.productId)?.product ?? line.product
   preview.refresh()
   // Edits made during the request are not saved yet.
   if (isDirty.value) return
@@ -63,12 +66,28 @@ async function submit() {
     <div class="grid max-w-6xl grid-cols-1 gap-x-12 gap-y-8 xl:grid-cols-[21rem_minmax(0,1fr)]">
       <DraftCustomer :editor="editor" :preview="preview" />
       <div class="space-y-8">
-        <DraftLines v-model="editor.form.lines" :currency="editor.currency" :unit-prices="preview.isBusy ? undefined : preview.prices?.unitPrices" />
+        <DraftLines
+          v-model="editor.form.lines"
+          :currency="editor.currency"
+          :unit-prices="preview.isBusy ? undefined : preview.prices?.unitPrices"
+        />
         <DraftCharges :editor="editor" :preview="preview" />
-        <DraftErrors v-if="!isCompleting" :errors="errors.length > 0 ? errors : preview.errors" :fault="fault" :lines="editor.form.lines" />
+        <DraftErrors
+          v-if="!isCompleting"
+          :errors="errors.length > 0 ? errors : preview.errors"
+          :fault="fault"
+          :lines="editor.form.lines"
+        />
         <div class="flex flex-wrap justify-end gap-2">
           <DeleteDraft v-if="saved" :id="saved.id" @deleted="leave({ name: 'console-drafts' })" />
-          <UButton type="submit" color="neutral" variant="outline" size="lg" :loading="pending && intent === 'save'" @click="intent = 'save'">
+          <UButton
+            type="submit"
+            color="neutral"
+            variant="outline"
+            size="lg"
+            :loading="pending && intent === 'save'"
+            @click="intent = 'save'"
+          >
             {{ $t('consoleDrafts.save') }}
           </UButton>
           <UButton type="submit" size="lg" :loading="pending && intent === 'complete'" @click="intent = 'complete'">
@@ -78,7 +97,14 @@ async function submit() {
       </div>
     </div>
   </FieldForm>
-  <CompleteDialog v-if="isCompleting && saved" :draft="saved" :pending="pending" :sends-email="sendsEmail" @confirm="complete" @close="isCompleting = false">
+  <CompleteDialog
+    v-if="isCompleting && saved"
+    :draft="saved"
+    :pending="pending"
+    :sends-email="sendsEmail"
+    @confirm="complete"
+    @close="isCompleting = false"
+  >
     <DraftErrors :errors="errors" :fault="fault" :lines="saved.items" />
   </CompleteDialog>
 </template>

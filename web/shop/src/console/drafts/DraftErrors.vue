@@ -14,14 +14,19 @@ function textOf(error: UserError) {
   const [field, at] = error.field ?? []
   const name = error.code === 'VALIDATION_FAILED' ? error.field?.at(-1) : error.code
   const key = [`consoleDrafts.errors.${name}`, `console.errors.${name}`].find((candidate) => te(candidate))
-  const address = field?.endsWith('Address') && t(field === 'billingAddress' ? 'checkout.address.billing' : 'checkout.address.title')
+  const address =
+    field?.endsWith('Address') && t(field === 'billingAddress' ? 'checkout.address.billing' : 'checkout.address.title')
   const subject = address || (field === 'items' && props.lines[Number(at)]?.name)
   return [subject, key ? t(key) : checkoutText(error)].filter(Boolean).join(': ')
 }
 </script>
 
 <template>
-  <div v-if="fault || errors.length > 0" role="alert" class="space-y-1 border-l-2 border-error py-1 pl-4 text-sm text-error">
+  <div
+    v-if="fault || errors.length > 0"
+    role="alert"
+    class="space-y-1 border-l-2 border-error py-1 pl-4 text-sm text-error"
+  >
     <p v-for="(error, at) in errors" :key="at" class="wrap-anywhere whitespace-pre-line">{{ textOf(error) }}</p>
     <p v-if="fault">{{ faultText(fault) }}</p>
   </div>

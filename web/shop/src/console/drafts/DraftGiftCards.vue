@@ -22,7 +22,9 @@ async function add() {
   const { currencyCode } = props.split.left
   const found = code && (await run({ code, currencyCode }))?.giftCard
   if (!found) return
-  const problem = isZero(found.balance.amount) ? 'GIFT_CARD_EMPTY' : found.balance.currencyCode !== currencyCode && 'GIFT_CARD_CURRENCY'
+  const problem = isZero(found.balance.amount)
+    ? 'GIFT_CARD_EMPTY'
+    : found.balance.currencyCode !== currencyCode && 'GIFT_CARD_CURRENCY'
   if (problem) {
     userErrors.value = [{ code: problem, field: null, message: '' }]
     return
@@ -35,16 +37,33 @@ async function add() {
 <template>
   <div class="space-y-2 text-sm">
     <div v-if="cards.length < MAX_CARDS" class="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2">
-      <TextField v-model="typed" name="giftCard" :label="$t('consoleDrafts.complete.giftCard')" optional autocomplete="off" @keydown.enter.prevent="add" />
-      <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="add">{{ $t('consoleDrafts.complete.apply') }}</UButton>
+      <TextField
+        v-model="typed"
+        name="giftCard"
+        :label="$t('consoleDrafts.complete.giftCard')"
+        optional
+        autocomplete="off"
+        @keydown.enter.prevent="add"
+      />
+      <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="add">
+        {{ $t('consoleDrafts.complete.apply') }}
+      </UButton>
     </div>
     <DraftErrors :errors="userErrors" :fault="fault" :lines="[]" />
     <p v-for="({ lastCharacters, amount }, at) in split.shares" :key="at" class="flex items-center gap-2">
       <span class="flex-1">{{ $t('consoleDrafts.complete.card', { last: lastCharacters }) }}</span>
       {{ money(amount) }}
-      <UButton color="neutral" variant="ghost" icon="i-lucide-x" :aria-label="$t('consoleDrafts.remove', { name: lastCharacters })" @click="cards = cards.toSpliced(at, 1)" />
+      <UButton
+        color="neutral"
+        variant="ghost"
+        icon="i-lucide-x"
+        :aria-label="$t('consoleDrafts.remove', { name: lastCharacters })"
+        @click="cards = cards.toSpliced(at, 1)"
+      />
     </p>
-    <p v-if="cards.length > 0" role="status" class="font-medium text-highlighted">{{ $t('consoleDrafts.complete.left', { amount: money(split.left) }) }}</p>
+    <p v-if="cards.length > 0" role="status" class="font-medium text-highlighted">
+      {{ $t('consoleDrafts.complete.left', { amount: money(split.left) }) }}
+    </p>
     <p v-if="split.isRaised" class="text-muted">{{ $t('consoleDrafts.complete.minimum') }}</p>
   </div>
 </template>

@@ -34,7 +34,11 @@ const short = computed(() => shortProducts(lines.value))
 
 const knownClasses = useTaxClasses()
 const taxClasses = computed(() => {
-  const names = new Set(['', ...knownClasses.value.filter((name) => name !== 'standard'), ...lines.value.map(({ taxClass }) => taxClass)])
+  const names = new Set([
+    '',
+    ...knownClasses.value.filter((name) => name !== 'standard'),
+    ...lines.value.map(({ taxClass }) => taxClass),
+  ])
   return [...names].map((value) => ({ value, text: value || t('consoleDrafts.standardTax') }))
 })
 
@@ -72,10 +76,21 @@ async function addCustom() {
         <div class="w-full min-w-0 @xl:w-auto @xl:flex-1">
           <ProductSummary v-if="line.product" :product="line.product" class="@xl:mt-4" />
           <p v-else-if="line.productId" class="text-sm text-muted line-through @xl:mt-8">{{ line.name }}</p>
-          <TextField v-else v-model="line.name" :name="`name-${line.key}`" :label="$t('consoleDrafts.custom')" maxlength="200" />
+          <TextField
+            v-else
+            v-model="line.name"
+            :name="`name-${line.key}`"
+            :label="$t('consoleDrafts.custom')"
+            maxlength="200"
+          />
         </div>
         <div class="w-16">
-          <TextField v-model="line.quantity" :name="`quantity-${line.key}`" :label="$t('consoleDrafts.quantity')" inputmode="numeric" />
+          <TextField
+            v-model="line.quantity"
+            :name="`quantity-${line.key}`"
+            :label="$t('consoleDrafts.quantity')"
+            inputmode="numeric"
+          />
         </div>
         <div class="w-24">
           <TextField
@@ -98,12 +113,32 @@ async function addCustom() {
         </div>
         <div v-if="!line.productId" class="flex w-full flex-wrap items-center gap-4">
           <UCheckbox v-model="line.requiresShipping" :label="$t('consoleDrafts.requiresShipping')" />
-          <SelectField v-if="taxClasses.length > 1" v-model="line.taxClass" :label="$t('consoleTaxes.taxClass')" :options="taxClasses" label-hidden />
+          <SelectField
+            v-if="taxClasses.length > 1"
+            v-model="line.taxClass"
+            :label="$t('consoleTaxes.taxClass')"
+            :options="taxClasses"
+            label-hidden
+          />
         </div>
         <LineInputs v-slot="{ others, setOthers }" v-model="line.metadata" :product-id="line.productId">
-          <MetadataRows v-if="others.length > 0" :model-value="others" :title="$t('consoleDrafts.details')" :help="$t('consoleDrafts.detailsHint')" class="w-full" @update:model-value="setOthers" />
+          <MetadataRows
+            v-if="others.length > 0"
+            :model-value="others"
+            :title="$t('consoleDrafts.details')"
+            :help="$t('consoleDrafts.detailsHint')"
+            class="w-full"
+            @update:model-value="setOthers"
+          />
           <div v-else class="w-full">
-            <UButton color="neutral" variant="link" size="sm" icon="i-lucide-plus" class="px-0" @click="setOthers([{ key: '', value: '' }])">
+            <UButton
+              color="neutral"
+              variant="link"
+              size="sm"
+              icon="i-lucide-plus"
+              class="px-0"
+              @click="setOthers([{ key: '', value: '' }])"
+            >
               {{ $t('consoleDrafts.addDetails') }}
             </UButton>
           </div>
@@ -113,6 +148,8 @@ async function addCustom() {
         </p>
       </div>
     </div>
-    <UButton color="neutral" variant="outline" icon="i-lucide-plus" class="mt-3" @click="addCustom">{{ $t('consoleDrafts.addCustom') }}</UButton>
+    <UButton color="neutral" variant="outline" icon="i-lucide-plus" class="mt-3" @click="addCustom">
+      {{ $t('consoleDrafts.addCustom') }}
+    </UButton>
   </section>
 </template>

@@ -23,11 +23,18 @@ const { draft, error, fetching, retry } = useDraft(() => props.id)
   <template v-if="draft">
     <p v-if="draft.orderId" class="mb-6 max-w-prose border-l-2 border-accented py-1 pl-4 text-sm">
       {{ $t(`consoleDrafts.notices.${statusOf(draft)}`) }}
-      <RouterLink :to="{ name: 'console-order', params: { id: draft.orderId } }" class="font-medium text-primary underline">
+      <RouterLink
+        :to="{ name: 'console-order', params: { id: draft.orderId } }"
+        class="font-medium text-primary underline"
+      >
         {{ $t('consoleDrafts.viewOrder', { number: draft.orderNumber }) }}
       </RouterLink>
     </p>
-    <DeleteDraft v-if="statusOf(draft) === 'completed'" :id="draft.id" @deleted="router.replace({ name: 'console-drafts' })" />
+    <DeleteDraft
+      v-if="statusOf(draft) === 'completed'"
+      :id="draft.id"
+      @deleted="router.replace({ name: 'console-drafts' })"
+    />
     <DraftEditor v-else :key="draft.id" :draft="draft" />
   </template>
   <FaultNotice v-else-if="error" :fault="error" @retry="retry" />

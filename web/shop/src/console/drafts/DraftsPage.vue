@@ -39,7 +39,10 @@ const columns = computed(() => [
       :empty="{ title: $t('consoleDrafts.none'), text: $t('consoleDrafts.noneText') }"
     >
       <template #customer="{ row }">
-        <RouterLink :to="{ name: 'console-draft', params: { id: row.id } }" class="font-medium text-highlighted after:absolute after:inset-0 hover:underline">
+        <RouterLink
+          :to="{ name: 'console-draft', params: { id: row.id } }"
+          class="font-medium text-highlighted after:absolute after:inset-0 hover:underline"
+        >
           {{ row.shippingAddress.fullName }}
         </RouterLink>
         <p class="text-muted">{{ row.email }}</p>
@@ -47,7 +50,10 @@ const columns = computed(() => [
       <template #status="{ row }">
         <DraftStatusTag :draft="row" />
         <p v-if="row.orderId">
-          <RouterLink :to="{ name: 'console-order', params: { id: row.orderId } }" class="relative z-10 text-primary hover:underline">
+          <RouterLink
+            :to="{ name: 'console-order', params: { id: row.orderId } }"
+            class="relative z-10 text-primary hover:underline"
+          >
             {{ row.orderNumber }}
           </RouterLink>
         </p>
@@ -55,6 +61,10 @@ const columns = computed(() => [
       <template #updated="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
       <template #total="{ row }"><MoneyText :value="row.total" /></template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    <PageTurner
+      :after="filters.after"
+      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+      :page-at="(after) => withChanges({ after })"
+    />
   </template>
 </template>

@@ -10,7 +10,10 @@ const { customer, error, fetching, retry } = useCustomer(() => customerId)
 </script>
 
 <template>
-  <PageHead :title="$t('consoleDrafts.create')" :up="{ to: { name: 'console-drafts' }, text: $t('consoleDrafts.title') }" />
+  <PageHead
+    :title="$t('consoleDrafts.create')"
+    :up="{ to: { name: 'console-drafts' }, text: $t('consoleDrafts.title') }"
+  />
   <FaultNotice v-if="error && !customer" :fault="error" @retry="retry" />
   <USkeleton v-else-if="fetching && !customer" class="h-64 w-full" />
   <DraftEditor v-else :customer="customer" />

@@ -15,7 +15,8 @@ const catalogLanguage = useCatalogLanguage()
     <div class="min-w-0 wrap-anywhere">
       <p :lang="catalogLanguage" class="font-medium text-highlighted">{{ product.name }}</p>
       <p class="text-toned">
-        {{ product.sku }} · <MoneyText :value="product.price" />
+        {{ product.sku }} ·
+        <MoneyText :value="product.price" />
         <template v-if="product.stockPolicy !== 'UNTRACKED'">
           ·
           <span class="whitespace-nowrap" :class="{ 'text-error': isShort({ product, quantity: 1 }) }">

@@ -6,10 +6,20 @@ import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import type { Money } from '@/ui/useFormat'
 
-type Lines = readonly { itemId: string; name: string; quantity: number; amount?: Money; unitPrice?: Money | null; discount?: Money | null }[]
+type Lines = readonly {
+  itemId: string
+  name: string
+  quantity: number
+  amount?: Money
+  unitPrice?: Money | null
+  discount?: Money | null
+}[]
 
 /** The lines that an edit adds and removes, and their difference. The order's `items` have their metadata. */
-defineProps<{ edit: { added: Lines; removed: Lines; difference: Money }; items: readonly { id: string; metadata: readonly MetadataItem[] }[] }>()
+defineProps<{
+  edit: { added: Lines; removed: Lines; difference: Money }
+  items: readonly { id: string; metadata: readonly MetadataItem[] }[]
+}>()
 
 const SIDES = ['added', 'removed'] as const
 const catalogLanguage = useCatalogLanguage()
@@ -21,16 +31,26 @@ const negated = (money: Money) => (isZero(money.amount) ? money : { ...money, am
     <template v-for="side in SIDES" :key="side">
       <li v-for="(line, index) in edit[side]" :key="index" class="flex justify-between gap-4">
         <div class="min-w-0 wrap-anywhere">
-          <p>{{ $t(`consoleEdits.${side}`) }}: {{ line.quantity }} × <span :lang="catalogLanguage">{{ line.name }}</span></p>
+          <p>
+            {{ $t(`consoleEdits.${side}`) }}: {{ line.quantity }} ×
+            <span :lang="catalogLanguage">{{ line.name }}</span>
+          </p>
           <MetadataList :entries="items.find(({ id }) => id === line.itemId)?.metadata ?? []" />
           <p v-if="line.unitPrice" class="text-toned">
-            {{ $t('consoleDrafts.unitPrice') }} <MoneyText :value="line.unitPrice" />
-            <template v-if="line.discount"> · {{ $t('consoleEdits.discount') }} <MoneyText :value="negated(line.discount)" /></template>
+            {{ $t('consoleDrafts.unitPrice') }}
+            <MoneyText :value="line.unitPrice" />
+            <template v-if="line.discount">
+              · {{ $t('consoleEdits.discount') }}
+              <MoneyText :value="negated(line.discount)" />
+            </template>
           </p>
         </div>
         <MoneyText v-if="line.amount" :value="side === 'added' ? line.amount : negated(line.amount)" class="figures" />
       </li>
     </template>
-    <li class="flex justify-between gap-4">{{ $t('consoleEdits.difference') }} <MoneyText :value="edit.difference" class="figures" /></li>
+    <li class="flex justify-between gap-4">
+      {{ $t('consoleEdits.difference') }}
+      <MoneyText :value="edit.difference" class="figures" />
+    </li>
   </ul>
 </template>

@@ -53,7 +53,13 @@ const { preview, errors, fault, loading, reload } = usePreview(
   () => edit.value,
   async (input) => (await read(OrderEditPreviewQuery, { input })).orderEditPreview,
 )
-const keepsShipping = computed(() => preview.value && edit.value?.add.length === 0 && takesAllGoods(props.order, edit.value.remove) && hasShippingCost(props.order))
+const keepsShipping = computed(
+  () =>
+    preview.value &&
+    edit.value?.add.length === 0 &&
+    takesAllGoods(props.order, edit.value.remove) &&
+    hasShippingCost(props.order),
+)
 const refunds = computed(() => preview.value !== null && !isZero(preview.value.refund.amount))
 
 function change(changed: Row[]) {
@@ -61,8 +67,10 @@ function change(changed: Row[]) {
   userErrors.value = []
 }
 
-const update = (row: Row, fields: Partial<Row>) => change(rows.value.map((it) => (it.key === row.key ? { ...it, ...fields } : it)))
-const remove = (row: Row) => (row.item ? update(row, { typed: '0' }) : change(rows.value.filter(({ key }) => key !== row.key)))
+const update = (row: Row, fields: Partial<Row>) =>
+  change(rows.value.map((it) => (it.key === row.key ? { ...it, ...fields } : it)))
+const remove = (row: Row) =>
+  row.item ? update(row, { typed: '0' }) : change(rows.value.filter(({ key }) => key !== row.key))
 
 function swap(row: Row, variant: DraftProduct) {
   remove(row)
@@ -112,15 +120,31 @@ async function confirm() {
       <ProductSummary :product="item" />
     </SearchPicker>
     <div v-if="returned.length + rows.length > 0" class="divide-y divide-(--ui-border-muted) border-y border-default">
-      <EditRow v-for="row in returned" :key="row.key" :row="row" :currency="currency" returned @swap="swap(row, $event)" />
-      <EditRow v-for="row in rows" :key="row.key" :row="row" :currency="currency" @update="update(row, $event)" @remove="remove(row)" @swap="swap(row, $event)" />
+      <EditRow
+        v-for="row in returned"
+        :key="row.key"
+        :row="row"
+        :currency="currency"
+        returned
+        @swap="swap(row, $event)"
+      />
+      <EditRow
+        v-for="row in rows"
+        :key="row.key"
+        :row="row"
+        :currency="currency"
+        @update="update(row, $event)"
+        @remove="remove(row)"
+        @swap="swap(row, $event)"
+      />
     </div>
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
     <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">
       <template v-if="preview">
         <EditLines :edit="preview" :items="order.items" />
         <p v-if="hasBalance(order)" class="flex justify-between gap-4">
-          {{ $t('consoleEdits.dueBefore') }} <MoneyText :value="order.balanceDue" class="figures" />
+          {{ $t('consoleEdits.dueBefore') }}
+          <MoneyText :value="order.balanceDue" class="figures" />
         </p>
         <p class="flex justify-between gap-4 font-semibold text-highlighted">
           {{ $t(`consoleEdits.${refunds ? 'refund' : 'due'}`) }}
@@ -130,9 +154,16 @@ async function confirm() {
       </template>
       <p v-else>{{ $t(loading ? 'consoleAfterSale.preview.loading' : `consoleEdits.${mode}.empty`) }}</p>
     </div>
-    <p v-if="lacksShipping && edit?.add.length" role="alert" class="text-sm text-warning">{{ $t('consoleEdits.noShipping') }}</p>
+    <p v-if="lacksShipping && edit?.add.length" role="alert" class="text-sm text-warning">
+      {{ $t('consoleEdits.noShipping') }}
+    </p>
     <p v-if="keepsShipping" role="alert" class="text-sm text-warning">{{ $t('consoleEdits.keepsShipping') }}</p>
     <DestinationSelect v-if="refunds" v-model="destination" :order="order" />
-    <UCheckbox v-if="!lacksEmail(order)" v-model="notifyCustomer" :label="$t('consoleEdits.notify')" :description="$t('consoleEdits.notifyText')" />
+    <UCheckbox
+      v-if="!lacksEmail(order)"
+      v-model="notifyCustomer"
+      :label="$t('consoleEdits.notify')"
+      :description="$t('consoleEdits.notifyText')"
+    />
   </ActionDialog>
 </template>

@@ -44,22 +44,50 @@ function keepOpen(event: KeyboardEvent) {
 </script>
 
 <template>
-  <div ref="group" role="group" tabindex="-1" :aria-label="row.name" class="flex flex-wrap items-center justify-end gap-2 py-2.5 text-sm" @keydown.enter="keepOpen">
+  <div
+    ref="group"
+    role="group"
+    tabindex="-1"
+    :aria-label="row.name"
+    class="flex flex-wrap items-center justify-end gap-2 py-2.5 text-sm"
+    @keydown.enter="keepOpen"
+  >
     <ProductSummary v-if="row.product" :product="row.product" class="flex-1 basis-64" />
     <div v-else-if="row.item" class="flex flex-1 basis-64 items-center gap-3">
       <ProductImage :src="row.item.product?.imageUrl" class="size-11 shrink-0 rounded" />
       <div class="min-w-0 wrap-anywhere">
-        <p :lang="catalogLanguage" class="font-medium" :class="isRemoved ? 'text-muted line-through' : 'text-highlighted'">{{ row.metadata.length > 0 ? row.item.name : row.name }}</p>
+        <p
+          :lang="catalogLanguage"
+          class="font-medium"
+          :class="isRemoved ? 'text-muted line-through' : 'text-highlighted'"
+        >
+          {{ row.metadata.length > 0 ? row.item.name : row.name }}
+        </p>
         <p class="text-toned">
-          {{ $t(`consoleAfterSale.units.${returned ? 'returned' : 'unshipped'}`, { n: row.before }) }} · <MoneyText :value="row.item.unitPrice" />
+          {{ $t(`consoleAfterSale.units.${returned ? 'returned' : 'unshipped'}`, { n: row.before }) }} ·
+          <MoneyText :value="row.item.unitPrice" />
         </p>
         <MetadataList :entries="row.item.metadata" />
       </div>
     </div>
-    <UButton v-if="swappable" color="neutral" variant="outline" icon="i-lucide-arrow-left-right" :aria-expanded="isSwapping" @click="isSwapping = !isSwapping">
+    <UButton
+      v-if="swappable"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-arrow-left-right"
+      :aria-expanded="isSwapping"
+      @click="isSwapping = !isSwapping"
+    >
       {{ $t(`consoleEdits.${returned ? 'replace' : 'swap'}`) }}
     </UButton>
-    <UButton v-if="row.product" color="neutral" variant="outline" icon="i-lucide-pencil" :aria-expanded="isDetailed" @click="isDetailed = !isDetailed">
+    <UButton
+      v-if="row.product"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-pencil"
+      :aria-expanded="isDetailed"
+      @click="isDetailed = !isDetailed"
+    >
       {{ $t('consoleEdits.details') }}
     </UButton>
     <template v-if="!returned">
@@ -78,14 +106,28 @@ function keepOpen(event: KeyboardEvent) {
         @click="isRemoved ? emit('update', { typed: String(row.before) }) : emit('remove')"
       />
     </template>
-    <p v-if="quantity === null" role="alert" class="w-full text-error">{{ $t('consoleAfterSale.picker.invalid', { n: row.max }) }}</p>
+    <p v-if="quantity === null" role="alert" class="w-full text-error">
+      {{ $t('consoleAfterSale.picker.invalid', { n: row.max }) }}
+    </p>
     <p v-else-if="row.product && isShort({ product: row.product, quantity })" role="alert" class="w-full text-warning">
       {{ $t('consoleEdits.short', { n: row.product.stockQuantity }) }}
     </p>
-    <LineInputs v-if="row.product" v-slot="{ others, setOthers }" :model-value="row.metadata" :product-id="row.product.id" @update:model-value="emit('update', { metadata: $event })">
+    <LineInputs
+      v-if="row.product"
+      v-slot="{ others, setOthers }"
+      :model-value="row.metadata"
+      :product-id="row.product.id"
+      @update:model-value="emit('update', { metadata: $event })"
+    >
       <div v-if="isDetailed" class="w-full space-y-3 rounded border border-default p-3">
         <UFormField :label="$t('consoleEdits.price', { currency })" :description="$t('consoleEdits.priceHelp')">
-          <UInput :model-value="row.price" inputmode="decimal" autocomplete="off" class="w-32" @update:model-value="emit('update', { price: String($event ?? '') })" />
+          <UInput
+            :model-value="row.price"
+            inputmode="decimal"
+            autocomplete="off"
+            class="w-32"
+            @update:model-value="emit('update', { price: String($event ?? '') })"
+          />
         </UFormField>
         <MetadataRows
           :model-value="others"
@@ -96,7 +138,9 @@ function keepOpen(event: KeyboardEvent) {
       </div>
       <MetadataList v-else :entries="others.filter(({ key }) => key)" class="w-full pl-14" />
     </LineInputs>
-    <p v-if="priceOf(row, currency) === null" role="alert" class="w-full text-error">{{ $t('consoleEdits.invalidPrice') }}</p>
+    <p v-if="priceOf(row, currency) === null" role="alert" class="w-full text-error">
+      {{ $t('consoleEdits.invalidPrice') }}
+    </p>
     <VariantChoice v-if="swappable && isSwapping" :product-id="swappable.id" :with-same="withSame" @pick="swap" />
   </div>
 </template>

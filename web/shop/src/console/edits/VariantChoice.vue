@@ -12,9 +12,16 @@ import { SwapVariantsQuery } from './documents'
 const props = defineProps<{ productId: string; withSame?: boolean }>()
 const emit = defineEmits<{ pick: [variant: DraftProduct] }>()
 
-const { data, error, fetching, executeQuery } = useQuery({ query: SwapVariantsQuery, variables: { id: props.productId }, requestPolicy: 'network-only' })
+const { data, error, fetching, executeQuery } = useQuery({
+  query: SwapVariantsQuery,
+  variables: { id: props.productId },
+  requestPolicy: 'network-only',
+})
 const variants = computed(
-  () => data.value?.product?.group?.variants.filter(({ id, draft }) => !draft && (props.withSame || id !== props.productId)) ?? [],
+  () =>
+    data.value?.product?.group?.variants.filter(
+      ({ id, draft }) => !draft && (props.withSame || id !== props.productId),
+    ) ?? [],
 )
 </script>
 

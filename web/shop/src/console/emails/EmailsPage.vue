@@ -26,11 +26,27 @@ const toast = useToast()
 const { data, error, executeQuery } = useQuery({ query: EmailTextsQuery, variables: {}, requestPolicy: 'network-only' })
 const { run, pending, userErrors, fault } = useAction(SaveEmailTextsMutation)
 const { executeMutation, data: rendered, error: renderFault, fetching } = useMutation(RenderEmailMutation)
-const form = reactive({ template: 'order_confirmed', language: String(shop.value.languages[0]), subject: '', opening: '' })
-const savedOf = (template: string) => data.value?.shop.emailTexts?.find((text) => text.template === template && text.language === form.language)
+const form = reactive({
+  template: 'order_confirmed',
+  language: String(shop.value.languages[0]),
+  subject: '',
+  opening: '',
+})
+const savedOf = (template: string) =>
+  data.value?.shop.emailTexts?.find((text) => text.template === template && text.language === form.language)
 const saved = computed(() => savedOf(form.template) ?? { subject: '', opening: '' })
-const templates = computed(() => Object.keys(tm('consoleEmails.templates')).map((value) => ({ value, text: t(`consoleEmails.templates.${value}`) + (savedOf(value) ? ` (${t('consoleEmails.edited')})` : '') })))
-const languages = computed(() => shop.value.languages.map((value) => ({ value, text: new Intl.DisplayNames(locale.value, { type: 'language' }).of(value) ?? value })))
+const templates = computed(() =>
+  Object.keys(tm('consoleEmails.templates')).map((value) => ({
+    value,
+    text: t(`consoleEmails.templates.${value}`) + (savedOf(value) ? ` (${t('consoleEmails.edited')})` : ''),
+  })),
+)
+const languages = computed(() =>
+  shop.value.languages.map((value) => ({
+    value,
+    text: new Intl.DisplayNames(locale.value, { type: 'language' }).of(value) ?? value,
+  })),
+)
 const mayLeave = useLeaveWarning(() => form.subject !== saved.value.subject || form.opening !== saved.value.opening)
 const preview = ref<{ subject: string; html: string }>()
 /** Resets the lists after a refused change. */
@@ -41,7 +57,8 @@ async function render({ send } = { send: false }) {
   userErrors.value = []
   const result = (await executeMutation({ input: { wording: { ...form }, send } })).data?.renderEmail.preview
   preview.value = result ?? preview.value
-  if (result && send) toast.add({ title: t('consoleEmails.sent', { address: user.value?.email }), icon: 'i-lucide-check' })
+  if (result && send)
+    toast.add({ title: t('consoleEmails.sent', { address: user.value?.email }), icon: 'i-lucide-check' })
 }
 
 async function save() {
@@ -59,17 +76,52 @@ watchDebounced(form, () => can('SETTINGS_WRITE') && render(), { debounce: 500, i
   <FaultNotice v-if="error" :fault="error" @retry="executeQuery()" />
   <div v-else-if="data" class="grid items-start gap-8 lg:grid-cols-[22rem_minmax(0,1fr)]">
     <div :key="refusals" class="min-w-0 space-y-5">
-      <SelectField :model-value="form.template" :label="$t('consoleEmails.email')" :options="templates" large @update:model-value="choose({ template: $event })" />
-      <SelectField :model-value="form.language" :label="$t('consoleEmails.language')" :options="languages" large @update:model-value="choose({ language: $event })" />
+      <SelectField
+        :model-value="form.template"
+        :label="$t('consoleEmails.email')"
+        :options="templates"
+        large
+        @update:model-value="choose({ template: $event })"
+      />
+      <SelectField
+        :model-value="form.language"
+        :label="$t('consoleEmails.language')"
+        :options="languages"
+        large
+        @update:model-value="choose({ language: $event })"
+      />
       <ReadOnlyUnless permission="SETTINGS_WRITE">
         <form class="space-y-5" @submit.prevent="save">
-          <TextField v-model="form.subject" name="subject" :label="$t('consoleEmails.subject')" :placeholder="preview?.subject" maxlength="150" optional />
-          <UFormField :label="$t('consoleEmails.opening')" :help="$t('consoleEmails.help', PLACEHOLDERS)" :hint="$t('ui.optional')">
-            <UTextarea v-model="form.opening" :rows="6" :placeholder="$t('consoleEmails.example', PLACEHOLDERS)" maxlength="2000" class="w-full" />
+          <TextField
+            v-model="form.subject"
+            name="subject"
+            :label="$t('consoleEmails.subject')"
+            :placeholder="preview?.subject"
+            maxlength="150"
+            optional
+          />
+          <UFormField
+            :label="$t('consoleEmails.opening')"
+            :help="$t('consoleEmails.help', PLACEHOLDERS)"
+            :hint="$t('ui.optional')"
+          >
+            <UTextarea
+              v-model="form.opening"
+              :rows="6"
+              :placeholder="$t('consoleEmails.example', PLACEHOLDERS)"
+              maxlength="2000"
+              class="w-full"
+            />
           </UFormField>
-          <ActionErrors domain="consoleEmails" :errors="userErrors.length ? userErrors : (rendered?.renderEmail.userErrors ?? [])" :fault="fault ?? renderFault" />
+          <ActionErrors
+            domain="consoleEmails"
+            :errors="userErrors.length ? userErrors : (rendered?.renderEmail.userErrors ?? [])"
+            :fault="fault ?? renderFault"
+          />
           <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>
-          <UButton color="neutral" variant="outline" :disabled="fetching" @click="render({ send: true })">{{ $t('consoleEmails.send') }}</UButton>
+          <UButton color="neutral" variant="outline" :disabled="fetching" @click="render({ send: true })">
+            {{ $t('consoleEmails.send') }}
+          </UButton>
         </form>
       </ReadOnlyUnless>
     </div>

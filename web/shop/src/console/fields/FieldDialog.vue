@@ -15,15 +15,47 @@ const emit = defineEmits<{ saved: []; close: [] }>()
 const { t } = useI18n()
 const { run, pending, userErrors, fault } = useAction(DefineFieldMutation)
 
-const LIMITS = { TEXT: ['maxLength'], NUMBER: ['min', 'max'], BOOLEAN: [], DATE: [], CHOICE: ['choices'], RICH_TEXT: ['maxLength'], PAGE: [] } as const
+const LIMITS = {
+  TEXT: ['maxLength'],
+  NUMBER: ['min', 'max'],
+  BOOLEAN: [],
+  DATE: [],
+  CHOICE: ['choices'],
+  RICH_TEXT: ['maxLength'],
+  PAGE: [],
+} as const
 const [LINE, NUMBER] = [{ type: 'TEXT', maxLength: 100 }, { type: 'NUMBER' }]
-const CONTROLS = { label: LINE, key: LINE, maxLength: { ...NUMBER, min: '1', max: '2000' }, min: NUMBER, max: NUMBER, choices: { type: 'TEXT', maxLength: 10_100 } }
+const CONTROLS = {
+  label: LINE,
+  key: LINE,
+  maxLength: { ...NUMBER, min: '1', max: '2000' },
+  min: NUMBER,
+  max: NUMBER,
+  choices: { type: 'TEXT', maxLength: 10_100 },
+}
 type Name = keyof typeof CONTROLS
 
 const saved: Partial<FieldDefinition> = props.field ?? {}
-const form = reactive({ visible: true, filterable: false, askAtCheckout: false, required: false, ...saved, owner: saved.owner ?? 'PRODUCT', type: saved.type ?? 'TEXT' })
-const texts = reactive(Object.fromEntries(Object.keys(CONTROLS).map((name) => [name, [saved[name as Name]].flat().join('\n')])) as Record<Name, string>)
-const keyOf = (label: string) => label.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join('_') ?? ''
+const form = reactive({
+  visible: true,
+  filterable: false,
+  askAtCheckout: false,
+  required: false,
+  ...saved,
+  owner: saved.owner ?? 'PRODUCT',
+  type: saved.type ?? 'TEXT',
+})
+const texts = reactive(
+  Object.fromEntries(Object.keys(CONTROLS).map((name) => [name, [saved[name as Name]].flat().join('\n')])) as Record<
+    Name,
+    string
+  >,
+)
+const keyOf = (label: string) =>
+  label
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu)
+    ?.join('_') ?? ''
 watch(
   () => texts.label,
   (label, before) => void (!props.field && texts.key === keyOf(before) && (texts.key = keyOf(label))),
@@ -33,22 +65,50 @@ const names = computed<Name[]>(() => ['label', ...(props.field ? [] : ['key' as 
 const switches = computed(() => {
   const isPlain = !['RICH_TEXT', 'PAGE'].includes(form.type)
   const [isProduct, isOrder] = [form.owner === 'PRODUCT', form.owner === 'ORDER' && isPlain]
-  const offered = { visible: isProduct || isOrder, filterable: isProduct && isPlain, askAtCheckout: isOrder, required: isOrder && form.askAtCheckout }
+  const offered = {
+    visible: isProduct || isOrder,
+    filterable: isProduct && isPlain,
+    askAtCheckout: isOrder,
+    required: isOrder && form.askAtCheckout,
+  }
   return (Object.keys(offered) as (keyof typeof offered)[]).filter((name) => offered[name])
 })
-const options = (list: string, values: string[]) => values.map((value) => ({ value, text: t(`consoleFields.${list}.${value}`) }))
+const options = (list: string, values: string[]) =>
+  values.map((value) => ({ value, text: t(`consoleFields.${list}.${value}`) }))
 const control = (key: Name) => ({ key, label: t(`consoleFields.${key}`), ...CONTROLS[key] })
 const given = (name: Name) => (names.value.includes(name) && texts[name].trim()) || undefined
 const isTaken = computed(() => props.all.some(({ owner, key }) => owner === form.owner && key === given('key')))
-const problemOf = (name: Name) => (name === 'key' && isTaken.value ? t('consoleFields.taken') : fieldProblem(control(name), texts[name]))
+const problemOf = (name: Name) =>
+  name === 'key' && isTaken.value ? t('consoleFields.taken') : fieldProblem(control(name), texts[name])
 /** Keeps the server's message, because the translation of its code names no rule. */
-const errors = computed(() => userErrors.value.map((error) => (error.field ? { ...error, code: 'VERBATIM', message: `${t(`consoleFields.${error.field[0]}`)}: ${error.message}` } : error)))
+const errors = computed(() =>
+  userErrors.value.map((error) =>
+    error.field
+      ? { ...error, code: 'VERBATIM', message: `${t(`consoleFields.${error.field[0]}`)}: ${error.message}` }
+      : error,
+  ),
+)
 
 async function confirm() {
   const choices = [...new Set(given('choices')?.split(/\s*\n\s*/))]
-  const limits = { maxLength: Math.trunc(Number(given('maxLength'))) || undefined, min: given('min'), max: given('max'), choices }
+  const limits = {
+    maxLength: Math.trunc(Number(given('maxLength'))) || undefined,
+    min: given('min'),
+    max: given('max'),
+    choices,
+  }
   const flags = Object.fromEntries(switches.value.map((name) => [name, form[name]]))
-  if (!(await run({ ...flags, ...limits, owner: form.owner, type: form.type, key: given('key') ?? texts.key, label: texts.label }))) return
+  if (
+    !(await run({
+      ...flags,
+      ...limits,
+      owner: form.owner,
+      type: form.type,
+      key: given('key') ?? texts.key,
+      label: texts.label,
+    }))
+  )
+    return
   emit('saved')
   emit('close')
 }
@@ -65,9 +125,32 @@ async function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
-    <SelectField v-if="!field" v-model="form.owner" :label="$t('consoleFields.owner')" :options="options('owners', ['PRODUCT', 'CUSTOMER', 'ORDER'])" large />
-    <SelectField v-model="form.type" :label="$t('consoleFields.type')" :options="options('types', Object.keys(LIMITS))" large />
-    <FieldControl v-for="name in names" :key="name" v-model="texts[name]" :field="control(name)" :error="problemOf(name)" :hint="name === 'label' || name === 'key' ? undefined : $t('ui.optional')" />
-    <UCheckbox v-for="name in switches" :key="name" v-model="form[name]" :label="$t(`consoleFields.${name === 'visible' ? `visible.${form.owner}` : name}`)" />
+    <SelectField
+      v-if="!field"
+      v-model="form.owner"
+      :label="$t('consoleFields.owner')"
+      :options="options('owners', ['PRODUCT', 'CUSTOMER', 'ORDER'])"
+      large
+    />
+    <SelectField
+      v-model="form.type"
+      :label="$t('consoleFields.type')"
+      :options="options('types', Object.keys(LIMITS))"
+      large
+    />
+    <FieldControl
+      v-for="name in names"
+      :key="name"
+      v-model="texts[name]"
+      :field="control(name)"
+      :error="problemOf(name)"
+      :hint="name === 'label' || name === 'key' ? undefined : $t('ui.optional')"
+    />
+    <UCheckbox
+      v-for="name in switches"
+      :key="name"
+      v-model="form[name]"
+      :label="$t(`consoleFields.${name === 'visible' ? `visible.${form.owner}` : name}`)"
+    />
   </ActionDialog>
 </template>

@@ -13,13 +13,19 @@ import { isBasicHtml } from './basicHtml'
 const props = defineProps<{ field: Field; error?: string; hint?: string }>()
 const value = defineModel<string>({ default: '' })
 const { can } = useSession()
-const { data } = useQuery({ query: PageTableQuery, pause: props.field.type !== 'PAGE', requestPolicy: 'cache-and-network' })
+const { data } = useQuery({
+  query: PageTableQuery,
+  pause: props.field.type !== 'PAGE',
+  requestPolicy: 'cache-and-network',
+})
 
 const control = computed<Field>(() => {
   const field = { ...props.field, required: false }
   const [pages, choices] = [data.value?.pages ?? [], ['true', 'false']]
-  if (field.type === 'PAGE') return { ...field, choices: pages.map(({ slug }) => slug), choiceLabels: pages.map(({ title }) => title) }
-  if (field.type === 'BOOLEAN') return { ...field, type: 'CHOICE', choices, choiceLabels: choices.map((choice) => fieldText('BOOLEAN', choice)) }
+  if (field.type === 'PAGE')
+    return { ...field, choices: pages.map(({ slug }) => slug), choiceLabels: pages.map(({ title }) => title) }
+  if (field.type === 'BOOLEAN')
+    return { ...field, type: 'CHOICE', choices, choiceLabels: choices.map((choice) => fieldText('BOOLEAN', choice)) }
   return field
 })
 const problem = computed(() => props.error ?? fieldProblem(control.value, value.value))

@@ -36,7 +36,9 @@ async function remove({ owner, key }: FieldDefinition) {
 
 <template>
   <PageHead :title="$t('consoleFields.title')" :text="$t('consoleFields.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="editing = null">{{ $t('consoleFields.add') }}</UButton>
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="editing = null">
+      {{ $t('consoleFields.add') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <DataTable
@@ -55,12 +57,26 @@ async function remove({ owner, key }: FieldDefinition) {
     <template #owner="{ row }">{{ $t(`consoleFields.owners.${row.owner}`) }}</template>
     <template #actions="{ row }">
       <div v-if="can('SETTINGS_WRITE')" class="flex">
-        <IconButton icon="i-lucide-pencil" :label="$t('consoleFields.edit', { name: row.label })" @click="editing = row" />
-        <IconButton icon="i-lucide-trash-2" :label="$t('consoleFields.remove', { name: row.label })" @click="removing = row" />
+        <IconButton
+          icon="i-lucide-pencil"
+          :label="$t('consoleFields.edit', { name: row.label })"
+          @click="editing = row"
+        />
+        <IconButton
+          icon="i-lucide-trash-2"
+          :label="$t('consoleFields.remove', { name: row.label })"
+          @click="removing = row"
+        />
       </div>
     </template>
   </DataTable>
-  <FieldDialog v-if="editing !== undefined" :field="editing" :all="definitions" @saved="refresh" @close="editing = undefined" />
+  <FieldDialog
+    v-if="editing !== undefined"
+    :field="editing"
+    :all="definitions"
+    @saved="refresh"
+    @close="editing = undefined"
+  />
   <ActionDialog
     v-if="removing"
     v-bind="{ pending, fault, errors: userErrors }"

@@ -16,16 +16,24 @@ const { found, imported, products, productsError, total, error, fetching, retry 
 </script>
 
 <template>
-  <PageHead :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')" :text="$t('console.findHint')" />
+  <PageHead
+    :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')"
+    :text="$t('console.findHint')"
+  />
   <div v-if="found" role="status" class="max-w-prose text-sm text-warning *:mb-6">
-    <p v-if="found.unreachable.length > 0">{{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}</p>
+    <p v-if="found.unreachable.length > 0">
+      {{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}
+    </p>
     <p v-if="found.hasMore">{{ $t('console.foundMore') }}</p>
   </div>
   <FaultNotice v-if="error && !found?.unreachable.length" :fault="error" @retry="retry" />
   <div v-else-if="fetching && !found" aria-hidden="true" class="space-y-3">
     <USkeleton v-for="index in 5" :key="index" class="h-8 w-full" />
   </div>
-  <p v-else-if="found && total === 0 && !imported.error.value && !productsError && found.unreachable.length === 0" class="max-w-prose border-t border-default py-10 text-muted">
+  <p
+    v-else-if="found && total === 0 && !imported.error.value && !productsError && found.unreachable.length === 0"
+    class="max-w-prose border-t border-default py-10 text-muted"
+  >
     {{ $t('console.foundNothing') }}
   </p>
   <div v-else-if="found" class="space-y-10">
@@ -40,12 +48,22 @@ const { found, imported, products, productsError, total, error, fetching, retry 
     <ImportedMatches :list="imported" />
     <section v-if="products.length > 0 || productsError">
       <SectionHead :title="$t('console.products')">
-        <RouterLink :to="{ name: 'console-products', query: { q: filters.q } }" class="text-sm text-primary hover:underline">{{ $t('consoleProducts.preview.more') }}</RouterLink>
+        <RouterLink
+          :to="{ name: 'console-products', query: { q: filters.q } }"
+          class="text-sm text-primary hover:underline"
+        >
+          {{ $t('consoleProducts.preview.more') }}
+        </RouterLink>
       </SectionHead>
       <FaultNotice v-if="productsError" :fault="productsError" @retry="retry" />
       <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
         <li v-for="{ id, name, sku } in products" :key="id" class="flex flex-wrap gap-x-4 py-2.5">
-          <RouterLink :to="{ name: 'console-product', params: { id } }" class="font-medium text-highlighted hover:underline">{{ name }}</RouterLink>
+          <RouterLink
+            :to="{ name: 'console-product', params: { id } }"
+            class="font-medium text-highlighted hover:underline"
+          >
+            {{ name }}
+          </RouterLink>
           <span class="text-muted">{{ sku }}</span>
         </li>
       </ul>
@@ -54,7 +72,10 @@ const { found, imported, products, productsError, total, error, fetching, retry 
       <SectionHead :title="$t('consoleCustomers.accounts')" :count="found.users.length" />
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
         <li v-for="user in found.users" :key="user.id" class="flex flex-wrap gap-x-4 py-2.5">
-          <RouterLink :to="{ name: 'console-customer', params: { id: user.id } }" class="font-medium text-highlighted hover:underline">
+          <RouterLink
+            :to="{ name: 'console-customer', params: { id: user.id } }"
+            class="font-medium text-highlighted hover:underline"
+          >
             {{ user.email }}
           </RouterLink>
           <span class="text-muted">{{ user.username }}</span>
@@ -66,7 +87,10 @@ const { found, imported, products, productsError, total, error, fetching, retry 
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
         <li v-for="deadLetter in found.deadLetters.items" :key="deadLetter.id" class="flex flex-wrap gap-x-4 py-2.5">
           <RouterLink
-            :to="{ name: 'console-dead-letter', params: { service: deadLetter.service, queue: deadLetter.queue, id: deadLetter.id } }"
+            :to="{
+              name: 'console-dead-letter',
+              params: { service: deadLetter.service, queue: deadLetter.queue, id: deadLetter.id },
+            }"
             class="font-medium text-highlighted hover:underline"
           >
             {{ deadLetter.eventType ?? $t('consoleMessages.unreadable') }}

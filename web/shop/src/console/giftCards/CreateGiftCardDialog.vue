@@ -68,8 +68,22 @@ async function create() {
       <UInput v-model="typed" inputmode="decimal" size="lg" class="w-40" autocomplete="off" />
     </UFormField>
     <MissingRateNotice />
-    <TextField v-model="note" name="note" :label="$t('consoleGiftCards.note.label')" :help="$t('consoleGiftCards.note.text')" optional maxlength="500" />
-    <TextField v-if="sendsEmail" v-model="email" name="email" type="email" :label="$t('consoleGiftCards.send.email')" optional />
+    <TextField
+      v-model="note"
+      name="note"
+      :label="$t('consoleGiftCards.note.label')"
+      :help="$t('consoleGiftCards.note.text')"
+      optional
+      maxlength="500"
+    />
+    <TextField
+      v-if="sendsEmail"
+      v-model="email"
+      name="email"
+      type="email"
+      :label="$t('consoleGiftCards.send.email')"
+      optional
+    />
     <EmailLanguage v-if="email" v-model="language" />
     <p v-if="!shop.live" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleGiftCards.test') }}</p>
   </ActionDialog>

@@ -51,6 +51,12 @@ async function confirm() {
       <TextField v-model="email" name="email" type="email" :label="$t('consoleGiftCards.send.email')" />
       <EmailLanguage v-model="language" />
     </template>
-    <TextField v-else-if="action === 'note'" v-model="note" name="note" :label="$t('consoleGiftCards.note.label')" maxlength="500" />
+    <TextField
+      v-else-if="action === 'note'"
+      v-model="note"
+      name="note"
+      :label="$t('consoleGiftCards.note.label')"
+      maxlength="500"
+    />
   </ActionDialog>
 </template>

@@ -27,10 +27,15 @@ const MAX_TRANSACTIONS = 100
 const { can } = useSession()
 const { t } = useI18n()
 const { dateTime } = useFormat()
-const { data, error, fetching, refresh } = usePolledQuery({ query: GiftCardQuery, variables: computed(() => ({ id: props.id })) }, EVERY_MS)
+const { data, error, fetching, refresh } = usePolledQuery(
+  { query: GiftCardQuery, variables: computed(() => ({ id: props.id })) },
+  EVERY_MS,
+)
 
 const card = computed(() => data.value?.giftCard)
-const title = computed(() => (card.value ? t('consoleGiftCards.name', { last: card.value.lastCharacters }) : t('consoleGiftCards.card')))
+const title = computed(() =>
+  card.value ? t('consoleGiftCards.name', { last: card.value.lastCharacters }) : t('consoleGiftCards.card'),
+)
 usePageTitle(() => title.value)
 
 const asked = ref<Action | null>(null)
@@ -39,7 +44,9 @@ const actions = computed<Action[]>(() => {
   return card.value.disabled ? ['note', 'enable'] : ['note', 'disable', 'send']
 })
 
-const rows = computed(() => card.value?.transactions?.map((entry, index) => ({ ...entry, key: String(index) })).reverse() ?? [])
+const rows = computed(
+  () => card.value?.transactions?.map((entry, index) => ({ ...entry, key: String(index) })).reverse() ?? [],
+)
 const columns = computed(() => [
   { id: 'kind', header: t('consoleGiftCards.transaction'), class: 'w-full whitespace-normal' },
   { id: 'date', header: t('consoleOrders.date') },
@@ -57,7 +64,9 @@ const columns = computed(() => [
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="fetching" :count="5" />
-  <p v-else-if="!card" class="border-t border-default py-10 text-muted">{{ $t('console.errors.GIFT_CARD_NOT_FOUND') }}</p>
+  <p v-else-if="!card" class="border-t border-default py-10 text-muted">
+    {{ $t('console.errors.GIFT_CARD_NOT_FOUND') }}
+  </p>
   <div v-else class="max-w-3xl space-y-8">
     <p v-if="card.test" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleGiftCards.test') }}</p>
     <DetailList class="items-baseline">
@@ -73,7 +82,11 @@ const columns = computed(() => [
       </template>
     </DetailList>
     <section>
-      <SectionHead :title="$t(`consoleGiftCards.${rows.length < MAX_TRANSACTIONS ? 'transactions' : 'latest'}`, { n: MAX_TRANSACTIONS })" />
+      <SectionHead
+        :title="
+          $t(`consoleGiftCards.${rows.length < MAX_TRANSACTIONS ? 'transactions' : 'latest'}`, { n: MAX_TRANSACTIONS })
+        "
+      />
       <DataTable
         :rows="rows"
         :columns="columns"
@@ -83,12 +96,20 @@ const columns = computed(() => [
         :empty="{ title: $t('console.none') }"
       >
         <template #kind="{ row }">
-          <span class="mr-3">{{ $t(`consoleGiftCards.kinds.${card.replaces && row.kind === 'WITHDRAWN' ? 'spentBefore' : row.kind}`) }}</span>
-          <ConsoleLink v-if="row.orderId" :to="{ name: 'console-order', params: { id: row.orderId } }" class="inline-block text-primary underline">
+          <span class="mr-3">
+            {{ $t(`consoleGiftCards.kinds.${card.replaces && row.kind === 'WITHDRAWN' ? 'spentBefore' : row.kind}`) }}
+          </span>
+          <ConsoleLink
+            v-if="row.orderId"
+            :to="{ name: 'console-order', params: { id: row.orderId } }"
+            class="inline-block text-primary underline"
+          >
             {{ $t('consoleGiftCards.viewOrder') }}
           </ConsoleLink>
         </template>
-        <template #date="{ row }"><time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time></template>
+        <template #date="{ row }">
+          <time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time>
+        </template>
         <template #amount="{ row }"><MoneyText :value="row.amount" /></template>
       </DataTable>
     </section>

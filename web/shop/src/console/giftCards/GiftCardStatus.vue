@@ -20,5 +20,8 @@ const status = computed(() => {
 </script>
 
 <template>
-  <OutcomeTag :text="$t(`consoleGiftCards.status.${status}`) + (card.test ? ` (${$t('consoleOrders.test.name')})` : '')" v-bind="LOOKS[status]" />
+  <OutcomeTag
+    :text="$t(`consoleGiftCards.status.${status}`) + (card.test ? ` (${$t('consoleOrders.test.name')})` : '')"
+    v-bind="LOOKS[status]"
+  />
 </template>

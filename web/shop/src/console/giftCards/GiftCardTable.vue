@@ -40,10 +40,16 @@ const columns = computed(() => [
       >
         {{ $t('consoleGiftCards.ending', { last: row.lastCharacters }) }}
       </ConsoleLink>
-      <p class="line-clamp-2 wrap-anywhere text-muted">{{ row.note ?? $t(`consoleGiftCards.sources.${row.replaces ? 'imported' : row.source}`, { last: row.replaces }) }}</p>
+      <p class="line-clamp-2 wrap-anywhere text-muted">
+        {{
+          row.note ?? $t(`consoleGiftCards.sources.${row.replaces ? 'imported' : row.source}`, { last: row.replaces })
+        }}
+      </p>
     </template>
     <template #status="{ row }"><GiftCardStatus :card="row" /></template>
-    <template #issued="{ row }"><span class="text-muted">{{ date(row.createdAt) }}</span></template>
+    <template #issued="{ row }">
+      <span class="text-muted">{{ date(row.createdAt) }}</span>
+    </template>
     <template #amount="{ row }"><MoneyText :value="row.amount" class="text-muted" /></template>
     <template #balance="{ row }"><MoneyText :value="row.balance" /></template>
   </DataTable>

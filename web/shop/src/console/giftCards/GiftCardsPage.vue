@@ -17,11 +17,16 @@ const MAX_SEARCH_LENGTH = 100
 
 const { can } = useSession()
 const { filters, withChanges, retype } = useFilters('q')
-const variables = computed(() => ({ after: filters.value.after || null, search: filters.value.q.slice(0, MAX_SEARCH_LENGTH) || null }))
+const variables = computed(() => ({
+  after: filters.value.after || null,
+  search: filters.value.q.slice(0, MAX_SEARCH_LENGTH) || null,
+}))
 const { data, error, fetching, refresh } = usePolledQuery({ query: GiftCardsQuery, variables }, EVERY_MS)
 
 const cards = computed(() => data.value?.giftCards.edges.map(({ node }) => node) ?? [])
-const next = computed(() => (data.value?.giftCards.pageInfo.hasNextPage ? data.value.giftCards.pageInfo.endCursor : null))
+const next = computed(() =>
+  data.value?.giftCards.pageInfo.hasNextPage ? data.value.giftCards.pageInfo.endCursor : null,
+)
 const isCreating = ref(false)
 
 /** A pasted code is cut to its last four characters, which keeps it out of the URL. */
@@ -30,13 +35,24 @@ const search = (text: string) => retype({ q: text.replace(/^(?:[a-z\d]{4}-){3,}(
 
 <template>
   <PageHead :title="$t('consoleGiftCards.title')" :text="$t('consoleGiftCards.lead')">
-    <UButton v-if="can('REFUNDS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleGiftCards.create.action') }}</UButton>
+    <UButton v-if="can('REFUNDS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+      {{ $t('consoleGiftCards.create.action') }}
+    </UButton>
   </PageHead>
   <UnsentGiftCards />
-  <SearchBox :model-value="filters.q" :label="$t('consoleGiftCards.search')" class="mb-5 max-w-lg" @update:model-value="search" />
+  <SearchBox
+    :model-value="filters.q"
+    :label="$t('consoleGiftCards.search')"
+    class="mb-5 max-w-lg"
+    @update:model-value="search"
+  />
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <template v-else>
-    <GiftCardTable :cards="cards" :fetching="fetching" :empty-text="$t(`consoleGiftCards.${filters.q ? 'noMatch' : 'empty'}`)" />
+    <GiftCardTable
+      :cards="cards"
+      :fetching="fetching"
+      :empty-text="$t(`consoleGiftCards.${filters.q ? 'noMatch' : 'empty'}`)"
+    />
     <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
   </template>
   <CreateGiftCardDialog v-if="isCreating" @tried="refresh" @close="isCreating = false" />

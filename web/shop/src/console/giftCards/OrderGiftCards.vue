@@ -11,8 +11,14 @@ import GiftCardTable from './GiftCardTable.vue'
 const props = defineProps<{ order: ConsoleOrder }>()
 
 const EVERY_MS = 20_000
-const pause = computed(() => !props.order.items.some(({ giftCard }) => giftCard) && !props.order.refunds.some(({ storeCredit }) => storeCredit))
-const { data, error, refresh } = usePolledQuery({ query: OrderGiftCardsQuery, variables: { id: props.order.id }, pause }, EVERY_MS)
+const pause = computed(
+  () =>
+    !props.order.items.some(({ giftCard }) => giftCard) && !props.order.refunds.some(({ storeCredit }) => storeCredit),
+)
+const { data, error, refresh } = usePolledQuery(
+  { query: OrderGiftCardsQuery, variables: { id: props.order.id }, pause },
+  EVERY_MS,
+)
 const cards = computed(() => data.value?.order?.giftCards ?? [])
 
 watch(

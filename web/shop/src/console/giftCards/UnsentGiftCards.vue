@@ -26,7 +26,9 @@ async function send() {
   <div v-if="unsent.withEmail + unsent.withoutEmail" class="mb-5 space-y-2 border-l-2 border-warning pl-3 text-sm">
     <p v-if="unsent.withEmail">{{ $t('consoleGiftCards.unsent.withEmail', unsent.withEmail) }}</p>
     <p v-if="unsent.withoutEmail">{{ $t('consoleGiftCards.unsent.withoutEmail', unsent.withoutEmail) }}</p>
-    <UButton v-if="unsent.withEmail && can('REFUNDS_WRITE')" color="neutral" variant="outline" @click="isAsking = true">{{ $t('consoleGiftCards.unsent.action') }}</UButton>
+    <UButton v-if="unsent.withEmail && can('REFUNDS_WRITE')" color="neutral" variant="outline" @click="isAsking = true">
+      {{ $t('consoleGiftCards.unsent.action') }}
+    </UButton>
   </div>
   <ActionDialog
     v-model:open="isAsking"

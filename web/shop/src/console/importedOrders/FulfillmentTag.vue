@@ -6,5 +6,9 @@ defineProps<{ order: ImportedOrderRow }>()
 </script>
 
 <template>
-  <OrderStatusTag :status="order.isCancelled ? 'CANCELLED' : order.fulfillmentStatus === 'FULFILLED' ? 'SHIPPED' : order.fulfillmentStatus" />
+  <OrderStatusTag
+    :status="
+      order.isCancelled ? 'CANCELLED' : order.fulfillmentStatus === 'FULFILLED' ? 'SHIPPED' : order.fulfillmentStatus
+    "
+  />
 </template>

@@ -13,7 +13,11 @@ const { filter, orders, next, error, retry } = props.list
 <template>
   <section v-if="error || orders.length > 0">
     <SectionHead :title="$t('consoleImportedOrders.title')">
-      <RouterLink v-if="next" :to="{ name: 'console-imported-orders', query: { q: filter.q, customer: filter.customerId } }" class="text-sm text-primary hover:underline">
+      <RouterLink
+        v-if="next"
+        :to="{ name: 'console-imported-orders', query: { q: filter.q, customer: filter.customerId } }"
+        class="text-sm text-primary hover:underline"
+      >
         {{ $t('consoleImportedOrders.all') }}
       </RouterLink>
     </SectionHead>

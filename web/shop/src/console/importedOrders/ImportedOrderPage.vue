@@ -20,14 +20,18 @@ const EVERY_MS = 300_000
 
 const { t } = useI18n()
 const { dateTime, money } = useFormat()
-const { data, error, fetching, refresh } = usePolledQuery({ query: ImportedOrderQuery, variables: computed(() => ({ id: props.id })) }, EVERY_MS)
+const { data, error, fetching, refresh } = usePolledQuery(
+  { query: ImportedOrderQuery, variables: computed(() => ({ id: props.id })) },
+  EVERY_MS,
+)
 const order = computed(() => data.value?.importedOrder)
 const title = computed(() => `${t('consoleOrders.order')} ${order.value?.number ?? ''}`)
 usePageTitle(() => title.value)
 
 const sums = computed(() => {
   if (!order.value) return []
-  const { discountTotal, discountCodes, shippingTotal, shippingMethod, taxTotal, taxIncluded, total, refundedTotal } = order.value
+  const { discountTotal, discountCodes, shippingTotal, shippingMethod, taxTotal, taxIncluded, total, refundedTotal } =
+    order.value
   return [
     { name: 'discount', sign: '−', value: discountTotal, detail: discountCodes.join(', ') },
     { name: 'shipping', value: shippingTotal, detail: shippingMethod },
@@ -41,7 +45,9 @@ const sums = computed(() => {
 <template>
   <PageHead
     :title="title"
-    :text="order ? $t('consoleImportedOrders.placed', { at: dateTime(order.placedAt), source: order.sourceName }) : undefined"
+    :text="
+      order ? $t('consoleImportedOrders.placed', { at: dateTime(order.placedAt), source: order.sourceName }) : undefined
+    "
     :up="{ to: { name: 'console-imported-orders' }, text: $t('consoleImportedOrders.title') }"
   >
     <template v-if="order" #beside>
@@ -65,8 +71,16 @@ const sums = computed(() => {
         </li>
       </ul>
       <dl class="mt-3 space-y-1.5 text-sm">
-        <div v-for="{ name, sign, value, detail } in sums" :key="name" class="flex justify-between gap-4" :class="{ 'font-semibold text-highlighted': name === 'total' }">
-          <dt class="wrap-anywhere">{{ $t(`consoleImportedOrders.sums.${name}`) }} <span v-if="detail" class="text-muted">({{ detail }})</span></dt>
+        <div
+          v-for="{ name, sign, value, detail } in sums"
+          :key="name"
+          class="flex justify-between gap-4"
+          :class="{ 'font-semibold text-highlighted': name === 'total' }"
+        >
+          <dt class="wrap-anywhere">
+            {{ $t(`consoleImportedOrders.sums.${name}`) }}
+            <span v-if="detail" class="text-muted">({{ detail }})</span>
+          </dt>
           <dd class="figures whitespace-nowrap">{{ isZero(value.amount) ? '' : sign }}{{ money(value) }}</dd>
         </div>
       </dl>
@@ -74,7 +88,11 @@ const sums = computed(() => {
     <div class="space-y-8 wrap-anywhere">
       <section>
         <SectionHead :title="$t('consoleOrders.customer')" />
-        <ConsoleLink v-if="order.customerId" :to="{ name: 'console-customer', params: { id: order.customerId } }" class="text-sm text-primary hover:underline">
+        <ConsoleLink
+          v-if="order.customerId"
+          :to="{ name: 'console-customer', params: { id: order.customerId } }"
+          class="text-sm text-primary hover:underline"
+        >
           {{ order.customerName || $t('consoleOrders.customer') }}
         </ConsoleLink>
         <p v-else class="text-sm">{{ order.customerName || '–' }}</p>

@@ -41,7 +41,9 @@ const columns = computed(() => [
         {{ row.number }}
       </RouterLink>
     </template>
-    <template #date="{ row }"><time :datetime="row.placedAt" class="text-muted">{{ formatDate(row.placedAt, { dateStyle: 'medium' }) }}</time></template>
+    <template #date="{ row }">
+      <time :datetime="row.placedAt" class="text-muted">{{ formatDate(row.placedAt, { dateStyle: 'medium' }) }}</time>
+    </template>
     <template #customer="{ row }">{{ row.customerName || row.email || '–' }}</template>
     <template #total="{ row }"><MoneyText :value="row.total" /></template>
     <template #payment="{ row }"><PaymentStatusTag :status="row.paymentStatus" /></template>

@@ -32,16 +32,36 @@ const tabs = computed(() => [
   <PageHead
     :title="$t('consoleImportedOrders.title')"
     :text="$t('consoleImportedOrders.lead')"
-    :up="filters.customer ? { to: { name: 'console-customer', params: { id: filters.customer } }, text: $t('consoleCustomers.customer') } : undefined"
+    :up="
+      filters.customer
+        ? { to: { name: 'console-customer', params: { id: filters.customer } }, text: $t('consoleCustomers.customer') }
+        : undefined
+    "
   >
     <UButton v-if="mayOpen(MOVE)" :to="MOVE" color="neutral" variant="outline">{{ $t('consoleMove.title') }}</UButton>
   </PageHead>
-  <FilterTabs v-if="!filters.customer" :tabs="tabs" :current="filters.tab" :label="$t('consoleImportedOrders.title')" class="mb-4" />
+  <FilterTabs
+    v-if="!filters.customer"
+    :tabs="tabs"
+    :current="filters.tab"
+    :label="$t('consoleImportedOrders.title')"
+    class="mb-4"
+  />
   <ImportedSales v-if="filters.tab === 'sales'" />
   <template v-else>
-    <SearchBox :model-value="filters.q" :label="$t('consoleImportedOrders.search')" class="mb-4" @update:model-value="retype({ q: $event })" />
+    <SearchBox
+      :model-value="filters.q"
+      :label="$t('consoleImportedOrders.search')"
+      class="mb-4"
+      @update:model-value="retype({ q: $event })"
+    />
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
-    <ImportedOrderTable v-else :orders="orders" :fetching="fetching" :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined" />
+    <ImportedOrderTable
+      v-else
+      :orders="orders"
+      :fetching="fetching"
+      :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined"
+    />
     <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
   </template>
 </template>

@@ -14,9 +14,15 @@ const EVERY_MS = 300_000
 const { t } = useI18n()
 const { formatDate, money, number } = useFormat()
 const { data, error, fetching, refresh } = usePolledQuery({ query: ImportedSalesQuery, variables: {} }, EVERY_MS)
-const rows = computed(() => (data.value ? [...data.value.importedOrderReport.totals, ...data.value.importedOrderReport.months] : []))
+const rows = computed(() =>
+  data.value ? [...data.value.importedOrderReport.totals, ...data.value.importedOrderReport.months] : [],
+)
 const columns = computed(() =>
-  ['month', 'orders', 'total', 'paidOrders', 'refunded', 'net'].map((id) => ({ id, header: t(`consoleImportedOrders.sales.${id}`), numeric: id !== 'month' })),
+  ['month', 'orders', 'total', 'paidOrders', 'refunded', 'net'].map((id) => ({
+    id,
+    header: t(`consoleImportedOrders.sales.${id}`),
+    numeric: id !== 'month',
+  })),
 )
 </script>
 
@@ -32,13 +38,17 @@ const columns = computed(() =>
     :empty="{ title: $t('consoleImportedOrders.none') }"
   >
     <template #month="{ row }">
-      <template v-if="row.month">{{ formatDate(row.month, { month: 'long', year: 'numeric', timeZone: 'UTC' }) }}</template>
+      <template v-if="row.month">
+        {{ formatDate(row.month, { month: 'long', year: 'numeric', timeZone: 'UTC' }) }}
+      </template>
       <strong v-else class="font-semibold text-highlighted">{{ $t('consoleImportedOrders.sales.allTime') }}</strong>
     </template>
     <template #orders="{ row }">{{ number(row.orders) }}</template>
     <template #total="{ row }">{{ money(row.total) }}</template>
     <template #paidOrders="{ row }">{{ number(row.paidOrders) }}</template>
     <template #refunded="{ row }">{{ money(row.refunded) }}</template>
-    <template #net="{ row }"><span class="font-medium text-highlighted">{{ money(row.net) }}</span></template>
+    <template #net="{ row }">
+      <span class="font-medium text-highlighted">{{ money(row.net) }}</span>
+    </template>
   </DataTable>
 </template>

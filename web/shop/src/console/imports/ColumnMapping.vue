@@ -20,7 +20,9 @@ const headings = computed(() => {
 })
 
 function optionsFor(heading: string) {
-  const automatic = unrecognised.value.includes(heading) ? t('consoleImports.mapping.unused') : t('consoleImports.mapping.recognised')
+  const automatic = unrecognised.value.includes(heading)
+    ? t('consoleImports.mapping.unused')
+    : t('consoleImports.mapping.recognised')
   return [
     { value: AUTOMATIC, text: automatic },
     { value: IGNORED, text: t('consoleImports.mapping.ignore') },
@@ -30,13 +32,18 @@ function optionsFor(heading: string) {
 
 function apply() {
   const pairs = [...targets].map(([from, to]) => ({ from, to }))
-  emit('change', pairs.filter(({ to }) => to !== AUTOMATIC))
+  emit(
+    'change',
+    pairs.filter(({ to }) => to !== AUTOMATIC),
+  )
 }
 </script>
 
 <template>
   <details v-if="headings.length > 0" :open="job.failure !== null">
-    <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleImports.mapping.title') }}</summary>
+    <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+      {{ $t('consoleImports.mapping.title') }}
+    </summary>
     <form class="mt-3 space-y-4" @submit.prevent="apply">
       <p class="max-w-prose text-sm text-muted">{{ $t('consoleImports.mapping.text') }}</p>
       <div class="grid items-end gap-3 [overflow-wrap:anywhere] sm:grid-cols-2 lg:grid-cols-4">

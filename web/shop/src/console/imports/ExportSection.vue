@@ -44,7 +44,9 @@ async function download() {
       <UButton color="neutral" variant="outline" icon="i-lucide-download" :loading="count !== null" @click="download">
         {{ $t('consoleImports.export.action') }}
       </UButton>
-      <p role="status" class="text-sm text-muted">{{ count ? $t('consoleImports.variants', { n: number(count) }, count) : '' }}</p>
+      <p role="status" class="text-sm text-muted">
+        {{ count ? $t('consoleImports.variants', { n: number(count) }, count) : '' }}
+      </p>
     </div>
     <p v-if="hasFailed" role="alert" class="mt-3 text-sm text-error">{{ $t('consoleImports.export.failed') }}</p>
   </section>

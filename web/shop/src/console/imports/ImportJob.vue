@@ -30,7 +30,9 @@ const { preview, start, cancel, pending, errors, fault } = useImportActions()
 const kind = computed(() => job.value?.kind ?? 'PRODUCTS')
 const isEditable = computed(() => ['PREVIEWING', 'READY', 'FAILED'].includes(job.value?.status ?? ''))
 const isStarted = computed(() => ['IMPORTING', 'DOWNLOADING'].includes(job.value?.status ?? ''))
-const result = computed(() => (['PREVIEWING', 'IMPORTING'].includes(job.value?.status ?? '') ? null : job.value?.summary))
+const result = computed(() =>
+  ['PREVIEWING', 'IMPORTING'].includes(job.value?.status ?? '') ? null : job.value?.summary,
+)
 const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
 
 const startText = computed(() => {
@@ -55,7 +57,9 @@ async function discard() {
   <div v-else class="space-y-6">
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
       <h2 class="font-semibold text-highlighted [overflow-wrap:anywhere]">{{ job.fileName }}</h2>
-      <p v-if="job.summary" class="text-sm text-muted">{{ $t(`consoleImports.records.${kind}.name`) }} · {{ job.summary.format }} · {{ job.summary.encoding }}</p>
+      <p v-if="job.summary" class="text-sm text-muted">
+        {{ $t(`consoleImports.records.${kind}.name`) }} · {{ job.summary.format }} · {{ job.summary.encoding }}
+      </p>
       <p role="status" class="text-sm"><ImportStatus :status="job.status" /></p>
     </div>
 
@@ -70,23 +74,36 @@ async function discard() {
       <ColumnMapping :job="job" @change="change({ headingMap: $event })" />
     </template>
 
-    <ImportProgress v-if="isRunning(job)" :job="job">{{ isStarted ? $t('consoleImports.continues') : '' }}</ImportProgress>
+    <ImportProgress v-if="isRunning(job)" :job="job">
+      {{ isStarted ? $t('consoleImports.continues') : '' }}
+    </ImportProgress>
     <ImportSummary v-if="result" :summary="result" :stage="job.status === 'READY' ? 'preview' : 'report'" />
-    <p v-if="result && job.status === 'CANCELLED'" class="max-w-prose text-sm text-muted">{{ $t('consoleImports.stopped') }}</p>
+    <p v-if="result && job.status === 'CANCELLED'" class="max-w-prose text-sm text-muted">
+      {{ $t('consoleImports.stopped') }}
+    </p>
 
     <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
     <div v-if="can('CATALOGUE_WRITE')" class="flex flex-wrap items-center gap-3">
       <UButton v-if="job.status === 'READY'" :disabled="pending || !result?.total" @click="start({ id })">
         {{ startText }}
       </UButton>
-      <UButton v-if="isStarted" color="neutral" variant="outline" icon="i-lucide-square" :disabled="pending" @click="cancel({ id })">
+      <UButton
+        v-if="isStarted"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-square"
+        :disabled="pending"
+        @click="cancel({ id })"
+      >
         {{ $t('consoleImports.stop') }}
       </UButton>
       <template v-else-if="job.status === 'COMPLETED' || job.status === 'CANCELLED'">
         <UButton :to="{ name: KIND_PAGES[kind] }">{{ $t(`consoleImports.records.${kind}.view`) }}</UButton>
         <UButton :to="home" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
       </template>
-      <UButton v-else color="neutral" variant="outline" :disabled="pending" @click="discard">{{ $t('consoleImports.discard') }}</UButton>
+      <UButton v-else color="neutral" variant="outline" :disabled="pending" @click="discard">
+        {{ $t('consoleImports.discard') }}
+      </UButton>
     </div>
 
     <ImportLines v-if="result" :id="id" :key="job.status" :summary="result" />

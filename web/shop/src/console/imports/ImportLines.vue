@@ -34,7 +34,9 @@ const tabs = computed(() => {
   })
   return counts.filter(([, count]) => count > 0).map(tab)
 })
-const kind = computed(() => (tabs.value.find(({ value }) => value === filters.value.lines) ?? tabs.value[0])?.value ?? 'CREATED')
+const kind = computed(
+  () => (tabs.value.find(({ value }) => value === filters.value.lines) ?? tabs.value[0])?.value ?? 'CREATED',
+)
 
 const { data, error, fetching, executeQuery } = useQuery({
   query: ImportLinesQuery,
@@ -44,8 +46,12 @@ const { data, error, fetching, executeQuery } = useQuery({
 const page = computed(() => data.value?.productImportLines)
 const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
 const columns = computed(() => [
-  ...(rows.value.some((row) => row.line > 0) ? [{ id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' }] : []),
-  ...(rows.value.some((row) => row.sku ?? row.name) ? [{ id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`) }] : []),
+  ...(rows.value.some((row) => row.line > 0)
+    ? [{ id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' }]
+    : []),
+  ...(rows.value.some((row) => row.sku ?? row.name)
+    ? [{ id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`) }]
+    : []),
   { id: 'details', header: t('consoleImports.lines.details'), class: 'w-full' },
 ])
 </script>
@@ -63,7 +69,9 @@ const columns = computed(() => [
       :fetching="fetching"
       :empty="{ title: $t('consoleImports.lines.none') }"
     >
-      <template #line="{ row }"><span class="text-muted">{{ row.line }}</span></template>
+      <template #line="{ row }">
+        <span class="text-muted">{{ row.line }}</span>
+      </template>
       <template #variant="{ row }">
         <p class="font-medium text-highlighted sm:min-w-64">{{ row.name }}</p>
         <p class="font-mono text-xs text-muted">{{ row.sku }}</p>
@@ -73,7 +81,9 @@ const columns = computed(() => [
           <p v-if="row.message" lang="en" :class="{ 'text-error': kind === 'REFUSED' }">{{ row.message }}</p>
           <p v-else-if="row.price && row.changes.length === 0" class="figures">{{ money(row.price) }}</p>
           <p v-for="change in row.changes" :key="change.field">
-            <span v-if="change.field !== 'setting'" class="text-muted">{{ $t(`consoleImports.fields.${change.field}`) }}:</span>
+            <span v-if="change.field !== 'setting'" class="text-muted">
+              {{ $t(`consoleImports.fields.${change.field}`) }}:
+            </span>
             {{ kind === 'CREATED' ? change.to : `${change.from || '–'} → ${change.to || '–'}` }}
           </p>
         </div>

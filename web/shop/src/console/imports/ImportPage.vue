@@ -18,7 +18,12 @@ const { filters, change } = useFilters('import')
     :text="filters.import ? undefined : $t('consoleImports.lead')"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   >
-    <UButton v-if="!filters.import && can('CATALOGUE_WRITE')" :to="{ name: 'console-move' }" color="neutral" variant="outline">
+    <UButton
+      v-if="!filters.import && can('CATALOGUE_WRITE')"
+      :to="{ name: 'console-move' }"
+      color="neutral"
+      variant="outline"
+    >
       {{ $t('consoleMove.title') }}
     </UButton>
   </PageHead>

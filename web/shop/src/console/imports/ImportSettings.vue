@@ -43,7 +43,9 @@ function choices(defaultText: string, values: readonly string[], chosen: string 
 }
 
 const hasAmounts = computed(() => ['PRODUCTS', 'ORDERS', 'DISCOUNTS'].includes(props.kind))
-const currencyOptions = computed(() => choices(t('consoleImports.settings.shopCurrency'), currencies.value, props.settings.currencyCode))
+const currencyOptions = computed(() =>
+  choices(t('consoleImports.settings.shopCurrency'), currencies.value, props.settings.currencyCode),
+)
 const encodingOptions = computed(() => choices(t('consoleImports.settings.detect'), ENCODINGS, props.settings.encoding))
 const separatorOptions = computed(() => [
   { value: '', text: t('consoleImports.settings.detect') },

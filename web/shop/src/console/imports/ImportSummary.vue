@@ -13,18 +13,32 @@ const COUNTS = ['createdProducts', 'created', 'changed', 'unchanged', 'skipped',
   <div class="space-y-5 border-t border-default pt-6">
     <dl class="flex flex-wrap gap-x-10 gap-y-3">
       <div v-for="name in summary.kind === 'PRODUCTS' ? COUNTS : COUNTS.slice(1)" :key="name">
-        <dt class="text-sm text-muted">{{ $t(name === 'created' && summary.kind !== 'PRODUCTS' ? 'consoleImports.kinds.CREATED' : `consoleImports.counts.${name}`) }}</dt>
-        <dd class="figures text-heading font-semibold" :class="name === 'refused' && summary.refused > 0 ? 'text-error' : 'text-highlighted'">
+        <dt class="text-sm text-muted">
+          {{
+            $t(
+              name === 'created' && summary.kind !== 'PRODUCTS'
+                ? 'consoleImports.kinds.CREATED'
+                : `consoleImports.counts.${name}`,
+            )
+          }}
+        </dt>
+        <dd
+          class="figures text-heading font-semibold"
+          :class="name === 'refused' && summary.refused > 0 ? 'text-error' : 'text-highlighted'"
+        >
           {{ number(summary[name]) }}
         </dd>
       </div>
     </dl>
-    <dl class="grid max-w-4xl gap-x-6 gap-y-2 text-sm [overflow-wrap:anywhere] sm:grid-cols-[max-content_1fr] [&>dt]:text-muted">
+    <dl
+      class="grid max-w-4xl gap-x-6 gap-y-2 text-sm [overflow-wrap:anywhere] sm:grid-cols-[max-content_1fr] [&>dt]:text-muted"
+    >
       <template v-if="stage === 'preview' && summary.samplePrices.length > 0">
         <dt>{{ $t('consoleImports.summary.prices') }}</dt>
         <dd>
           <p v-for="sample in summary.samplePrices" :key="sample.line">
-            <span v-if="sample.price" class="figures font-medium text-highlighted">{{ money(sample.price) }}</span> {{ sample.name }}
+            <span v-if="sample.price" class="figures font-medium text-highlighted">{{ money(sample.price) }}</span>
+            {{ sample.name }}
           </p>
         </dd>
       </template>
@@ -47,7 +61,14 @@ const COUNTS = ['createdProducts', 'created', 'changed', 'unchanged', 'skipped',
       <template v-if="summary.images > 0">
         <dt>{{ $t('consoleImports.fields.images') }}</dt>
         <dd v-if="stage === 'preview'">{{ $t('consoleImports.summary.images', { n: number(summary.images) }) }}</dd>
-        <dd v-else>{{ $t('consoleImports.summary.downloaded', { done: number(summary.imagesDownloaded), total: number(summary.images) }) }}</dd>
+        <dd v-else>
+          {{
+            $t('consoleImports.summary.downloaded', {
+              done: number(summary.imagesDownloaded),
+              total: number(summary.images),
+            })
+          }}
+        </dd>
       </template>
       <template v-if="summary.stockKept > 0">
         <dt>{{ $t('consoleImports.fields.stock') }}</dt>

@@ -14,7 +14,8 @@ defineExpose({ isBusy })
 
 function take(files: FileList | null | undefined) {
   isDropping.value = false
-  if (files && !isBusy.value) void upload([...files].slice(0, props.forMove ? undefined : 1), (id) => emit('uploaded', id))
+  if (files && !isBusy.value)
+    void upload([...files].slice(0, props.forMove ? undefined : 1), (id) => emit('uploaded', id))
 }
 
 function choose(input: HTMLInputElement) {
@@ -36,7 +37,11 @@ function choose(input: HTMLInputElement) {
       <UIcon v-if="progress === null" name="i-lucide-file-spreadsheet" class="size-7 text-muted" />
       <UIcon v-else name="i-lucide-loader-circle" class="size-7 animate-spin text-muted" />
       <span class="font-medium text-highlighted">
-        {{ progress === null ? $t(forMove ? 'consoleMove.choose' : 'consoleImports.upload.choose') : $t('consoleImports.upload.progress', { share: percent(progress) }) }}
+        {{
+          progress === null
+            ? $t(forMove ? 'consoleMove.choose' : 'consoleImports.upload.choose')
+            : $t('consoleImports.upload.progress', { share: percent(progress) })
+        }}
       </span>
       <span class="text-sm text-muted">{{ $t('consoleImports.upload.help') }}</span>
       <input
@@ -48,6 +53,8 @@ function choose(input: HTMLInputElement) {
         @change="choose($event.target as HTMLInputElement)"
       />
     </label>
-    <p v-for="{ fileName, reason } in failures" :key="fileName" role="alert" class="text-sm wrap-anywhere text-error">{{ fileName }}: {{ reason }}</p>
+    <p v-for="{ fileName, reason } in failures" :key="fileName" role="alert" class="text-sm wrap-anywhere text-error">
+      {{ fileName }}: {{ reason }}
+    </p>
   </div>
 </template>

@@ -16,7 +16,10 @@ const { data, error, refresh } = usePolledQuery({ query: RecentImportsQuery, var
     <SectionHead :title="$t('consoleImports.recent')" />
     <ul class="divide-y divide-(--ui-border-muted) border-t border-default text-sm">
       <li v-for="job in data.productImports" :key="job.id" class="flex flex-wrap items-baseline gap-x-6 gap-y-1 py-2.5">
-        <RouterLink :to="{ query: { import: job.id } }" class="grow font-medium text-highlighted [overflow-wrap:anywhere] hover:text-primary">
+        <RouterLink
+          :to="{ query: { import: job.id } }"
+          class="grow font-medium text-highlighted [overflow-wrap:anywhere] hover:text-primary"
+        >
           {{ job.fileName }}
         </RouterLink>
         <ImportStatus :status="job.status" />

@@ -64,15 +64,30 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
 
 <template>
   <PageHead :title="$t('consoleInvoices.title')" :text="$t('consoleInvoices.lead')">
-    <UButton v-if="can('SETTINGS_READ')" :to="{ name: 'console-settings', hash: '#invoices' }" color="neutral" variant="outline">{{ $t('consoleInvoices.settings') }}</UButton>
+    <UButton
+      v-if="can('SETTINGS_READ')"
+      :to="{ name: 'console-settings', hash: '#invoices' }"
+      color="neutral"
+      variant="outline"
+    >
+      {{ $t('consoleInvoices.settings') }}
+    </UButton>
   </PageHead>
-  <p v-if="data && !data.shop.invoices.active" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">{{ $t('consoleInvoices.inactive') }}</p>
+  <p v-if="data && !data.shop.invoices.active" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+    {{ $t('consoleInvoices.inactive') }}
+  </p>
   <div class="mb-4 flex flex-wrap items-center gap-3">
-    <SearchBox :model-value="filters.q" :label="$t('consoleInvoices.search')" class="w-full sm:w-72" @update:model-value="retype({ q: $event })" />
+    <SearchBox
+      :model-value="filters.q"
+      :label="$t('consoleInvoices.search')"
+      class="w-full sm:w-72"
+      @update:model-value="retype({ q: $event })"
+    />
     <DayFilter :from="filters.from" :to="filters.to" @change="change" />
   </div>
   <p v-if="failure" role="alert" class="mb-4 text-sm text-error">
-    {{ $t('consoleInvoices.failed') }} <span lang="en">{{ failure.detail }}</span>
+    {{ $t('consoleInvoices.failed') }}
+    <span lang="en">{{ failure.detail }}</span>
   </p>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <DataTable
@@ -86,15 +101,22 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
   >
     <template #number="{ row }">
       <span class="block font-medium text-highlighted">{{ row.number }}</span>
-      <span v-if="row.correctsNumber" class="block text-muted">{{ $t(`consoleInvoices.corrects.${row.kind}`, { number: row.correctsNumber }) }}</span>
+      <span v-if="row.correctsNumber" class="block text-muted">
+        {{ $t(`consoleInvoices.corrects.${row.kind}`, { number: row.correctsNumber }) }}
+      </span>
     </template>
     <template #date="{ row }">{{ formatDate(row.issuedOn, { dateStyle: 'medium', timeZone: 'UTC' }) }}</template>
     <template #order="{ row }">
-      <RouterLink :to="{ name: 'console-order', params: { id: row.orderId } }" class="font-medium text-primary hover:underline">
+      <RouterLink
+        :to="{ name: 'console-order', params: { id: row.orderId } }"
+        class="font-medium text-primary hover:underline"
+      >
         {{ row.orderNumber }}
       </RouterLink>
     </template>
-    <template #buyer="{ row }"><span class="block max-w-56 truncate" :title="row.buyerName">{{ row.buyerName }}</span></template>
+    <template #buyer="{ row }">
+      <span class="block max-w-56 truncate" :title="row.buyerName">{{ row.buyerName }}</span>
+    </template>
     <template #net="{ row }"><MoneyText :value="signed(row, 'net')" /></template>
     <template #tax="{ row }"><MoneyText :value="signed(row, 'tax')" /></template>
     <template #total="{ row }"><MoneyText :value="signed(row, 'total')" /></template>

@@ -10,7 +10,11 @@ const orderId = useCorrelatedOrder(() => props.id)
 
 <template>
   <CopyId :id="id" :label="$t('consoleOrders.correlation')" />
-  <RouterLink v-if="orderId" :to="{ name: 'console-order-technical', params: { id: orderId } }" class="ml-2 text-primary hover:underline">
+  <RouterLink
+    v-if="orderId"
+    :to="{ name: 'console-order-technical', params: { id: orderId } }"
+    class="ml-2 text-primary hover:underline"
+  >
     {{ $t('consoleMessages.deadLetter.toOrder') }}
   </RouterLink>
 </template>

@@ -25,7 +25,9 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
 
 <template>
   <MessageSheet
-    :title="deadLetter ? (deadLetter.eventType ?? $t('consoleMessages.unreadable')) : $t('consoleMessages.deadLetter.title')"
+    :title="
+      deadLetter ? (deadLetter.eventType ?? $t('consoleMessages.unreadable')) : $t('consoleMessages.deadLetter.title')
+    "
     :up="{ to: { name: 'console-dead' }, text: $t('consoleMessages.dead.title') }"
     :message="deadLetter"
     :reason="deadLetter?.reason"
@@ -37,7 +39,9 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
     @retry="retry"
   >
     <template v-if="deadLetter && can('SYSTEM_WRITE')" #actions>
-      <UButton icon="i-lucide-rotate-cw" @click="disposal = 'replay'">{{ $t('consoleMessages.replay.action') }}</UButton>
+      <UButton icon="i-lucide-rotate-cw" @click="disposal = 'replay'">
+        {{ $t('consoleMessages.replay.action') }}
+      </UButton>
       <UButton color="neutral" variant="outline" icon="i-lucide-trash-2" @click="disposal = 'discard'">
         {{ $t('consoleMessages.discard.action') }}
       </UButton>

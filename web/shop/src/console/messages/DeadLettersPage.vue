@@ -60,7 +60,8 @@ function toggle(deadLetter: DeadLetterRow, isOn: boolean) {
   selected.value = next
 }
 
-const toggleAll = (isOn: boolean) => (selected.value = new Set(isOn ? deadLetters.value.map((deadLetter) => deadLetter.id) : []))
+const toggleAll = (isOn: boolean) =>
+  (selected.value = new Set(isOn ? deadLetters.value.map((deadLetter) => deadLetter.id) : []))
 
 /** All dead letters of the shown queue, or of every queue that has some. */
 const everything = computed((): Batch[] => {

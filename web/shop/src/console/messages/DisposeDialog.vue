@@ -17,7 +17,8 @@ const batches = [...props.batches]
 onMounted(() => look(batches))
 
 const mayRun = computed(
-  () => state.value === 'ready' && (plan.value?.handled ?? 0) > 0 && (props.disposal === 'replay' || reason.value.trim()),
+  () =>
+    state.value === 'ready' && (plan.value?.handled ?? 0) > 0 && (props.disposal === 'replay' || reason.value.trim()),
 )
 /** The progress bar is indeterminate if the total is unknown. */
 const share = computed(() => (plan.value?.more ? null : (progress.value?.handled ?? 0)))
@@ -49,30 +50,53 @@ const { isRunning, start, close } = useLongWork(
           </p>
           <ul class="mt-2 space-y-1 text-sm text-muted">
             <li v-for="[queue, count] in plan.queues" :key="queue" class="flex justify-between gap-4">
-              <span class="min-w-0 [overflow-wrap:anywhere]">{{ queue }}</span> <span class="figures">{{ count }}</span>
+              <span class="min-w-0 [overflow-wrap:anywhere]">{{ queue }}</span>
+              <span class="figures">{{ count }}</span>
             </li>
           </ul>
-          <p v-if="plan.missing > 0" class="mt-2 text-sm text-warning">{{ $t('consoleMessages.missing', plan.missing) }}</p>
+          <p v-if="plan.missing > 0" class="mt-2 text-sm text-warning">
+            {{ $t('consoleMessages.missing', plan.missing) }}
+          </p>
         </div>
         <div v-else-if="state !== 'ready'" role="status">
-          <UProgress v-if="isRunning" :model-value="share" :max="Math.max(plan?.handled ?? 1, 1)" :aria-label="$t('consoleMessages.progress')" />
+          <UProgress
+            v-if="isRunning"
+            :model-value="share"
+            :max="Math.max(plan?.handled ?? 1, 1)"
+            :aria-label="$t('consoleMessages.progress')"
+          />
           <p v-if="progress || state === 'done'" class="mt-3 font-medium text-highlighted">
             {{ $t(`consoleMessages.${disposal}.done`, progress?.handled ?? 0) }}
           </p>
-          <p v-if="state === 'done' && !isComplete" class="mt-1 text-sm text-warning">{{ $t('consoleMessages.stopped') }}</p>
+          <p v-if="state === 'done' && !isComplete" class="mt-1 text-sm text-warning">
+            {{ $t('consoleMessages.stopped') }}
+          </p>
         </div>
 
-        <UFormField v-if="disposal === 'discard' && state === 'ready'" :label="$t('consoleMessages.discard.reason')" required>
+        <UFormField
+          v-if="disposal === 'discard' && state === 'ready'"
+          :label="$t('consoleMessages.discard.reason')"
+          required
+        >
           <UInput v-model="reason" maxlength="500" class="w-full" />
         </UFormField>
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
 
         <div class="flex justify-end gap-2">
-          <UButton v-if="isRunning" color="neutral" variant="outline" icon="i-lucide-square" :loading="state === 'stopping'" @click="stop">
+          <UButton
+            v-if="isRunning"
+            color="neutral"
+            variant="outline"
+            icon="i-lucide-square"
+            :loading="state === 'stopping'"
+            @click="stop"
+          >
             {{ $t('consoleMessages.stop') }}
           </UButton>
           <template v-else-if="state === 'done'">
-            <UButton :to="{ name: 'console-audit' }" color="neutral" variant="ghost">{{ $t('consoleMessages.toAudit') }}</UButton>
+            <UButton :to="{ name: 'console-audit' }" color="neutral" variant="ghost">
+              {{ $t('consoleMessages.toAudit') }}
+            </UButton>
             <UButton @click="emit('close')">{{ $t('console.close') }}</UButton>
           </template>
           <template v-else>

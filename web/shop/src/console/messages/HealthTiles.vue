@@ -61,14 +61,26 @@ const tiles = computed(() => [
 </script>
 
 <template>
-  <ul class="grid grid-cols-2 gap-px overflow-hidden rounded-md border border-default bg-(--ui-border) sm:grid-cols-3 xl:grid-cols-6">
+  <ul
+    class="grid grid-cols-2 gap-px overflow-hidden rounded-md border border-default bg-(--ui-border) sm:grid-cols-3 xl:grid-cols-6"
+  >
     <li v-for="tile in tiles" :key="tile.name" class="bg-default">
       <RouterLink :to="tile.to" class="flex h-full flex-col gap-1 p-4 hover:bg-muted focus-visible:-outline-offset-2">
         <span class="flex-1 text-sm text-muted">{{ $t(`consoleOverview.tiles.${tile.name}`) }}</span>
         <USkeleton v-if="!health.isKnown.value" class="h-8 w-12" />
-        <span v-else class="flex items-center gap-2 text-heading font-semibold" :class="tile.isBad ? 'text-error' : 'text-highlighted'">
+        <span
+          v-else
+          class="flex items-center gap-2 text-heading font-semibold"
+          :class="tile.isBad ? 'text-error' : 'text-highlighted'"
+        >
           {{ tile.value }}
-          <UIcon v-if="tile.isBad" name="i-lucide-triangle-alert" class="size-4" :aria-label="t('consoleOverview.needsEye')" role="img" />
+          <UIcon
+            v-if="tile.isBad"
+            name="i-lucide-triangle-alert"
+            class="size-4"
+            :aria-label="t('consoleOverview.needsEye')"
+            role="img"
+          />
         </span>
         <SparkLine v-if="tile.series" :values="tile.series" :class="tile.isBad ? 'text-error' : 'text-primary'" />
         <!-- Aligns the figures of a row. -->

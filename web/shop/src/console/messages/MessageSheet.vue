@@ -38,7 +38,9 @@ defineEmits<{ retry: [] }>()
   <div v-else class="grid gap-x-12 gap-y-8 lg:grid-cols-[minmax(0,1fr)_22rem]">
     <p v-if="!message" class="max-w-prose border-t border-default py-10 text-muted">{{ gone }}</p>
     <div v-else class="min-w-0 space-y-8">
-      <p v-if="reason" lang="en" class="border-l-2 border-error py-1 pl-4 text-error [overflow-wrap:anywhere]">{{ reason }}</p>
+      <p v-if="reason" lang="en" class="border-l-2 border-error py-1 pl-4 text-error [overflow-wrap:anywhere]">
+        {{ reason }}
+      </p>
       <section>
         <SectionHead :title="$t('consoleMessages.deadLetter.body')" />
         <JsonView :text="message.body ?? ''" :label="$t('consoleMessages.deadLetter.body')" />

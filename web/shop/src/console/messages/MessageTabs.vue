@@ -14,7 +14,12 @@ const tabs = computed(() => [
   { value: 'status', text: t('consoleStatus.title'), to: { name: 'console-status' }, count: urgentCount.value },
   { value: 'queues', text: t('consoleMessages.queues.title'), to: { name: 'console-messages' } },
   { value: 'dead', text: t('consoleMessages.dead.title'), to: { name: 'console-dead' }, count: deadLetters.value },
-  { value: 'outbox', text: t('consoleMessages.outbox.title'), to: { name: 'console-outbox' }, count: failedEvents.value },
+  {
+    value: 'outbox',
+    text: t('consoleMessages.outbox.title'),
+    to: { name: 'console-outbox' },
+    count: failedEvents.value,
+  },
   {
     value: 'sagas',
     text: t('consoleMessages.sagas.title'),

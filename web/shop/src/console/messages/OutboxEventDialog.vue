@@ -7,7 +7,10 @@ import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { DiscardOutboxMutation, RetryOutboxMutation } from './documents'
 
 /** Resends a failed event, or discards it with a reason. */
-const props = defineProps<{ act: 'retry' | 'discard'; event: { service: string; eventId: string; eventType: string } }>()
+const props = defineProps<{
+  act: 'retry' | 'discard'
+  event: { service: string; eventId: string; eventType: string }
+}>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
 const toast = useToast()

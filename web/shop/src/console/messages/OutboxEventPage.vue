@@ -13,7 +13,10 @@ import { useOutboxEvent } from './useMessages'
 const props = defineProps<{ service: string; eventId: string }>()
 const { can } = useSession()
 const { full } = useTimes()
-const { event, acts, error, fetching, retry } = useOutboxEvent(() => ({ service: props.service, eventId: props.eventId }))
+const { event, acts, error, fetching, retry } = useOutboxEvent(() => ({
+  service: props.service,
+  eventId: props.eventId,
+}))
 
 const asked = shallowRef<'retry' | 'discard' | null>(null)
 </script>
@@ -33,7 +36,9 @@ const asked = shallowRef<'retry' | 'discard' | null>(null)
   >
     <template #beside><UnsentTag v-if="event" :failed="event.failed" /></template>
     <template v-if="event?.failed && can('SYSTEM_WRITE')" #actions>
-      <UButton icon="i-lucide-rotate-cw" @click="asked = 'retry'">{{ $t('consoleMessages.outbox.retry.action') }}</UButton>
+      <UButton icon="i-lucide-rotate-cw" @click="asked = 'retry'">
+        {{ $t('consoleMessages.outbox.retry.action') }}
+      </UButton>
       <UButton color="neutral" variant="outline" icon="i-lucide-trash-2" @click="asked = 'discard'">
         {{ $t('consoleMessages.outbox.discard.action') }}
       </UButton>

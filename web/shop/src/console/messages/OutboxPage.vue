@@ -39,7 +39,10 @@ const states = computed(() => [
 const services = computed(() => {
   const names = new Set([...outboxes.value.map(({ service }) => service), filters.value.service])
   names.delete('')
-  return [{ value: '', text: t('consoleMessages.everyService') }, ...[...names].map((name) => ({ value: name, text: name }))]
+  return [
+    { value: '', text: t('consoleMessages.everyService') },
+    ...[...names].map((name) => ({ value: name, text: name })),
+  ]
 })
 </script>
 
@@ -50,7 +53,9 @@ const services = computed(() => {
   <template v-else>
     <OutboxStanding v-if="outboxes.length > 0" :outboxes="outboxes" />
     <div class="mt-8 mb-2 flex flex-wrap items-center gap-3">
-      <h2 class="w-full font-semibold text-highlighted sm:mr-auto sm:w-auto">{{ $t('consoleMessages.outbox.unsent') }}</h2>
+      <h2 class="w-full font-semibold text-highlighted sm:mr-auto sm:w-auto">
+        {{ $t('consoleMessages.outbox.unsent') }}
+      </h2>
       <SelectField
         label-hidden
         :label="$t('consoleMessages.outbox.state')"

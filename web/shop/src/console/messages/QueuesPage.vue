@@ -17,7 +17,12 @@ type Queue = (typeof queues.value)[number]
 const columns = computed(() => [
   { id: 'queue', header: t('consoleMessages.queue'), class: 'w-full' },
   { id: 'ready', header: t('consoleMessages.queues.ready'), numeric: true },
-  { id: 'inFlight', header: t('consoleMessages.queues.inFlight'), numeric: true, class: 'whitespace-nowrap max-sm:hidden' },
+  {
+    id: 'inFlight',
+    header: t('consoleMessages.queues.inFlight'),
+    numeric: true,
+    class: 'whitespace-nowrap max-sm:hidden',
+  },
   { id: 'delayed', header: t('consoleMessages.queues.delayed'), numeric: true, class: 'max-sm:hidden' },
   { id: 'dead', header: t('consoleMessages.queues.dead'), numeric: true },
 ])
@@ -41,7 +46,8 @@ const figure = (count: number | null) => count ?? '–'
     :empty="{ title: $t('consoleMessages.queues.none') }"
   >
     <template #queue="{ row }">
-      <span class="font-medium text-highlighted max-sm:hidden">{{ row.service }}</span>{{ ' ' }}
+      <span class="font-medium text-highlighted max-sm:hidden">{{ row.service }}</span>
+      {{ ' ' }}
       <span class="text-default sm:ml-3 sm:text-muted">{{ row.name }}</span>
     </template>
     <template #ready="{ row }">{{ figure(row.ready) }}</template>

@@ -35,7 +35,9 @@ const { can } = useSession()
           {{ $t('consoleMessages.outbox.discard.action') }}
         </UButton>
       </span>
-      <p v-if="event.lastError" lang="en" class="basis-full text-error [overflow-wrap:anywhere]">{{ event.lastError }}</p>
+      <p v-if="event.lastError" lang="en" class="basis-full text-error [overflow-wrap:anywhere]">
+        {{ event.lastError }}
+      </p>
     </li>
   </ul>
 </template>

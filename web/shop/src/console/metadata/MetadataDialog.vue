@@ -13,7 +13,12 @@ import MetadataRows from './MetadataRows.vue'
 import { useMetadataUpdate } from './useMetadata'
 import type { Owner } from './useMetadata'
 
-const props = defineProps<{ id: string; owner: Owner; lists: Record<ListName, readonly MetadataItem[]>; definitions: FieldDefinition[] }>()
+const props = defineProps<{
+  id: string
+  owner: Owner
+  lists: Record<ListName, readonly MetadataItem[]>
+  definitions: FieldDefinition[]
+}>()
 const emit = defineEmits<{ saved: []; close: [] }>()
 const { t } = useI18n()
 const { number } = useFormat()
@@ -27,7 +32,9 @@ const changes = computed(() => ({
   metadata: changesOf(saved.metadata, rowsOf(form, 'metadata')),
   privateMetadata: changesOf(saved.privateMetadata, rowsOf(form, 'privateMetadata')),
 }))
-const canSave = computed(() => LISTS.every((list) => !problemOf(form[list])) && LISTS.some((list) => changes.value[list].length > 0))
+const canSave = computed(
+  () => LISTS.every((list) => !problemOf(form[list])) && LISTS.some((list) => changes.value[list].length > 0),
+)
 const limits = computed(() => Object.fromEntries(Object.entries(LIMITS).map(([name, limit]) => [name, number(limit)])))
 
 async function confirm() {
@@ -53,9 +60,22 @@ async function confirm() {
   >
     <div v-for="row in form.fields" :key="row.field.key" class="space-y-2">
       <FieldValueControl v-model="row.value" :field="row.field" />
-      <UCheckbox v-if="row.value && !row.isInBoth" v-model="row.isPrivate" :label="$t('consoleFields.private')" size="sm" />
+      <UCheckbox
+        v-if="row.value && !row.isInBoth"
+        v-model="row.isPrivate"
+        :label="$t('consoleFields.private')"
+        size="sm"
+      />
     </div>
-    <MetadataRows v-model="form.metadata" :title="$t('consoleMetadata.lists.metadata')" :help="$t(`consoleMetadata.publicHelp.${owner}`)" />
-    <MetadataRows v-model="form.privateMetadata" :title="$t('consoleMetadata.lists.privateMetadata')" :help="$t('consoleMetadata.privateHelp')" />
+    <MetadataRows
+      v-model="form.metadata"
+      :title="$t('consoleMetadata.lists.metadata')"
+      :help="$t(`consoleMetadata.publicHelp.${owner}`)"
+    />
+    <MetadataRows
+      v-model="form.privateMetadata"
+      :title="$t('consoleMetadata.lists.privateMetadata')"
+      :help="$t('consoleMetadata.privateHelp')"
+    />
   </ActionDialog>
 </template>

@@ -27,8 +27,17 @@ function remove(index: number) {
     <legend class="text-sm font-semibold text-highlighted">{{ title }}</legend>
     <p class="text-sm text-muted">{{ help }}</p>
     <ul>
-      <li v-for="(row, index) in rows" :key="index" class="mt-2 grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_auto] items-start gap-2">
-        <UInput v-model="row.key" :aria-label="$t('consoleMetadata.numberedKey', { n: index + 1 })" :placeholder="$t('consoleMetadata.key')" autocomplete="off" />
+      <li
+        v-for="(row, index) in rows"
+        :key="index"
+        class="mt-2 grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_auto] items-start gap-2"
+      >
+        <UInput
+          v-model="row.key"
+          :aria-label="$t('consoleMetadata.numberedKey', { n: index + 1 })"
+          :placeholder="$t('consoleMetadata.key')"
+          autocomplete="off"
+        />
         <UTextarea
           v-model="row.value"
           :aria-label="$t('consoleMetadata.numberedValue', { n: index + 1 })"
@@ -37,13 +46,31 @@ function remove(index: number) {
           :maxrows="6"
           autoresize
         />
-        <UButton color="neutral" variant="ghost" icon="i-lucide-trash-2" :aria-label="$t('consoleMetadata.remove', { n: index + 1 })" @click="remove(index)" />
+        <UButton
+          color="neutral"
+          variant="ghost"
+          icon="i-lucide-trash-2"
+          :aria-label="$t('consoleMetadata.remove', { n: index + 1 })"
+          @click="remove(index)"
+        />
       </li>
     </ul>
     <p role="status" class="mt-2 text-sm text-error [overflow-wrap:anywhere]">
-      {{ problem ? $t(`consoleMetadata.problems.${problem.name}`, { key: problem.key ?? '', max: number(problem.max ?? 0) }) : '' }}
+      {{
+        problem
+          ? $t(`consoleMetadata.problems.${problem.name}`, { key: problem.key ?? '', max: number(problem.max ?? 0) })
+          : ''
+      }}
     </p>
-    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-plus" class="mt-1" :disabled="rows.length >= LIMITS.entries" @click="add">
+    <UButton
+      color="neutral"
+      variant="outline"
+      size="sm"
+      icon="i-lucide-plus"
+      class="mt-1"
+      :disabled="rows.length >= LIMITS.entries"
+      @click="add"
+    >
       {{ $t('consoleMetadata.add') }}
     </UButton>
   </fieldset>

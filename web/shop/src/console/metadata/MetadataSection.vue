@@ -18,7 +18,12 @@ import type { Owner } from './useMetadata'
 const props = defineProps<{ id: string; owner: Owner; readonly?: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 
-const WRITE_PERMISSIONS = { product: 'CATALOGUE_WRITE', order: 'ORDERS_WRITE', customer: 'CUSTOMERS_WRITE', record: 'CUSTOMERS_WRITE' } as const
+const WRITE_PERMISSIONS = {
+  product: 'CATALOGUE_WRITE',
+  order: 'ORDERS_WRITE',
+  customer: 'CUSTOMERS_WRITE',
+  record: 'CUSTOMERS_WRITE',
+} as const
 const FIELD_OWNERS = { product: 'PRODUCT', order: 'ORDER', customer: 'CUSTOMER', record: 'CUSTOMER' } as const
 
 const { t } = useI18n()
@@ -31,7 +36,12 @@ const isEditing = ref(false)
 function labelled({ key, value }: MetadataItem) {
   const field = definitions.value.find((definition) => definition.key === key)
   if (!field) return { key, value }
-  return { key: field.label, value: fieldProblem({ ...field, required: false }, value) ? t('consoleFields.invalid', { value }) : fieldText(field.type, value) }
+  return {
+    key: field.label,
+    value: fieldProblem({ ...field, required: false }, value)
+      ? t('consoleFields.invalid', { value })
+      : fieldText(field.type, value),
+  }
 }
 
 function onSaved() {
@@ -44,7 +54,13 @@ function onSaved() {
 <template>
   <section class="min-w-0">
     <SectionHead :title="$t(definitions.length > 0 ? 'consoleFields.section' : 'consoleMetadata.title')">
-      <UButton v-if="lists && !readonly && can(WRITE_PERMISSIONS[owner])" color="neutral" variant="outline" size="sm" @click="isEditing = true">
+      <UButton
+        v-if="lists && !readonly && can(WRITE_PERMISSIONS[owner])"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        @click="isEditing = true"
+      >
         {{ $t('consoleMetadata.edit') }}
       </UButton>
     </SectionHead>
@@ -57,6 +73,14 @@ function onSaved() {
     </div>
     <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="fetching" :count="1" />
-    <MetadataDialog v-if="isEditing && lists" :id="id" :owner="owner" :lists="lists" :definitions="definitions" @saved="onSaved" @close="isEditing = false" />
+    <MetadataDialog
+      v-if="isEditing && lists"
+      :id="id"
+      :owner="owner"
+      :lists="lists"
+      :definitions="definitions"
+      @saved="onSaved"
+      @close="isEditing = false"
+    />
   </section>
 </template>

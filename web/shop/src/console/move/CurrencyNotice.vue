@@ -22,7 +22,13 @@ async function adopt() {
 <template>
   <div class="space-y-2 border-l-2 border-warning py-1 pl-4 text-sm">
     <p role="alert">{{ $t('consoleMove.currency.text', { old: currency, own: shop.currency }) }}</p>
-    <UButton v-if="!shop.live && can('SETTINGS_WRITE')" color="neutral" variant="outline" :disabled="disabled || pending" @click="adopt">
+    <UButton
+      v-if="!shop.live && can('SETTINGS_WRITE')"
+      color="neutral"
+      variant="outline"
+      :disabled="disabled || pending"
+      @click="adopt"
+    >
       {{ $t('consoleMove.currency.action', { old: currency }) }}
     </UButton>
     <ActionErrors :errors="userErrors" :fault="fault" domain="console" />

@@ -26,12 +26,16 @@ const { jobs, report, isListing, fetching, error, expectJob, retry } = useMove()
 const SETUP = { name: 'console-setup' }
 const source = computed(() => (['Shopify', 'WooCommerce'] as const).find((name) => name === filters.value.from))
 const home = computed(() => ({ name: 'console-move', query: { from: source.value } }))
-const shownReport = computed(() => (jobs.value.open.every(({ status }) => status === 'FAILED') ? report.value : undefined))
+const shownReport = computed(() =>
+  jobs.value.open.every(({ status }) => status === 'FAILED') ? report.value : undefined,
+)
 
 const input = useTemplateRef<{ isBusy: boolean }>('input')
 const isAdding = computed(() => input.value?.isBusy ?? false)
 useLeaveWarning(() => isAdding.value)
-watch([() => Boolean(shownReport.value), () => jobs.value.open.length > 0], () => window.scrollTo(0, 0), { flush: 'post' })
+watch([() => Boolean(shownReport.value), () => jobs.value.open.length > 0], () => window.scrollTo(0, 0), {
+  flush: 'post',
+})
 </script>
 
 <template>
@@ -45,7 +49,11 @@ watch([() => Boolean(shownReport.value), () => jobs.value.open.length > 0], () =
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <MoveReview v-if="jobs.open.length > 0" :jobs="jobs.open" :is-adding="isAdding || isListing" />
     <MoveProof v-if="shownReport && can('SETTINGS_READ')" :report="shownReport" @proposed="expectJob" />
-    <MoveReport v-if="shownReport" :report="shownReport" :is-downloading="jobs.done.some(({ status }) => status === 'DOWNLOADING')">
+    <MoveReport
+      v-if="shownReport"
+      :report="shownReport"
+      :is-downloading="jobs.done.some(({ status }) => status === 'DOWNLOADING')"
+    >
       <UButton v-if="mayOpen(SETUP)" :to="SETUP">{{ $t('consoleMove.continue') }}</UButton>
     </MoveReport>
     <section v-if="shownReport && jobs.done.length > 0">

@@ -13,7 +13,8 @@ defineProps<{ report: Report; isDownloading: boolean }>()
 const { money, number } = useFormat()
 
 const WARNING = { icon: 'i-lucide-triangle-alert', tone: 'warning' } as const
-const leftOut = ({ sourceCount, shopCount, leftOut }: Report['kinds'][number]) => Math.max(sourceCount - shopCount, leftOut.length)
+const leftOut = ({ sourceCount, shopCount, leftOut }: Report['kinds'][number]) =>
+  Math.max(sourceCount - shopCount, leftOut.length)
 </script>
 
 <template>
@@ -32,18 +33,32 @@ const leftOut = ({ sourceCount, shopCount, leftOut }: Report['kinds'][number]) =
           <th scope="row" class="text-left font-normal">
             <div class="grid gap-x-6 sm:grid-cols-[10rem_8rem_auto]">
               <ConsoleLink :to="{ name: KIND_PAGES[row.kind] }" class="font-medium text-highlighted hover:underline">
-                {{ $t(row.kind === 'PRODUCTS' ? 'consoleMove.report.variants' : `consoleImports.records.${row.kind}.name`) }}
+                {{
+                  $t(
+                    row.kind === 'PRODUCTS' ? 'consoleMove.report.variants' : `consoleImports.records.${row.kind}.name`,
+                  )
+                }}
               </ConsoleLink>
               <OutcomeTag v-if="!row.isComplete" v-bind="WARNING" :text="$t('consoleMove.report.unfinished')" />
-              <OutcomeTag v-else-if="leftOut(row) > 0" v-bind="WARNING" :text="$t('consoleMove.report.leftOut', { n: number(leftOut(row)) })" />
-              <OutcomeTag v-else-if="row.totals.some(({ source, shop }) => money(source) !== money(shop))" v-bind="WARNING" :text="$t('consoleMove.report.differs')" />
+              <OutcomeTag
+                v-else-if="leftOut(row) > 0"
+                v-bind="WARNING"
+                :text="$t('consoleMove.report.leftOut', { n: number(leftOut(row)) })"
+              />
+              <OutcomeTag
+                v-else-if="row.totals.some(({ source, shop }) => money(source) !== money(shop))"
+                v-bind="WARNING"
+                :text="$t('consoleMove.report.differs')"
+              />
               <OutcomeTag v-else icon="i-lucide-check" tone="good" :text="$t('consoleMove.report.complete')" />
               <TimeText :at="row.importedAt" class="text-muted max-sm:hidden" />
             </div>
           </th>
           <td v-for="side in ['source', 'shop'] as const" :key="side" class="figures pl-3 text-right">
             {{ number(row[`${side}Count`]) }}
-            <p v-for="total in row.totals" :key="total.source.currencyCode" class="text-muted">{{ money(total[side]) }}</p>
+            <p v-for="total in row.totals" :key="total.source.currencyCode" class="text-muted">
+              {{ money(total[side]) }}
+            </p>
           </td>
         </tr>
       </tbody>
@@ -56,12 +71,27 @@ const leftOut = ({ sourceCount, shopCount, leftOut }: Report['kinds'][number]) =
       :count="leftOut(row)"
       :items="row.leftOut"
     >
-      <span v-if="row.kind !== 'SETTINGS'" class="text-muted">{{ item.line ? $t(`consoleMove.report.${item.fileName.includes('://') ? 'id' : 'line'}`, item) : item.fileName }}</span>
+      <span v-if="row.kind !== 'SETTINGS'" class="text-muted">
+        {{
+          item.line ? $t(`consoleMove.report.${item.fileName.includes('://') ? 'id' : 'line'}`, item) : item.fileName
+        }}
+      </span>
       <span lang="en">{{ item.message }}</span>
     </ReportList>
-    <ReportList v-slot="{ item }" :title="$t('consoleMove.report.brokenUrls')" :count="report.brokenUrlCount" :items="report.brokenUrls">
-      <span>{{ item.path }} <span v-if="item.target" class="text-muted">→ {{ item.target }}</span></span>
-      <ConsoleLink :to="{ name: 'console-redirects', query: { from: item.target ?? item.path } }" class="ml-auto text-primary hover:underline">
+    <ReportList
+      v-slot="{ item }"
+      :title="$t('consoleMove.report.brokenUrls')"
+      :count="report.brokenUrlCount"
+      :items="report.brokenUrls"
+    >
+      <span>
+        {{ item.path }}
+        <span v-if="item.target" class="text-muted">→ {{ item.target }}</span>
+      </span>
+      <ConsoleLink
+        :to="{ name: 'console-redirects', query: { from: item.target ?? item.path } }"
+        class="ml-auto text-primary hover:underline"
+      >
         {{ $t('consoleRedirects.missing.action') }}
       </ConsoleLink>
     </ReportList>

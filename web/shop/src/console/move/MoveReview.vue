@@ -20,9 +20,13 @@ const waiting = computed(() => props.jobs.filter(({ status }) => status === 'REA
 const products = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS'))
 const withImages = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'CONTENT'))
 const priced = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'DISCOUNTS'))
-const isBusy = computed(() => props.isAdding || pending.value || waiting.value.some(({ status }) => status === 'PREVIEWING'))
+const isBusy = computed(
+  () => props.isAdding || pending.value || waiting.value.some(({ status }) => status === 'PREVIEWING'),
+)
 // WooCommerce's settings bring its currency.
-const currency = computed(() => (waiting.value.some(({ kind }) => kind === 'SETTINGS') ? undefined : otherCurrency(waiting.value, shop.value.currency)))
+const currency = computed(() =>
+  waiting.value.some(({ kind }) => kind === 'SETTINGS') ? undefined : otherCurrency(waiting.value, shop.value.currency),
+)
 
 async function change(jobs: readonly ImportRow[], changes: Partial<Settings>) {
   for (const job of jobs) if (!(await preview(withSettings(job, changes)))) return
@@ -37,10 +41,22 @@ async function startAll() {
   <section class="space-y-4">
     <SectionHead :title="$t(jobs.every((job) => job.failure) ? 'consoleMove.failed' : 'consoleMove.review')" />
     <MoveFiles v-slot="{ job }" :jobs="jobs">
-      <IconButton v-if="job.status !== 'IMPORTING'" icon="i-lucide-x" :label="$t('consoleMove.discard', { name: job.fileName })" @click="cancel({ id: job.id })" />
+      <IconButton
+        v-if="job.status !== 'IMPORTING'"
+        icon="i-lucide-x"
+        :label="$t('consoleMove.discard', { name: job.fileName })"
+        @click="cancel({ id: job.id })"
+      />
     </MoveFiles>
-    <p v-if="waiting.length > 1 && products.some((job) => job.summary?.created)" class="text-sm text-muted">{{ $t('consoleMove.productsFirst') }}</p>
-    <CurrencyNotice v-if="currency" :currency="currency" :disabled="isBusy" @changed="change(priced, { currencyCode: currency })" />
+    <p v-if="waiting.length > 1 && products.some((job) => job.summary?.created)" class="text-sm text-muted">
+      {{ $t('consoleMove.productsFirst') }}
+    </p>
+    <CurrencyNotice
+      v-if="currency"
+      :currency="currency"
+      :disabled="isBusy"
+      @changed="change(priced, { currencyCode: currency })"
+    />
     <UCheckbox
       v-if="withImages.length > 0"
       :model-value="withImages.every((job) => job.downloadImages)"
@@ -54,6 +70,8 @@ async function startAll() {
       <UButton size="lg" :loading="isBusy" @click="startAll">{{ $t('consoleMove.start') }}</UButton>
       <p class="text-sm text-muted">{{ $t('consoleMove.startText') }}</p>
     </div>
-    <p v-else-if="jobs.some(({ status }) => status === 'IMPORTING')" class="text-sm text-muted">{{ $t('consoleImports.continues') }}</p>
+    <p v-else-if="jobs.some(({ status }) => status === 'IMPORTING')" class="text-sm text-muted">
+      {{ $t('consoleImports.continues') }}
+    </p>
   </section>
 </template>

@@ -11,7 +11,17 @@ defineProps<{ source: 'Shopify' | 'WooCommerce'; jobs: readonly ImportRow[] }>()
 const emit = defineEmits<{ added: [id: string] }>()
 const { isAdmin } = useSession()
 
-const SHOPIFY_FILES = ['PRODUCTS', 'INVENTORY', 'REDIRECTS', 'CUSTOMERS', 'ORDERS', 'DISCOUNTS', 'GIFT_CARDS', 'REVIEWS', 'TRANSLATIONS']
+const SHOPIFY_FILES = [
+  'PRODUCTS',
+  'INVENTORY',
+  'REDIRECTS',
+  'CUSTOMERS',
+  'ORDERS',
+  'DISCOUNTS',
+  'GIFT_CARDS',
+  'REVIEWS',
+  'TRANSLATIONS',
+]
 const upload = useTemplateRef('upload')
 const form = useTemplateRef('form')
 defineExpose({ isBusy: computed(() => Boolean(upload.value?.isBusy || form.value?.isBusy)) })
@@ -25,7 +35,11 @@ defineExpose({ isBusy: computed(() => Boolean(upload.value?.isBusy || form.value
       <DetailList>
         <template v-for="kind in SHOPIFY_FILES" :key="kind">
           <dt class="flex gap-2">
-            <UIcon v-if="jobs.some((job) => job.kind === kind)" name="i-lucide-check" class="mt-0.5 size-4 text-success" />
+            <UIcon
+              v-if="jobs.some((job) => job.kind === kind)"
+              name="i-lucide-check"
+              class="mt-0.5 size-4 text-success"
+            />
             <UIcon v-else name="i-lucide-file-spreadsheet" class="mt-0.5 size-4" />
             <span class="font-medium text-highlighted">{{ $t(`consoleImports.records.${kind}.name`) }}</span>
           </dt>

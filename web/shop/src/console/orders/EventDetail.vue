@@ -41,11 +41,15 @@ const cause = computed(() => props.events.find((event) => event.eventId === prop
           <span class="w-20 font-medium text-highlighted">{{ delivery.service }}</span>
           <DeliveryTag :outcome="delivery.outcome" />
           <span class="ml-auto text-muted">
-            <template v-if="delivery.delayMs !== null">{{ $t('consoleOrders.event.after', { time: duration(delivery.delayMs) }) }} · </template>
+            <template v-if="delivery.delayMs !== null">
+              {{ $t('consoleOrders.event.after', { time: duration(delivery.delayMs) }) }} ·
+            </template>
             {{ $t('consoleOrders.event.attempts', delivery.attempts) }}
           </span>
         </div>
-        <p v-if="delivery.lastError" lang="en" class="mt-1.5 text-error [overflow-wrap:anywhere]">{{ delivery.lastError }}</p>
+        <p v-if="delivery.lastError" lang="en" class="mt-1.5 text-error [overflow-wrap:anywhere]">
+          {{ delivery.lastError }}
+        </p>
         <RouterLink
           v-if="delivery.deadLetterId"
           :to="{
@@ -54,7 +58,8 @@ const cause = computed(() => props.events.find((event) => event.eventId === prop
           }"
           class="mt-1 inline-flex items-center gap-1 py-1 font-medium text-primary hover:underline"
         >
-          {{ $t('consoleOrders.event.toDeadLetter') }} <UIcon name="i-lucide-arrow-right" class="size-4" />
+          {{ $t('consoleOrders.event.toDeadLetter') }}
+          <UIcon name="i-lucide-arrow-right" class="size-4" />
         </RouterLink>
       </li>
       <li v-if="event.deliveries.length === 0" class="py-2.5 text-muted">{{ $t('consoleOrders.event.nobody') }}</li>

@@ -27,7 +27,9 @@ const columns = computed(() => [
     :row-key="(event: SagaEvent) => event.eventId"
     :empty="{ title: $t('consoleOrders.event.none') }"
   >
-    <template #at="{ row }"><span class="figures text-muted">{{ clock(row.recordedAt) }}</span></template>
+    <template #at="{ row }">
+      <span class="figures text-muted">{{ clock(row.recordedAt) }}</span>
+    </template>
     <template #event="{ row }">
       <button
         type="button"

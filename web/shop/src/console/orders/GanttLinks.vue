@@ -31,7 +31,12 @@ const links = computed(() =>
       const dot = dots.value.find((candidate) => candidate.event === bar.event)
       if (!dot) return []
       return [
-        { event: bar.event, x: bar.left, from: dot.y, to: lane.top + props.padding + (bar.row + 0.4) * props.rowHeight },
+        {
+          event: bar.event,
+          x: bar.left,
+          from: dot.y,
+          to: lane.top + props.padding + (bar.row + 0.4) * props.rowHeight,
+        },
       ]
     }),
   ),

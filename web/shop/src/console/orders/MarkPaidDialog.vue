@@ -32,10 +32,15 @@ const amount = computed(() => readPositiveMoney(typed.value, currencyCode))
 const gap = computed(() => {
   if (!amount.value || isLate || amount.value.amount === due.amount) return null
   const short = remaining(due.amount, amount.value.amount)
-  return isZero(short) ? { kind: 'over', amount: remaining(amount.value.amount, due.amount) } : { kind: 'short', amount: short }
+  return isZero(short)
+    ? { kind: 'over', amount: remaining(amount.value.amount, due.amount) }
+    : { kind: 'short', amount: short }
 })
 const mayConfirm = computed(
-  () => gap.value?.kind === 'short' && props.expected.kind === 'awaited' && !props.order.items.some(({ giftCard }) => giftCard),
+  () =>
+    gap.value?.kind === 'short' &&
+    props.expected.kind === 'awaited' &&
+    !props.order.items.some(({ giftCard }) => giftCard),
 )
 
 async function record() {
@@ -44,7 +49,8 @@ async function record() {
     orderId: props.order.id,
     note: note.value.trim() || null,
     // An order that has ended has no balance to compare. Without an amount, its transfer is recorded only once.
-    amount: isLate && amount.value.amount === due.amount && due.amount === props.order.total.amount ? null : amount.value,
+    amount:
+      isLate && amount.value.amount === due.amount && due.amount === props.order.total.amount ? null : amount.value,
     expectedBalanceDue: isLate ? null : due,
     confirm: mayConfirm.value && confirmsAnyway.value,
   })
@@ -65,7 +71,9 @@ async function record() {
     @update:open="emit('close')"
     @confirm="record"
   >
-    <p v-if="order.paymentProcessing" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleOrders.balance.processing') }}</p>
+    <p v-if="order.paymentProcessing" class="border-l-2 border-warning pl-3 text-sm">
+      {{ $t('consoleOrders.balance.processing') }}
+    </p>
     <UFormField
       :label="$t('consoleOrders.markPaid.amount', { currency: currencyCode })"
       required

@@ -36,7 +36,8 @@ const LOOKS: Record<Act, { icon: string; destructive: boolean }> = {
 
 const isPickup = computed(() => props.order.shippingMethod?.pickup === true)
 /** The key of an action's texts. */
-const keyOf = (act: Act) => `consoleOrders.${isPickup.value && (act === 'ship' || act === 'deliver') ? 'pickupActs' : 'acts'}.${act}`
+const keyOf = (act: Act) =>
+  `consoleOrders.${isPickup.value && (act === 'ship' || act === 'deliver') ? 'pickupActs' : 'acts'}.${act}`
 
 const possible = computed(() => {
   const { status, cancellable } = props.order
@@ -137,7 +138,12 @@ async function confirm(act: Act) {
     </template>
     <template v-if="asked === 'ship'">
       <TrackingInputs v-if="!isPickup" v-model="typed" />
-      <QuantityPicker v-if="unitCount(lines) > 1" v-model="quantities" :lines="lines" :legend="$t('consoleAfterSale.parcels.items')" />
+      <QuantityPicker
+        v-if="unitCount(lines) > 1"
+        v-model="quantities"
+        :lines="lines"
+        :legend="$t('consoleAfterSale.parcels.items')"
+      />
       <p v-if="isPartial" class="text-sm text-muted">{{ $t('consoleAfterSale.parcels.rest') }}</p>
     </template>
   </ActionDialog>

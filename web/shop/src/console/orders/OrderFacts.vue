@@ -52,20 +52,35 @@ const isProtected = computed(() => {
       <SectionHead :title="$t('consoleOrders.customerNote')" />
       <p class="text-sm wrap-anywhere whitespace-pre-line text-toned">{{ order.customerNote }}</p>
     </section>
-    <section v-if="order.downloads?.length || order.items.some(({ download }) => download)" class="rounded-lg border border-default p-4 text-sm">
+    <section
+      v-if="order.downloads?.length || order.items.some(({ download }) => download)"
+      class="rounded-lg border border-default p-4 text-sm"
+    >
       <SectionHead :title="$t('consoleOrders.downloads.title')" />
-      <a v-for="file in order.downloads" :key="file.fileId" :href="file.url" class="block py-1 font-medium wrap-anywhere text-primary hover:underline">
+      <a
+        v-for="file in order.downloads"
+        :key="file.fileId"
+        :href="file.url"
+        class="block py-1 font-medium wrap-anywhere text-primary hover:underline"
+      >
         {{ file.name }}
       </a>
       <p v-if="order.downloads?.length === 0">{{ $t('consoleOrders.downloads.none') }}</p>
       <p class="mt-1 text-muted">
-        {{ order.downloadConsentAt ? $t('consoleOrders.downloads.consent', { at: full(order.downloadConsentAt) }) : $t('consoleOrders.downloads.noConsent') }}
+        {{
+          order.downloadConsentAt
+            ? $t('consoleOrders.downloads.consent', { at: full(order.downloadConsentAt) })
+            : $t('consoleOrders.downloads.noConsent')
+        }}
       </p>
     </section>
     <section class="rounded-lg border border-default p-4">
       <SectionHead :title="$t('consoleOrders.customer')" />
       <div v-if="order.customerRecord" class="text-sm wrap-anywhere">
-        <RouterLink :to="{ name: 'console-customer', params: { id: order.customerRecord.id } }" class="font-medium text-primary hover:underline">
+        <RouterLink
+          :to="{ name: 'console-customer', params: { id: order.customerRecord.id } }"
+          class="font-medium text-primary hover:underline"
+        >
           {{ order.customerRecord.name ?? order.customerRecord.email }}
         </RouterLink>
         <p v-if="lacksEmail(order)" class="text-toned">{{ $t('consoleOrders.noEmail') }}</p>
@@ -77,8 +92,13 @@ const isProtected = computed(() => {
         {{ $t('consoleOrders.newsletterConsent', { at: full(order.newsletterConsentAt) }) }}
       </p>
       <template v-if="order.shippingAddress">
-        <h3 class="mt-3 text-sm text-muted">{{ $t(order.requiresShipping ? 'consoleOrders.shippingAddress' : 'consoleOrders.billingAddress') }}</h3>
-        <AddressLines :address="(!order.requiresShipping && order.billingAddress) || order.shippingAddress" class="text-sm text-toned" />
+        <h3 class="mt-3 text-sm text-muted">
+          {{ $t(order.requiresShipping ? 'consoleOrders.shippingAddress' : 'consoleOrders.billingAddress') }}
+        </h3>
+        <AddressLines
+          :address="(!order.requiresShipping && order.billingAddress) || order.shippingAddress"
+          class="text-sm text-toned"
+        />
         <p v-if="order.shippingAddress.phone" class="text-sm text-toned">{{ order.shippingAddress.phone }}</p>
         <template v-if="order.billingAddress && order.requiresShipping">
           <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.billingAddress') }}</h3>
@@ -110,12 +130,24 @@ const isProtected = computed(() => {
       <SectionHead :title="$t('consoleOrders.vatId.title')" class="text-base" />
       <p class="font-medium text-highlighted">{{ order.vatIdCheck.vatId }}</p>
       <p v-if="order.vatIdCheck.name">{{ order.vatIdCheck.name }}</p>
-      <p>{{ $t(`consoleOrders.vatId.${order.vatIdCheck.verified ? 'verified' : 'unverified'}`, { at: full(order.vatIdCheck.checkedAt) }) }}</p>
-      <p v-if="order.vatIdCheck.consultationNumber">{{ $t('consoleOrders.vatId.consultation', { number: order.vatIdCheck.consultationNumber }) }}</p>
+      <p>
+        {{
+          $t(`consoleOrders.vatId.${order.vatIdCheck.verified ? 'verified' : 'unverified'}`, {
+            at: full(order.vatIdCheck.checkedAt),
+          })
+        }}
+      </p>
+      <p v-if="order.vatIdCheck.consultationNumber">
+        {{ $t('consoleOrders.vatId.consultation', { number: order.vatIdCheck.consultationNumber }) }}
+      </p>
       <p>{{ $t(`consoleOrders.vatId.${order.reverseCharge ? 'reverseCharge' : 'taxed'}`) }}</p>
     </section>
 
-    <RouterLink v-if="order.termsVersion" :to="`/terms/${order.termsVersion}`" class="block text-sm font-medium text-primary hover:underline">
+    <RouterLink
+      v-if="order.termsVersion"
+      :to="`/terms/${order.termsVersion}`"
+      class="block text-sm font-medium text-primary hover:underline"
+    >
       {{ $t('consolePages.acceptedTerms') }}
     </RouterLink>
     <section v-if="order.shippingMethod">
@@ -124,7 +156,10 @@ const isProtected = computed(() => {
     </section>
     <OrderTags :id="order.id" :tags="order.tags ?? []" @tried="emit('tried')" />
     <MetadataSection :id="order.id" owner="order" />
-    <RouterLink :to="{ name: 'console-order-technical', params: { id: order.id } }" class="inline-block py-1 text-sm text-muted underline hover:text-primary">
+    <RouterLink
+      :to="{ name: 'console-order-technical', params: { id: order.id } }"
+      class="inline-block py-1 text-sm text-muted underline hover:text-primary"
+    >
       {{ $t('consoleOrders.technical.title') }}
     </RouterLink>
   </div>

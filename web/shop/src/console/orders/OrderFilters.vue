@@ -16,7 +16,13 @@ const { filters, change, retype } = useFilters(...FILTER_NAMES)
 
 const otherList = computed(() => (TABS.some((tab) => tab === listOf(filters.value)) ? '' : listOf(filters.value)))
 const otherLists = computed(() => {
-  const offered = ['', 'FAILED_CHECKOUTS', can('REFUNDS_READ') ? 'REFUND_DUE' : '', can('SYSTEM_READ') ? 'STUCK' : '', otherList.value]
+  const offered = [
+    '',
+    'FAILED_CHECKOUTS',
+    can('REFUNDS_READ') ? 'REFUND_DUE' : '',
+    can('SYSTEM_READ') ? 'STUCK' : '',
+    otherList.value,
+  ]
   return [...new Set(offered)].map((value) => {
     const key = `consoleOrders.lists.${value || 'other'}`
     return { value, text: t(te(key) ? key : `consoleOrders.status.${value}`) }
@@ -44,12 +50,24 @@ watch(activeCount, (count) => (isOpen.value ||= count > 0), { immediate: true })
         class="flex-1 sm:max-w-96"
         @update:model-value="(q) => retype(q ? { ...NO_FILTERS, q } : { q })"
       />
-      <UButton color="neutral" variant="outline" icon="i-lucide-list-filter" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+      <UButton
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-list-filter"
+        :aria-expanded="isOpen"
+        @click="isOpen = !isOpen"
+      >
         {{ $t('consoleOrders.filters.action', activeCount) }}
       </UButton>
     </div>
     <div v-if="isOpen" class="mt-3 grid grid-cols-2 items-center gap-2 sm:flex sm:flex-wrap">
-      <SelectField :model-value="otherList" :label="$t('consoleOrders.lists.other')" :options="otherLists" label-hidden @update:model-value="change(switchTo($event))" />
+      <SelectField
+        :model-value="otherList"
+        :label="$t('consoleOrders.lists.other')"
+        :options="otherLists"
+        label-hidden
+        @update:model-value="change(switchTo($event))"
+      />
       <template v-if="filterable">
         <SelectField
           :model-value="filters.payment"
@@ -65,10 +83,20 @@ watch(activeCount, (count) => (isOpen.value ||= count > 0), { immediate: true })
           label-hidden
           @update:model-value="change({ fulfillment: $event })"
         />
-        <SearchBox :model-value="filters.tag" :label="$t('consoleOrders.filters.tag')" class="sm:w-36" @update:model-value="retype({ tag: $event })" />
+        <SearchBox
+          :model-value="filters.tag"
+          :label="$t('consoleOrders.filters.tag')"
+          class="sm:w-36"
+          @update:model-value="retype({ tag: $event })"
+        />
         <DayFilter :from="filters.from" :to="filters.to" class="col-span-2" @change="change" />
       </template>
-      <UButton v-if="activeCount > 0" variant="link" class="px-0" @click="change({ ...NO_FILTERS, q: filters.q, view: otherList ? '' : filters.view })">
+      <UButton
+        v-if="activeCount > 0"
+        variant="link"
+        class="px-0"
+        @click="change({ ...NO_FILTERS, q: filters.q, view: otherList ? '' : filters.view })"
+      >
         {{ $t('consoleOrders.filters.clear') }}
       </UButton>
     </div>

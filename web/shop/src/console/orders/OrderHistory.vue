@@ -25,10 +25,14 @@ const { can } = useSession()
 const addition = useAction(AddOrderNoteMutation)
 const deletion = useAction(DeleteOrderNoteMutation)
 const resend = useAction(ResendOrderEmailMutation)
-const textsOf = useHistoryTexts(() => (props.order.shippingMethod?.pickup ? 'pickup' : props.order.requiresShipping ? 'kinds' : 'digital'))
+const textsOf = useHistoryTexts(() =>
+  props.order.shippingMethod?.pickup ? 'pickup' : props.order.requiresShipping ? 'kinds' : 'digital',
+)
 
-const noteOf = (entry: HistoryEntry) => props.order.notes?.find((note) => note.createdAt === entry.at && note.text === entry.text)
-const editOf = ({ kind, at }: HistoryEntry) => props.order.edits.find(({ createdAt }) => kind === 'order.edit' && createdAt === at)
+const noteOf = (entry: HistoryEntry) =>
+  props.order.notes?.find((note) => note.createdAt === entry.at && note.text === entry.text)
+const editOf = ({ kind, at }: HistoryEntry) =>
+  props.order.edits.find(({ createdAt }) => kind === 'order.edit' && createdAt === at)
 const rows = computed(() =>
   props.entries.map((entry) => {
     const edit = editOf(entry)
@@ -61,7 +65,14 @@ async function remove(id: string) {
         <UTextarea v-model="text" :rows="2" maxlength="2000" class="w-full" />
       </UFormField>
       <ActionErrors domain="console" :errors="addition.userErrors.value" :fault="addition.fault.value" />
-      <UButton type="submit" color="neutral" variant="outline" size="sm" :disabled="text.trim() === ''" :loading="addition.pending.value">
+      <UButton
+        type="submit"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        :disabled="text.trim() === ''"
+        :loading="addition.pending.value"
+      >
         {{ $t('consoleAfterSale.notes.add') }}
       </UButton>
     </form>
@@ -69,12 +80,26 @@ async function remove(id: string) {
       <li v-for="(row, index) in rows" :key="rows.length - index" class="flex items-start justify-between gap-4 py-2.5">
         <div :id="`history-${index}`" class="wrap-anywhere">
           <p :class="row.kind.endsWith('.failed') ? 'text-error' : 'text-highlighted'">{{ row.sentence }}</p>
-          <EditLines v-if="row.edit" :edit="row.edit" :items="order.items" class="my-1 border-l-2 border-accented pl-3 text-toned" />
-          <p v-else-if="row.detail" class="my-1 border-l-2 border-accented pl-3 whitespace-pre-line text-toned">{{ row.detail }}</p>
+          <EditLines
+            v-if="row.edit"
+            :edit="row.edit"
+            :items="order.items"
+            class="my-1 border-l-2 border-accented pl-3 text-toned"
+          />
+          <p v-else-if="row.detail" class="my-1 border-l-2 border-accented pl-3 whitespace-pre-line text-toned">
+            {{ row.detail }}
+          </p>
           <time :datetime="row.at" class="text-xs text-muted">{{ dateTime(row.at) }}</time>
         </div>
         <div v-if="can('ORDERS_WRITE')" class="shrink-0">
-          <UButton v-if="row.emailId" :aria-describedby="`history-${index}`" color="neutral" variant="outline" size="sm" @click="resending = row.emailId">
+          <UButton
+            v-if="row.emailId"
+            :aria-describedby="`history-${index}`"
+            color="neutral"
+            variant="outline"
+            size="sm"
+            @click="resending = row.emailId"
+          >
             {{ $t('consoleOrders.history.resend.action') }}
           </UButton>
           <UButton

@@ -35,7 +35,13 @@ const lines = computed(() => shownLines(props.order))
       </thead>
       <tbody class="divide-y divide-(--ui-border-muted) border-y border-default">
         <tr v-for="item in lines" :key="item.key" class="align-top">
-          <td class="w-15 min-w-15 py-2.5"><ProductImage :src="item.product?.imageUrl" class="size-12 rounded" :class="{ 'opacity-50': item.isRemoved }" /></td>
+          <td class="w-15 min-w-15 py-2.5">
+            <ProductImage
+              :src="item.product?.imageUrl"
+              class="size-12 rounded"
+              :class="{ 'opacity-50': item.isRemoved }"
+            />
+          </td>
           <td class="py-2.5 wrap-anywhere">
             <ConsoleLink
               v-if="item.product"
@@ -46,7 +52,10 @@ const lines = computed(() => shownLines(props.order))
               {{ item.name }}
             </ConsoleLink>
             <span v-else :lang="catalogLanguage" class="font-medium text-highlighted">{{ item.name }}</span>
-            <p v-if="item.sku ?? item.product" class="text-xs text-muted">{{ $t('consoleProducts.sku') }} <span class="inline-block">{{ item.sku ?? item.product?.sku }}</span></p>
+            <p v-if="item.sku ?? item.product" class="text-xs text-muted">
+              {{ $t('consoleProducts.sku') }}
+              <span class="inline-block">{{ item.sku ?? item.product?.sku }}</span>
+            </p>
             <MetadataList :entries="item.metadata" />
             <template v-if="item.privateMetadata?.length">
               <p class="mt-1 text-xs font-medium text-muted">{{ $t('consoleMetadata.lists.privateMetadata') }}</p>
@@ -54,7 +63,10 @@ const lines = computed(() => shownLines(props.order))
             </template>
             <UnitCounts :item="item" :fulfillment-status="order.fulfillmentStatus" />
           </td>
-          <td class="px-3 py-2.5 text-right whitespace-nowrap text-muted">{{ item.quantity }} × <MoneyText :value="item.unitPrice" /></td>
+          <td class="px-3 py-2.5 text-right whitespace-nowrap text-muted">
+            {{ item.quantity }} ×
+            <MoneyText :value="item.unitPrice" />
+          </td>
           <td class="figures py-2.5 text-right" :class="{ 'text-muted line-through': item.isRemoved }">
             <MoneyText :value="item.lineTotal" />
           </td>

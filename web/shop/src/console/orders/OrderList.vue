@@ -20,9 +20,15 @@ const { filters, withChanges } = useFilters(...FILTER_NAMES)
 
 const PER_PAGE = 25
 
-const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({ first: PER_PAGE, after: filters.value.after || null, ...props.filter }))
+const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({
+  first: PER_PAGE,
+  after: filters.value.after || null,
+  ...props.filter,
+}))
 const isFiltered = computed(() => FILTER_NAMES.some((name) => name !== 'q' && filters.value[name]))
-const imported = useImportedOrders(() => (filters.value.q && !isFiltered.value ? { first: 10, q: filters.value.q } : null))
+const imported = useImportedOrders(() =>
+  filters.value.q && !isFiltered.value ? { first: 10, q: filters.value.q } : null,
+)
 const chosen = useSelection(() => props.filter)
 
 const emptyText = computed(() => {
@@ -42,7 +48,11 @@ defineExpose({ afterShipping })
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <template v-else-if="orders.length > 0 || imported.orders.value.length === 0">
       <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
-      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+      <PageTurner
+        :after="filters.after"
+        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+        :page-at="(after) => withChanges({ after })"
+      />
     </template>
     <ImportedMatches :list="imported" class="mt-8" />
     <BulkActions

@@ -40,11 +40,23 @@ usePageTitle(() => title.value)
 </script>
 
 <template>
-  <PageHead :title="title" :text="order ? dateTime(order.createdAt) : undefined" :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }">
+  <PageHead
+    :title="title"
+    :text="order ? dateTime(order.createdAt) : undefined"
+    :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }"
+  >
     <template #beside>
-      <PaymentStatusTag v-if="order?.paymentStatus" :status="order.paymentProcessing ? 'PROCESSING' : order.paymentStatus" />
+      <PaymentStatusTag
+        v-if="order?.paymentStatus"
+        :status="order.paymentProcessing ? 'PROCESSING' : order.paymentStatus"
+      />
       <OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" />
-      <OutcomeTag v-if="order?.current.exchanged && order.current.items.length > 0" :text="$t('consoleReturns.status.EXCHANGED')" icon="i-lucide-arrow-left-right" tone="quiet" />
+      <OutcomeTag
+        v-if="order?.current.exchanged && order.current.items.length > 0"
+        :text="$t('consoleReturns.status.EXCHANGED')"
+        icon="i-lucide-arrow-left-right"
+        tone="quiet"
+      />
       <TestTag v-if="order?.test" />
     </template>
     <UButton
@@ -65,7 +77,9 @@ usePageTitle(() => title.value)
     <USkeleton class="h-72 w-full" />
     <USkeleton class="h-40 w-full" />
   </div>
-  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleOrders.unknown') }}</p>
+  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">
+    {{ $t('consoleOrders.unknown') }}
+  </p>
 
   <div v-else :key="order.id" class="space-y-10">
     <PaymentFlags :flags="flagsOf(order)" />
@@ -78,7 +92,13 @@ usePageTitle(() => title.value)
         <OrderParcels :order="order" @tried="changed" />
         <OrderRefunds :order="order" />
         <OrderPayments :payments="order.payments" :order-method="order.paymentMethod" @tried="changed">
-          <UButton v-if="mayBeTrial(order) && can('REFUNDS_WRITE')" color="neutral" variant="ghost" size="sm" @click="isMarking = true">
+          <UButton
+            v-if="mayBeTrial(order) && can('REFUNDS_WRITE')"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            @click="isMarking = true"
+          >
             {{ $t('consoleOrders.markTest.action') }}
           </UButton>
           <MarkTestDialog v-if="isMarking" :order-id="order.id" @tried="changed" @close="isMarking = false" />

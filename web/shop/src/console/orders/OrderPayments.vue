@@ -27,7 +27,8 @@ const { nameOf, detailOf, refundReasonOf } = useFailures()
 const recording = shallowRef<ConsolePayment | null>(null)
 /** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
-const statusOf = ({ status, processing }: ConsolePayment) => (processing && status === 'PENDING' ? 'PROCESSING' : status)
+const statusOf = ({ status, processing }: ConsolePayment) =>
+  processing && status === 'PENDING' ? 'PROCESSING' : status
 
 function reasonOf({ overpayment, origin, reason }: ConsoleRefund) {
   if (overpayment) return t('consoleOrders.refund.overpayment')
@@ -51,7 +52,10 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
     <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
       <li v-for="payment in payments" :key="payment.id" class="py-3">
         <div class="flex flex-wrap items-center gap-x-5 gap-y-1.5">
-          <OutcomeTag :text="$t(`consoleOrders.payments.status.${statusOf(payment)}`)" v-bind="lookOfPayment(statusOf(payment))" />
+          <OutcomeTag
+            :text="$t(`consoleOrders.payments.status.${statusOf(payment)}`)"
+            v-bind="lookOfPayment(statusOf(payment))"
+          />
           <MoneyText :value="payment.amount" class="text-highlighted" />
           <span class="text-muted">{{ methodOf(payment, orderMethod) }}</span>
           <TimeText :at="payment.createdAt" class="text-muted" />
@@ -72,9 +76,13 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
           <span v-if="detailOf(payment)" lang="en">· {{ detailOf(payment) }}</span>
         </p>
         <p v-if="payment.providerReason" class="mt-1 wrap-anywhere text-muted">
-          {{ $t('consoleOrders.payments.providerReason') }} <code class="text-[0.8125rem]">{{ payment.providerReason }}</code>
+          {{ $t('consoleOrders.payments.providerReason') }}
+          <code class="text-[0.8125rem]">{{ payment.providerReason }}</code>
         </p>
-        <p v-if="payment.rounding" class="mt-1 text-muted">{{ $t('consoleOrders.payments.rounding') }} <MoneyText :value="payment.rounding" /></p>
+        <p v-if="payment.rounding" class="mt-1 text-muted">
+          {{ $t('consoleOrders.payments.rounding') }}
+          <MoneyText :value="payment.rounding" />
+        </p>
         <p v-for="dispute in payment.disputes" :key="dispute.reference" class="mt-2 flex flex-wrap gap-x-4 text-muted">
           <span class="font-medium text-highlighted">{{ $t(`consoleOrders.dispute.${dispute.status}`) }}</span>
           <MoneyText :value="dispute.amount" />
@@ -83,6 +91,7 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
         </p>
         <ul v-if="payment.refunds.length > 0" class="mt-2 space-y-1 border-l-2 border-default pl-4">
           <li v-for="refund in payment.refunds" :key="refund.id" class="flex flex-wrap gap-x-4 text-muted">
+            <!-- prettier-ignore -->
             <span>−<MoneyText :value="refund.amount" /></span>
             <span>
               {{ $t(`consoleOrders.refund.status.${refund.storeCredit ? 'STORE_CREDIT' : refund.status}`) }}
@@ -113,8 +122,21 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
         </ul>
       </li>
     </ul>
-    <UModal v-if="recording" open :title="$t('consoleOrders.refund.record')" :description="methodOf(recording, orderMethod)" @update:open="recording = null">
-      <template #body><PaymentRefundForm :payment="recording" :action="paymentRefund" @tried="emit('tried')" @close="recording = null" /></template>
+    <UModal
+      v-if="recording"
+      open
+      :title="$t('consoleOrders.refund.record')"
+      :description="methodOf(recording, orderMethod)"
+      @update:open="recording = null"
+    >
+      <template #body>
+        <PaymentRefundForm
+          :payment="recording"
+          :action="paymentRefund"
+          @tried="emit('tried')"
+          @close="recording = null"
+        />
+      </template>
     </UModal>
     <TakeBackDialog v-if="takingBack" v-bind="takingBack" @tried="emit('tried')" @close="takingBack = null" />
     <ResolveRefundDialog v-if="resolving" v-bind="resolving" @tried="emit('tried')" @close="resolving = null" />

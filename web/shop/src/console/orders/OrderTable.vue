@@ -82,16 +82,30 @@ const columns = computed(() => [
       </RouterLink>
       <TestTag v-if="row.test" class="ml-2" />
     </template>
-    <template #date="{ row }"><time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time></template>
+    <template #date="{ row }">
+      <time :datetime="row.createdAt" class="text-muted">{{ dateTime(row.createdAt) }}</time>
+    </template>
     <template #customer="{ row }">
-      <span v-if="row.goods" class="line-clamp-2 whitespace-normal">{{ goodsOf(row.goods).map(({ item, quantity }) => `${quantity} × ${item.name}`).join(', ') }}</span>
-      <span v-else class="block max-w-44 truncate">{{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}</span>
+      <span v-if="row.goods" class="line-clamp-2 whitespace-normal">
+        {{
+          goodsOf(row.goods)
+            .map(({ item, quantity }) => `${quantity} × ${item.name}`)
+            .join(', ')
+        }}
+      </span>
+      <span v-else class="block max-w-44 truncate">
+        {{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}
+      </span>
     </template>
     <template #total="{ row }"><MoneyText :value="row.current.total" /></template>
     <template #payment="{ row }">
       <PaymentStatusTag v-if="row.paymentStatus" :status="row.paymentStatus" />
-      <p v-if="hasBalance(row)" class="text-xs text-muted">{{ $t('consoleOrders.balance.short', { amount: money(row.balanceDue) }) }}</p>
-      <p v-for="flag in flagsOf(row)" :key="flag" class="text-xs font-medium text-error">{{ $t(`consoleOrders.flags.${flag}.name`) }}</p>
+      <p v-if="hasBalance(row)" class="text-xs text-muted">
+        {{ $t('consoleOrders.balance.short', { amount: money(row.balanceDue) }) }}
+      </p>
+      <p v-for="flag in flagsOf(row)" :key="flag" class="text-xs font-medium text-error">
+        {{ $t(`consoleOrders.flags.${flag}.name`) }}
+      </p>
     </template>
     <template #fulfillment="{ row }">
       <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />

@@ -16,10 +16,13 @@ const edit = ref<{ before: string[]; after: string[] } | null>(null)
 
 // The server ignores case and accents, so removing "vip" would also remove a new "VIP".
 const without = (tags: string[], others: string[]) =>
-  tags.filter((tag) => others.every((other) => other.trim().localeCompare(tag.trim(), 'en', { sensitivity: 'base' }) !== 0))
+  tags.filter((tag) =>
+    others.every((other) => other.trim().localeCompare(tag.trim(), 'en', { sensitivity: 'base' }) !== 0),
+  )
 
 async function save(before: string[], after: string[]) {
-  if (await run({ orderIds: [props.id], add: without(after, before), remove: without(before, after) })) edit.value = null
+  if (await run({ orderIds: [props.id], add: without(after, before), remove: without(before, after) }))
+    edit.value = null
   emit('tried')
 }
 </script>
@@ -27,7 +30,13 @@ async function save(before: string[], after: string[]) {
 <template>
   <section v-if="tags.length > 0 || can('ORDERS_WRITE')">
     <SectionHead :title="$t('console.tags.label')">
-      <UButton v-if="can('ORDERS_WRITE')" color="neutral" variant="outline" size="sm" @click="edit = { before: [...tags], after: [...tags] }">
+      <UButton
+        v-if="can('ORDERS_WRITE')"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        @click="edit = { before: [...tags], after: [...tags] }"
+      >
         {{ $t('consoleOrders.tags.edit') }}
       </UButton>
     </SectionHead>

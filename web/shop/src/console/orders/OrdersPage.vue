@@ -30,7 +30,9 @@ const isStuck = computed(() => current.value === 'STUCK' && can('SYSTEM_READ'))
 const isRefundDue = computed(() => current.value === 'REFUND_DUE' && can('REFUNDS_READ'))
 const isFilterable = computed(() => !isStuck.value && !isRefundDue.value)
 const isSearchRefused = computed(() => filters.value.q.includes('@') && !can('CUSTOMERS_READ'))
-const tabs = computed(() => TABS.map((value) => ({ value, text: t(`consoleOrders.lists.${value}`), to: withChanges(switchTo(value)) })))
+const tabs = computed(() =>
+  TABS.map((value) => ({ value, text: t(`consoleOrders.lists.${value}`), to: withChanges(switchTo(value)) })),
+)
 
 const isImporting = ref(false)
 const list = useTemplateRef('list')
@@ -39,7 +41,13 @@ const list = useTemplateRef('list')
 <template>
   <PageHead :title="$t('console.orders')">
     <OrderExport v-if="isFilterable && !isSearchRefused" :key="JSON.stringify(filter)" :filter="filter" />
-    <UButton v-if="can('ORDERS_WRITE')" color="neutral" variant="ghost" icon="i-lucide-upload" @click="isImporting = true">
+    <UButton
+      v-if="can('ORDERS_WRITE')"
+      color="neutral"
+      variant="ghost"
+      icon="i-lucide-upload"
+      @click="isImporting = true"
+    >
       {{ $t('consoleOrders.import.action') }}
     </UButton>
     <UButton v-if="mayOpen(NEW_ORDER)" :to="NEW_ORDER">{{ $t('consoleOrders.create') }}</UButton>
@@ -49,13 +57,16 @@ const list = useTemplateRef('list')
     :to="withChanges(switchTo('STUCK'))"
     class="mb-4 flex items-center gap-2 rounded border border-error p-3 text-sm font-medium text-highlighted hover:underline"
   >
-    {{ $t('consoleOrders.lists.STUCK') }} <AttentionCount :count="stuckText" />
+    {{ $t('consoleOrders.lists.STUCK') }}
+    <AttentionCount :count="stuckText" />
   </RouterLink>
   <FilterTabs :tabs="tabs" :current="current" :label="$t('consoleOrders.filter')" class="mb-4" />
   <OrderFilters :filterable="isFilterable" class="mb-4" />
   <StuckTable v-if="isStuck" links-to="console-order" />
   <RefundsDueTable v-else-if="isRefundDue" />
-  <p v-else-if="isSearchRefused" role="status" class="border-t border-default py-10 text-muted">{{ $t('consoleOrders.noEmailSearch') }}</p>
+  <p v-else-if="isSearchRefused" role="status" class="border-t border-default py-10 text-muted">
+    {{ $t('consoleOrders.noEmailSearch') }}
+  </p>
   <OrderList v-else ref="list" :filter="filter" />
   <TrackingImportDialog v-if="isImporting" @done="list?.afterShipping()" @close="isImporting = false" />
 </template>

@@ -21,12 +21,18 @@ const { date, money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 const { definitions } = useFieldDefinitions('ORDER')
 
-const otherEntries = computed(() => props.order.metadata.filter(({ key }) => [...props.order.fields, ...definitions.value].every((field) => field.key !== key)))
+const otherEntries = computed(() =>
+  props.order.metadata.filter(({ key }) =>
+    [...props.order.fields, ...definitions.value].every((field) => field.key !== key),
+  ),
+)
 const lines = computed(() => slipLines<SlipOrder['items'][number]>(props.order, props.parcel))
 const currentOf = (id: string) => props.order.current.items.find(({ item }) => item.id === id)
 /** The order's totals belong only on a slip that lists all of it. */
 const isWhole = computed(
-  () => lines.value.length === props.order.current.items.length && lines.value.every(({ id, packed }) => packed === currentOf(id)?.quantity),
+  () =>
+    lines.value.length === props.order.current.items.length &&
+    lines.value.every(({ id, packed }) => packed === currentOf(id)?.quantity),
 )
 const toCollect = computed(() => {
   const { order, parcel } = props
@@ -40,19 +46,27 @@ const toCollect = computed(() => {
 </script>
 
 <template>
-  <article class="light max-w-3xl bg-default p-6 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0">
+  <article
+    class="light max-w-3xl bg-default p-6 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0"
+  >
     <SlipSender />
     <h2 class="text-heading font-semibold text-highlighted">{{ $t('consoleOrders.title', { id: order.number }) }}</h2>
     <p v-if="order.test" class="mt-1 font-semibold text-highlighted">{{ $t('consoleOrders.test.text') }}</p>
-    <p v-if="parcel" class="mt-1 font-semibold text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</p>
+    <p v-if="parcel" class="mt-1 font-semibold text-highlighted">
+      {{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}
+    </p>
     <p class="mt-1 text-sm">{{ $t('consoleOrders.placed') }} {{ date(order.createdAt) }}</p>
     <AddressLines v-if="order.shippingAddress" :address="order.shippingAddress" class="mt-8 text-highlighted" />
     <div v-if="order.shippingMethod" class="mt-6">
-      <h3 class="text-sm text-muted">{{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}</h3>
+      <h3 class="text-sm text-muted">
+        {{ $t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend') }}
+      </h3>
       <ShippingMethodText :method="order.shippingMethod" />
     </div>
     <p v-if="toCollect" class="mt-6 border border-inverted p-3 text-sm">
-      <strong class="block text-base font-semibold text-highlighted">{{ $t('consoleOrders.slip.collect', { amount: money(toCollect) }) }}</strong>
+      <strong class="block text-base font-semibold text-highlighted">
+        {{ $t('consoleOrders.slip.collect', { amount: money(toCollect) }) }}
+      </strong>
       {{ $t(`checkout.methods.${order.paymentMethod}.name`) }}
     </p>
     <div v-if="order.customerNote" class="mt-6">
@@ -67,7 +81,9 @@ const toCollect = computed(() => {
           <th scope="col" class="w-24 py-2 pr-4">{{ $t('consoleOrders.quantity') }}</th>
           <th scope="col" class="py-2 pr-4">{{ $t('consoleOrders.item') }}</th>
           <th scope="col" class="py-2">{{ $t('consoleProducts.sku') }}</th>
-          <th v-if="isPriced" scope="col" class="py-2 pl-4 text-right">{{ $t(`consoleOrders.slip.${isWhole ? 'price' : 'unitPrice'}`) }}</th>
+          <th v-if="isPriced" scope="col" class="py-2 pl-4 text-right">
+            {{ $t(`consoleOrders.slip.${isWhole ? 'price' : 'unitPrice'}`) }}
+          </th>
         </tr>
       </thead>
       <tbody class="divide-y divide-default">
@@ -76,13 +92,21 @@ const toCollect = computed(() => {
           <td class="py-2.5 pr-4 [overflow-wrap:anywhere]">
             <span :lang="catalogLanguage">{{ item.name }}</span>
             <MetadataList :entries="item.metadata" />
-            <span v-if="!item.requiresShipping" class="block text-xs font-semibold">{{ $t('consoleOrders.slip.notShipped') }}</span>
+            <span v-if="!item.requiresShipping" class="block text-xs font-semibold">
+              {{ $t('consoleOrders.slip.notShipped') }}
+            </span>
           </td>
           <td class="py-2.5 font-mono text-xs [overflow-wrap:anywhere]">{{ item.sku ?? item.product?.sku ?? '–' }}</td>
-          <td v-if="isPriced" class="figures py-2.5 pl-4 text-right"><MoneyText :value="(isWhole && currentOf(item.id)?.lineTotal) || item.unitPrice" /></td>
+          <td v-if="isPriced" class="figures py-2.5 pl-4 text-right">
+            <MoneyText :value="(isWhole && currentOf(item.id)?.lineTotal) || item.unitPrice" />
+          </td>
         </tr>
       </tbody>
     </table>
-    <PriceBreakdown v-if="isPriced && isWhole" :prices="pricesOf(order)" class="figures break-inside-avoid border-t border-inverted pt-3" />
+    <PriceBreakdown
+      v-if="isPriced && isWhole"
+      :prices="pricesOf(order)"
+      class="figures break-inside-avoid border-t border-inverted pt-3"
+    />
   </article>
 </template>

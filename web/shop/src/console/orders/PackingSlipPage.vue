@@ -17,7 +17,9 @@ const { t } = useI18n()
 const { order, error, fetching, retry } = usePackingSlip(() => props.id)
 
 const { filters } = useFilters('parcel')
-const parcel = computed(() => order.value?.fulfillments.find((known) => String(known.number) === filters.value.parcel && !known.cancelledAt))
+const parcel = computed(() =>
+  order.value?.fulfillments.find((known) => String(known.number) === filters.value.parcel && !known.cancelledAt),
+)
 const isUnknownParcel = computed(() => filters.value.parcel !== '' && !parcel.value)
 
 const number = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
@@ -36,14 +38,20 @@ useEventListener('beforeprint', () => order.value && !parcel.value && notePrinte
     :up="{ to: { name: 'console-order', params: { id } }, text: number }"
     class="print:hidden"
   >
-    <template v-if="order" #beside><OrderStatusTag :status="shownStatus(order)" :pickup="order.shippingMethod?.pickup" /></template>
+    <template v-if="order" #beside>
+      <OrderStatusTag :status="shownStatus(order)" :pickup="order.shippingMethod?.pickup" />
+    </template>
     <UCheckbox v-if="order" v-model="isPriced" :label="$t('consoleOrders.slip.prices')" class="mr-3" />
     <UButton v-if="order" icon="i-lucide-printer" @click="print">{{ $t('consoleOrders.slip.print') }}</UButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
   <USkeleton v-else-if="fetching" class="h-96 max-w-3xl" />
-  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleOrders.unknown') }}</p>
-  <p v-else-if="isUnknownParcel" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleAfterSale.parcels.unknown') }}</p>
+  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">
+    {{ $t('consoleOrders.unknown') }}
+  </p>
+  <p v-else-if="isUnknownParcel" class="max-w-prose border-t border-default py-10 text-muted">
+    {{ $t('consoleAfterSale.parcels.unknown') }}
+  </p>
 
   <PackingSlip v-else :order="order" :parcel="parcel" :is-priced="isPriced" />
 </template>

@@ -22,7 +22,8 @@ const refundDue = computed(() => ({
 
 const awaited = computed(() => {
   const { order } = props
-  if (hasBalance(order)) return `balance.${order.paymentProcessing ? 'processing' : isToCollect(order) ? order.paymentMethod : 'text'}`
+  if (hasBalance(order))
+    return `balance.${order.paymentProcessing ? 'processing' : isToCollect(order) ? order.paymentMethod : 'text'}`
   if (!order.awaitingPayment || !order.paymentDueAt) return null
   return `awaiting.${order.paymentProcessing ? 'processing' : order.paymentMethod === 'bank_transfer' ? 'transfer' : 'hosted'}`
 })
@@ -30,7 +31,9 @@ const awaited = computed(() => {
 
 <template>
   <p v-if="!isZero(refundDue.amount)" role="alert" class="rounded border border-warning p-3 text-sm">
-    <strong class="block font-medium text-highlighted">{{ $t('consoleOrders.refundDue.name', { amount: money(refundDue) }) }}</strong>
+    <strong class="block font-medium text-highlighted">
+      {{ $t('consoleOrders.refundDue.name', { amount: money(refundDue) }) }}
+    </strong>
     {{ $t('consoleOrders.refundDue.text') }}
   </p>
   <div v-if="awaited" class="flex flex-wrap items-center gap-3 rounded border border-default p-3 text-sm">
@@ -38,9 +41,21 @@ const awaited = computed(() => {
       <strong v-if="hasBalance(order)" class="block font-medium text-highlighted">
         {{ $t('consoleOrders.balance.name', { amount: money(order.balanceDue) }) }}
       </strong>
-      {{ $t(`consoleOrders.${awaited}`, { amount: money(order.balanceDue), reference: order.number, at: order.paymentDueAt && dateTime(order.paymentDueAt) }) }}
+      {{
+        $t(`consoleOrders.${awaited}`, {
+          amount: money(order.balanceDue),
+          reference: order.number,
+          at: order.paymentDueAt && dateTime(order.paymentDueAt),
+        })
+      }}
     </p>
-    <UButton v-if="hasBalance(order) && !order.paymentProcessing && can('REFUNDS_WRITE')" color="neutral" variant="outline" size="sm" @click="waiving = order.balanceDue">
+    <UButton
+      v-if="hasBalance(order) && !order.paymentProcessing && can('REFUNDS_WRITE')"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="waiving = order.balanceDue"
+    >
       {{ $t('consoleOrders.waive.action') }}
     </UButton>
     <PaymentLink v-if="!order.paymentProcessing" :order="order" @tried="emit('tried')" />

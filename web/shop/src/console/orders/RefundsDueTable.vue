@@ -23,7 +23,9 @@ const columns = computed(() => [
 <template>
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
   <template v-else>
-    <p class="mb-3 max-w-prose text-sm text-muted">{{ $t('consoleOrders.refundsDue.lead', { max: MAX_REFUNDS_DUE }) }}</p>
+    <p class="mb-3 max-w-prose text-sm text-muted">
+      {{ $t('consoleOrders.refundsDue.lead', { max: MAX_REFUNDS_DUE }) }}
+    </p>
     <DataTable
       :rows="rows"
       :columns="columns"

@@ -150,7 +150,13 @@ async function move(event: KeyboardEvent) {
             :style="{ left: `${fold.left}px`, width: `${fold.width}px` }"
             role="presentation"
           />
-          <GanttLinks :gantt="gantt" :lanes="lanes" :row-height="ROW_HEIGHT" :padding="LANE_PADDING" :selected="events.findIndex((event) => event.eventId === selected)" />
+          <GanttLinks
+            :gantt="gantt"
+            :lanes="lanes"
+            :row-height="ROW_HEIGHT"
+            :padding="LANE_PADDING"
+            :selected="events.findIndex((event) => event.eventId === selected)"
+          />
           <div
             v-for="lane in lanes"
             :key="lane.service"
@@ -170,7 +176,10 @@ async function move(event: KeyboardEvent) {
               :tabindex="keyOf(bar) === tabStop ? 0 : -1"
               class="group absolute flex h-5 cursor-pointer items-center rounded"
               :class="bar.label === 'before' ? '-translate-x-full flex-row-reverse' : ''"
-              :style="{ top: `${barTop(bar)}px`, left: `${bar.label === 'before' ? bar.left + bar.width : bar.left}px` }"
+              :style="{
+                top: `${barTop(bar)}px`,
+                left: `${bar.label === 'before' ? bar.left + bar.width : bar.left}px`,
+              }"
               @click="emit('select', eventOf(bar)?.eventId ?? '')"
               @keydown.enter.space.prevent="emit('select', eventOf(bar)?.eventId ?? '')"
               @focus="focused = keyOf(bar)"
@@ -184,12 +193,16 @@ async function move(event: KeyboardEvent) {
                 class="mx-0.5 flex items-center gap-1 rounded px-1 text-xs whitespace-nowrap"
                 :class="[
                   bar.label === 'inside' ? 'absolute left-0.5 bg-default leading-3' : 'bg-default/85 leading-5',
-                  isSelected(bar) ? 'font-semibold text-primary underline underline-offset-2' : 'text-toned group-hover:text-highlighted',
+                  isSelected(bar)
+                    ? 'font-semibold text-primary underline underline-offset-2'
+                    : 'text-toned group-hover:text-highlighted',
                 ]"
               >
                 <UIcon v-if="lookOf(bar).tone !== 'good'" :name="lookOf(bar).icon" class="size-3.5" />
                 {{ eventOf(bar)?.eventType }}
-                <span v-if="(deliveryOf(bar)?.attempts ?? 0) > 1" class="figures text-warning">×{{ deliveryOf(bar)?.attempts }}</span>
+                <span v-if="(deliveryOf(bar)?.attempts ?? 0) > 1" class="figures text-warning">
+                  ×{{ deliveryOf(bar)?.attempts }}
+                </span>
               </span>
             </div>
           </div>

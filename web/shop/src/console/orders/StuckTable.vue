@@ -47,7 +47,9 @@ const columns = computed(() => [
         {{ row.orderNumber }}
       </ConsoleLink>
     </template>
-    <template #pending="{ row }">{{ row.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }}</template>
+    <template #pending="{ row }">
+      {{ row.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }}
+    </template>
     <template #asked="{ row }">{{ row.asked }}</template>
     <template #since="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
   </DataTable>

@@ -25,7 +25,9 @@ const { can } = useSession()
 const { t } = useI18n()
 const { duration, full } = useTimes()
 const { filters, retype } = useFilters('event')
-const { order, saga, events, acts, status, error, fetching, retry, changed } = useOrder(() => props.id, { withEvents: true })
+const { order, saga, events, acts, status, error, fetching, retry, changed } = useOrder(() => props.id, {
+  withEvents: true,
+})
 
 const orderName = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 usePageTitle(() => `${t('consoleOrders.technical.title')} · ${orderName.value}`)
@@ -69,8 +71,13 @@ const took = computed(() => {
 </script>
 
 <template>
-  <PageHead :title="$t('consoleOrders.technical.title')" :up="{ to: { name: 'console-order', params: { id } }, text: orderName }">
-    <template #beside><OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" /></template>
+  <PageHead
+    :title="$t('consoleOrders.technical.title')"
+    :up="{ to: { name: 'console-order', params: { id } }, text: orderName }"
+  >
+    <template #beside>
+      <OrderStatusTag v-if="status" :status="status" :pickup="order?.shippingMethod?.pickup" />
+    </template>
     <OrderActions v-if="order && saga?.status === 'STUCK'" :order="order" :saga="saga" @done="changed" />
   </PageHead>
 
@@ -79,7 +86,9 @@ const took = computed(() => {
     <USkeleton class="h-72 w-full" />
     <USkeleton class="h-40 w-full" />
   </div>
-  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">{{ $t('consoleOrders.unknown') }}</p>
+  <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">
+    {{ $t('consoleOrders.unknown') }}
+  </p>
 
   <div v-else :key="order.id" class="space-y-10">
     <DetailList class="items-baseline wrap-anywhere">
@@ -92,18 +101,30 @@ const took = computed(() => {
         <dd><CopyId :id="saga.id" whole :label="$t('consoleOrders.saga')" /></dd>
       </template>
       <dt>{{ $t('consoleOrders.state') }}</dt>
-      <dd><code>{{ order.status }}</code></dd>
+      <dd>
+        <code>{{ order.status }}</code>
+      </dd>
       <template v-for="payment in order.payments" :key="payment.id">
         <dt>{{ $t('consoleOrders.payments.title') }}</dt>
-        <dd><CopyId :id="payment.id" whole :label="$t('consoleOrders.payments.title')" /> <code v-if="!order.paidToStaff">{{ payment.method }}</code></dd>
+        <dd>
+          <CopyId :id="payment.id" whole :label="$t('consoleOrders.payments.title')" />
+          {{ ' ' }}
+          <code v-if="!order.paidToStaff">{{ payment.method }}</code>
+        </dd>
       </template>
       <template v-if="order.failureCode">
         <dt>{{ $t('consoleOrders.why') }}</dt>
-        <dd lang="en"><code>{{ order.failureCode }}</code> {{ order.failureReason }}</dd>
+        <dd lang="en">
+          <code>{{ order.failureCode }}</code>
+          {{ order.failureReason }}
+        </dd>
       </template>
       <template v-if="saga?.owed.length">
         <dt>{{ $t('consoleOrders.technical.compensation') }}</dt>
-        <dd>{{ saga.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }} · {{ $t('consoleOrders.askedTimes', saga.asked) }}</dd>
+        <dd>
+          {{ saga.owed.map((step) => $t(`consoleOrders.compensation.${step}`)).join(', ') }} ·
+          {{ $t('consoleOrders.askedTimes', saga.asked) }}
+        </dd>
       </template>
       <template v-if="saga?.expiresAt">
         <dt>{{ $t('consoleOrders.deadline') }}</dt>
@@ -123,20 +144,14 @@ const took = computed(() => {
       </template>
       <p v-else class="border-t border-default py-8 text-sm text-muted">{{ $t('consoleOrders.event.none') }}</p>
       <div ref="detail" class="scroll-my-4">
-        <EventDetail
-          v-if="selected"
-          class="mt-6"
-          :event="selected"
-          :events="events"
-          @select="select"
-          @close="close"
-        />
+        <EventDetail v-if="selected" class="mt-6" :event="selected" :events="events" @select="select" @close="close" />
       </div>
     </section>
 
     <details v-if="events.length > 0" class="group">
       <summary class="cursor-pointer rounded font-semibold text-highlighted">
-        {{ $t('consoleOrders.event.list') }} <span class="figures ml-1 font-normal text-muted">{{ events.length }}</span>
+        {{ $t('consoleOrders.event.list') }}
+        <span class="figures ml-1 font-normal text-muted">{{ events.length }}</span>
       </summary>
       <EventList class="mt-3" :events="events" :selected="selected?.eventId ?? null" @select="select" />
     </details>

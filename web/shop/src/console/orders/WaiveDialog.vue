@@ -18,7 +18,11 @@ const reason = ref('')
 
 async function waive() {
   const { amount, currencyCode } = props.due
-  const payload = await run({ orderId: props.orderId, reason: reason.value.trim() || null, expectedBalanceDue: { amount, currencyCode } })
+  const payload = await run({
+    orderId: props.orderId,
+    reason: reason.value.trim() || null,
+    expectedBalanceDue: { amount, currencyCode },
+  })
   finish(payload, 'consoleOrders.waive.done')
 }
 </script>

@@ -34,7 +34,9 @@ watch(isDark, () => void nextTick(draw))
     <figcaption class="mb-1 text-sm font-medium text-muted">{{ title }}</figcaption>
     <div ref="box" class="h-44 w-full" aria-hidden="true" />
     <details class="mt-1 text-sm">
-      <summary class="w-fit cursor-pointer rounded text-xs text-muted hover:text-highlighted">{{ $t('consoleOverview.asTable') }}</summary>
+      <summary class="w-fit cursor-pointer rounded text-xs text-muted hover:text-highlighted">
+        {{ $t('consoleOverview.asTable') }}
+      </summary>
       <div class="mt-2 max-h-60 overflow-y-auto" tabindex="0" role="region" :aria-label="title">
         <table class="w-full max-w-sm">
           <caption class="sr-only">{{ title }}</caption>

@@ -23,7 +23,10 @@ const { percent } = useFormat()
     <tbody class="divide-y divide-(--ui-border-muted)">
       <tr v-for="ending in endings" :key="`${ending.outcome}${ending.code}`">
         <td class="py-2">
-          <RouterLink :to="{ name: 'console-orders', query: ending.outcome === 'CONFIRMED' ? {} : { status: ending.outcome } }" class="inline-flex flex-wrap items-baseline gap-x-3 hover:underline">
+          <RouterLink
+            :to="{ name: 'console-orders', query: ending.outcome === 'CONFIRMED' ? {} : { status: ending.outcome } }"
+            class="inline-flex flex-wrap items-baseline gap-x-3 hover:underline"
+          >
             <OrderStatusTag :status="ending.outcome" />
             <span v-if="ending.code" class="text-muted">{{ nameOf(ending.code) }}</span>
           </RouterLink>

@@ -72,14 +72,20 @@ function showSamples() {
 
 <template>
   <PageHead :title="$t('console.overview')">
-    <template v-if="can('SYSTEM_READ')" #beside><LiveNote :silent="health.silentServices.value" :fault="health.latestError.value" /></template>
+    <template v-if="can('SYSTEM_READ')" #beside>
+      <LiveNote :silent="health.silentServices.value" :fault="health.latestError.value" />
+    </template>
     <BackupNote v-if="can('SYSTEM_READ')" />
   </PageHead>
 
   <ProblemSection v-if="can('SYSTEM_READ')" />
   <div class="space-y-10">
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
-    <SampleOrders v-if="shop.demo && can('ORDERS_WRITE')" :offered="isKnown && latest.orders.value.length < LATEST" @added="showSamples" />
+    <SampleOrders
+      v-if="shop.demo && can('ORDERS_WRITE')"
+      :offered="isKnown && latest.orders.value.length < LATEST"
+      @added="showSamples"
+    />
 
     <section>
       <SectionHead :title="$t('consoleOverview.tasks.title')" />
@@ -87,7 +93,11 @@ function showSamples() {
     </section>
 
     <SectionHead :title="$t('consoleOverview.sales')">
-      <DaysSwitch :options="DAYS" :current="days" :to="(option) => withChanges({ days: option === 30 ? '' : String(option) })" />
+      <DaysSwitch
+        :options="DAYS"
+        :current="days"
+        :to="(option) => withChanges({ days: option === 30 ? '' : String(option) })"
+      />
     </SectionHead>
     <NetSales :key="`${days} ${samplesAdded}`" :days="days" />
 
@@ -117,7 +127,8 @@ function showSamples() {
           <div class="flex flex-wrap items-baseline gap-x-3">
             <p class="text-heading font-semibold text-highlighted">{{ asMoney(sumOf(revenue)) }}</p>
             <p v-for="other in reports.otherRevenue.value" :key="other.currencyCode" class="text-muted">
-              + <MoneyText :value="other" />
+              +
+              <MoneyText :value="other" />
             </p>
           </div>
           <BarChart
@@ -143,7 +154,9 @@ function showSamples() {
           <SectionHead :title="$t('consoleOverview.outcomes.title')" />
           <LoadingLines v-if="!isKnown" :count="3" />
           <EndingList v-else-if="reports.endings.value.length > 0" :endings="reports.endings.value" />
-          <p v-else class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleOverview.outcomes.none') }}</p>
+          <p v-else class="border-t border-default py-4 text-sm text-muted">
+            {{ $t('consoleOverview.outcomes.none') }}
+          </p>
         </section>
       </div>
 
@@ -154,14 +167,25 @@ function showSamples() {
               {{ $t('consoleOverview.allOrders') }}
             </RouterLink>
           </SectionHead>
-          <FaultNotice v-if="latest.error.value && latest.orders.value.length === 0" :fault="latest.error.value" @retry="latest.retry" />
+          <FaultNotice
+            v-if="latest.error.value && latest.orders.value.length === 0"
+            :fault="latest.error.value"
+            @retry="latest.retry"
+          />
           <OrderTable v-else :orders="latest.orders.value" :fetching="latest.fetching.value" />
         </section>
         <section>
           <SectionHead :title="$t('consoleOverview.top')" />
           <LoadingLines v-if="!isKnown" :count="5" />
-          <ol v-else-if="reports.topProducts.value.length > 0" class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-            <li v-for="product in reports.topProducts.value" :key="product.productId" class="flex items-baseline gap-3 py-2">
+          <ol
+            v-else-if="reports.topProducts.value.length > 0"
+            class="divide-y divide-(--ui-border-muted) border-y border-default text-sm"
+          >
+            <li
+              v-for="product in reports.topProducts.value"
+              :key="product.productId"
+              class="flex items-baseline gap-3 py-2"
+            >
               <ConsoleLink
                 :to="{ name: 'console-product', params: { id: product.productId } }"
                 :lang="catalogLanguage"
@@ -170,7 +194,12 @@ function showSamples() {
                 {{ product.name }}
               </ConsoleLink>
               <span class="figures ml-auto shrink-0 text-muted">{{ $t('consoleOverview.units', product.units) }}</span>
-              <MoneyText v-for="sum in product.revenue" :key="sum.currencyCode" :value="sum" class="figures min-w-20 shrink-0 text-right" />
+              <MoneyText
+                v-for="sum in product.revenue"
+                :key="sum.currencyCode"
+                :value="sum"
+                class="figures min-w-20 shrink-0 text-right"
+              />
             </li>
           </ol>
           <p v-else class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleOverview.noSales') }}</p>

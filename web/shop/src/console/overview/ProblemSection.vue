@@ -10,7 +10,9 @@ const { problems, urgentCount, error } = useProblems()
 
 // Advice may not apply, e.g. if the database's host makes the backups. The status page still lists it.
 const hiddenKinds = useLocalStorage<string[]>('prost.hiddenAdvice', [], { writeDefaults: false })
-const shown = computed(() => problems.value?.filter(({ kind, urgent }) => urgent || !hiddenKinds.value.includes(kind)) ?? [])
+const shown = computed(
+  () => problems.value?.filter(({ kind, urgent }) => urgent || !hiddenKinds.value.includes(kind)) ?? [],
+)
 
 function hideAdvice() {
   hiddenKinds.value.push(...shown.value.map(({ kind }) => kind))

@@ -27,9 +27,14 @@ async function add() {
 </script>
 
 <template>
-  <div v-if="offered || pending || failure" class="flex flex-wrap items-center justify-between gap-3 rounded-md border border-default p-4 text-sm">
+  <div
+    v-if="offered || pending || failure"
+    class="flex flex-wrap items-center justify-between gap-3 rounded-md border border-default p-4 text-sm"
+  >
     <p v-if="failure" role="alert" class="text-error">{{ $t('consoleOverview.samples.failed', { code: failure }) }}</p>
     <p v-else class="text-muted">{{ $t('consoleOverview.samples.text') }}</p>
-    <UButton color="neutral" variant="outline" :loading="pending" @click="add">{{ $t('consoleOverview.samples.add') }}</UButton>
+    <UButton color="neutral" variant="outline" :loading="pending" @click="add">
+      {{ $t('consoleOverview.samples.add') }}
+    </UButton>
   </div>
 </template>

@@ -13,10 +13,16 @@ const tasks = useTasks()
     <li v-for="task in tasks" :key="task.name" class="grow basis-36 bg-default">
       <RouterLink :to="task.to" class="flex h-full flex-col gap-1 p-4 hover:bg-muted focus-visible:-outline-offset-2">
         <span class="flex-1 text-sm text-muted">{{ $t(`consoleOverview.tasks.${task.name}`) }}</span>
-        <span v-if="task.count !== undefined" class="text-heading font-semibold" :class="task.count > 0 ? 'text-highlighted' : 'text-muted'">
+        <span
+          v-if="task.count !== undefined"
+          class="text-heading font-semibold"
+          :class="task.count > 0 ? 'text-highlighted' : 'text-muted'"
+        >
           {{ number(task.count) + (task.hasMore ? '+' : '') }}
         </span>
-        <span v-else-if="task.hasFailed" class="text-sm leading-8 text-warning">{{ $t('consoleOverview.tasks.unknown') }}</span>
+        <span v-else-if="task.hasFailed" class="text-sm leading-8 text-warning">
+          {{ $t('consoleOverview.tasks.unknown') }}
+        </span>
         <USkeleton v-else class="h-8 w-12" />
       </RouterLink>
     </li>

@@ -26,11 +26,14 @@ const { data, error, refresh } = usePolledQuery({ query: VisitorsQuery, variable
 
 const report = computed(() => data.value?.visitors)
 const labels = computed(() => props.days.map(({ day }) => calendarDay(day)))
-const values = computed(() => props.days.map(({ day }) => report.value?.days.find((counted) => counted.day === day)?.visits ?? 0))
+const values = computed(() =>
+  props.days.map(({ day }) => report.value?.days.find((counted) => counted.day === day)?.visits ?? 0),
+)
 const showsAll = ref(false)
 
 const rate = (share: number | null) => (share === null ? '–' : percentText((Math.min(share, 1) * 100).toFixed(1)))
-const nameOf = (source: string | null) => (source === '(other)' ? t('consoleOverview.visitors.other') : (source ?? t('consoleOverview.visitors.direct')))
+const nameOf = (source: string | null) =>
+  source === '(other)' ? t('consoleOverview.visitors.other') : (source ?? t('consoleOverview.visitors.direct'))
 </script>
 
 <template>
@@ -40,9 +43,19 @@ const nameOf = (source: string | null) => (source === '(other)' ? t('consoleOver
     <div class="min-w-0">
       <div class="flex flex-wrap items-baseline justify-between gap-x-3">
         <p class="text-heading font-semibold text-highlighted">{{ number(report.visits) }}</p>
-        <p class="text-sm text-muted">{{ $t('consoleOverview.visitors.conversion') }} <span class="font-semibold text-highlighted">{{ rate(report.conversionRate) }}</span></p>
+        <p class="text-sm text-muted">
+          {{ $t('consoleOverview.visitors.conversion') }}
+          <span class="font-semibold text-highlighted">{{ rate(report.conversionRate) }}</span>
+        </p>
       </div>
-      <BarChart :title="$t('consoleOverview.visitors.title')" :label-header="$t('consoleOverview.day', { zone: shop.timeZone })" :labels="labels" :values="values" :format="number" :axis="number" />
+      <BarChart
+        :title="$t('consoleOverview.visitors.title')"
+        :label-header="$t('consoleOverview.day', { zone: shop.timeZone })"
+        :labels="labels"
+        :values="values"
+        :format="number"
+        :axis="number"
+      />
     </div>
     <section class="min-w-0">
       <SectionHead :title="$t('consoleOverview.visitors.sources')">
@@ -54,15 +67,27 @@ const nameOf = (source: string | null) => (source === '(other)' ? t('consoleOver
         <thead class="text-xs text-muted">
           <tr class="border-b border-default">
             <th scope="col" class="py-1.5 text-left font-medium">{{ $t('consoleOverview.visitors.source') }}</th>
-            <th v-for="column in ['visits', 'orders', 'rate']" :key="column" scope="col" class="py-1.5 pl-3 text-right font-medium">{{ $t(`consoleOverview.visitors.${column}`) }}</th>
+            <th
+              v-for="column in ['visits', 'orders', 'rate']"
+              :key="column"
+              scope="col"
+              class="py-1.5 pl-3 text-right font-medium"
+            >
+              {{ $t(`consoleOverview.visitors.${column}`) }}
+            </th>
           </tr>
         </thead>
         <tbody class="divide-y divide-(--ui-border-muted)">
           <tr v-for="(row, index) in report.sources.slice(0, showsAll ? undefined : SHOWN_AT_FIRST)" :key="index">
-            <td class="py-2 wrap-anywhere">{{ nameOf(row.source) }} <span class="block text-xs text-muted">{{ [row.medium, row.campaign].filter(Boolean).join(' · ') }}</span></td>
+            <td class="py-2 wrap-anywhere">
+              {{ nameOf(row.source) }}
+              <span class="block text-xs text-muted">{{ [row.medium, row.campaign].filter(Boolean).join(' · ') }}</span>
+            </td>
             <td class="figures py-2 pl-3 text-right text-highlighted">{{ number(row.visits) }}</td>
             <td class="figures py-2 pl-3 text-right text-muted">{{ number(row.orders) }}</td>
-            <td class="figures py-2 pl-3 text-right text-muted">{{ rate(row.visits > 0 ? row.orders / row.visits : null) }}</td>
+            <td class="figures py-2 pl-3 text-right text-muted">
+              {{ rate(row.visits > 0 ? row.orders / row.visits : null) }}
+            </td>
           </tr>
         </tbody>
       </table>

@@ -34,8 +34,14 @@ const statuses = computed(() => ['published', 'draft'].map((value) => ({ value, 
 const fits = (text: string, most: number) => text.trim() !== '' && [...text].length <= most
 
 function rules() {
-  const isValid = { title: fits(form.title, 100), slug: /^[a-z0-9-]{1,60}$/.test(form.slug), markdown: fits(form.markdown, 100_000) }
-  return Object.entries(isValid).flatMap(([name, valid]) => (valid ? [] : [{ name, message: t(`consolePages.invalid.${name}`) }]))
+  const isValid = {
+    title: fits(form.title, 100),
+    slug: /^[a-z0-9-]{1,60}$/.test(form.slug),
+    markdown: fits(form.markdown, 100_000),
+  }
+  return Object.entries(isValid).flatMap(([name, valid]) =>
+    valid ? [] : [{ name, message: t(`consolePages.invalid.${name}`) }],
+  )
 }
 
 async function finish(action: () => Promise<boolean>, message: 'saved' | 'deleted') {
@@ -49,18 +55,51 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
 
 <template>
   <div>
-    <PageHead :title="$t(slug ? 'consolePages.edit' : 'consolePages.new')" :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }">
+    <PageHead
+      :title="$t(slug ? 'consolePages.edit' : 'consolePages.new')"
+      :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }"
+    >
       <template v-if="slug && state === 'ready'" #default>
-        <UButton :to="`/pages/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">{{ $t('consoleProducts.inShop') }}</UButton>
-        <UButton :to="{ name: 'console-storefront', query: { page: slug } }" color="neutral" variant="outline" icon="i-lucide-panel-top">{{ $t('consoleStorefront.sections') }}</UButton>
-        <UButton v-if="can('SETTINGS_WRITE')" color="neutral" variant="outline" icon="i-lucide-trash-2" @click="isDeleting = true">{{ $t('consolePages.delete') }}</UButton>
+        <UButton :to="`/pages/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">
+          {{ $t('consoleProducts.inShop') }}
+        </UButton>
+        <UButton
+          :to="{ name: 'console-storefront', query: { page: slug } }"
+          color="neutral"
+          variant="outline"
+          icon="i-lucide-panel-top"
+        >
+          {{ $t('consoleStorefront.sections') }}
+        </UButton>
+        <UButton
+          v-if="can('SETTINGS_WRITE')"
+          color="neutral"
+          variant="outline"
+          icon="i-lucide-trash-2"
+          @click="isDeleting = true"
+        >
+          {{ $t('consolePages.delete') }}
+        </UButton>
       </template>
     </PageHead>
     <ReadOnlyUnless v-if="state === 'ready'" permission="SETTINGS_WRITE">
-      <FieldForm :state="form" domain="console" :errors="userErrors" :rules="rules" class="max-w-3xl" @submit="finish(editor.save, 'saved')">
+      <FieldForm
+        :state="form"
+        domain="console"
+        :errors="userErrors"
+        :rules="rules"
+        class="max-w-3xl"
+        @submit="finish(editor.save, 'saved')"
+      >
         <div class="grid gap-5 sm:grid-cols-2">
           <TextField v-model="form.title" name="title" :label="$t('consolePages.fields.title')" />
-          <TextField v-model="form.slug" name="slug" :label="$t('consolePages.fields.slug')" :help="`/pages/${form.slug}`" :readonly="Boolean(slug)" />
+          <TextField
+            v-model="form.slug"
+            name="slug"
+            :label="$t('consolePages.fields.slug')"
+            :help="`/pages/${form.slug}`"
+            :readonly="Boolean(slug)"
+          />
           <SelectField v-model="form.kind" :label="$t('consolePages.fields.kind')" :options="kinds" large />
           <SelectField v-model="form.status" :label="$t('consolePages.status')" :options="statuses" large />
         </div>
@@ -74,7 +113,9 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
         <UButton v-else type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
       </FieldForm>
     </ReadOnlyUnless>
-    <p v-else-if="state === 'missing'" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
+    <p v-else-if="state === 'missing'" class="border-t border-default py-10 text-muted">
+      {{ $t('console.errors.PAGE_NOT_FOUND') }}
+    </p>
     <FaultNotice v-else-if="readFault" :fault="readFault" @retry="load" />
     <USkeleton v-else class="h-64 max-w-3xl" aria-hidden="true" />
     <ActionDialog

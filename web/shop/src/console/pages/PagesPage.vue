@@ -31,7 +31,9 @@ const columns = computed(() => [
 
 <template>
   <PageHead :title="$t('consolePages.title')" :text="$t('consolePages.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-page-new' }">{{ $t('consolePages.new') }}</UButton>
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-page-new' }">
+      {{ $t('consolePages.new') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
   <DataTable
@@ -44,7 +46,10 @@ const columns = computed(() => [
     :empty="{ title: $t('consolePages.empty.title'), text: $t('consolePages.empty.text') }"
   >
     <template #title="{ row }">
-      <RouterLink :to="{ name: 'console-page', params: { slug: row.slug } }" class="font-medium whitespace-normal text-primary hover:underline">
+      <RouterLink
+        :to="{ name: 'console-page', params: { slug: row.slug } }"
+        class="font-medium whitespace-normal text-primary hover:underline"
+      >
         {{ row.title }}
       </RouterLink>
     </template>

@@ -29,29 +29,49 @@ const { t } = useI18n()
 const { shop } = useShop()
 const router = useRouter()
 const toast = useToast()
-const { data, error, executeQuery } = useQuery({ query: PostQuery, variables: computed(() => ({ blog: props.blog ?? '', slug: props.slug ?? '' })), pause: computed(() => !props.slug), requestPolicy: 'network-only' })
+const { data, error, executeQuery } = useQuery({
+  query: PostQuery,
+  variables: computed(() => ({ blog: props.blog ?? '', slug: props.slug ?? '' })),
+  pause: computed(() => !props.slug),
+  requestPolicy: 'network-only',
+})
 const post = computed(() => (props.slug ? data.value?.post : undefined))
 const { run, pending, userErrors, fault } = useAction(SavePostMutation)
 const deletion = useAction(DeletePostMutation)
 const isDeleting = ref(false)
-const form = reactive({ blog: 'news', slug: '', title: '', author: '', excerpt: '', imageUrl: '', markdown: '', publishedAt: '', status: 'published' })
+const form = reactive({
+  blog: 'news',
+  slug: '',
+  title: '',
+  author: '',
+  excerpt: '',
+  imageUrl: '',
+  markdown: '',
+  publishedAt: '',
+  status: 'published',
+})
 const statuses = computed(() => ['published', 'draft'].map((value) => ({ value, text: t(`consolePages.${value}`) })))
 let original = JSON.stringify(form)
 useLeaveWarning(() => JSON.stringify(form) !== original)
 
 watch(post, (saved) => {
   if (!saved) return
-  for (const name of ['blog', 'slug', 'title', 'author', 'excerpt', 'imageUrl', 'markdown'] as const) form[name] = saved[name] ?? ''
+  for (const name of ['blog', 'slug', 'title', 'author', 'excerpt', 'imageUrl', 'markdown'] as const)
+    form[name] = saved[name] ?? ''
   form.publishedAt = localMinute(new Date(saved.publishedAt), shop.value.timeZone)
   form.status = saved.published ? 'published' : 'draft'
   original = JSON.stringify(form)
 })
-watch(() => form.title, (title, before) => {
-  if (!props.slug && form.slug === slugOf(before)) form.slug = slugOf(title)
-})
+watch(
+  () => form.title,
+  (title, before) => {
+    if (!props.slug && form.slug === slugOf(before)) form.slug = slugOf(title)
+  },
+)
 
 const date = () => readLocalMinute(form.publishedAt, shop.value.timeZone)
-const rules = () => (form.publishedAt && !date() ? [{ name: 'publishedAt', message: t('consolePosts.errors.publishedAt') }] : [])
+const rules = () =>
+  form.publishedAt && !date() ? [{ name: 'publishedAt', message: t('consolePosts.errors.publishedAt') }] : []
 
 async function finish(result: Promise<unknown>, message: 'saved' | 'deleted') {
   if (!(await result)) return
@@ -60,32 +80,76 @@ async function finish(result: Promise<unknown>, message: 'saved' | 'deleted') {
   await router.push({ name: 'console-posts' })
 }
 
-const save = ({ status, ...texts }: typeof form) => run({ ...texts, published: status === 'published', publishedAt: date(), expectedRevision: post.value?.revision })
+const save = ({ status, ...texts }: typeof form) =>
+  run({ ...texts, published: status === 'published', publishedAt: date(), expectedRevision: post.value?.revision })
 </script>
 
 <template>
-  <PageHead :title="$t(slug ? 'consolePosts.edit' : 'consolePosts.new')" :up="{ to: { name: 'console-posts' }, text: $t('consolePosts.title') }">
-    <UButton v-if="post" :to="`/blogs/${blog}/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">{{ $t('consoleProducts.inShop') }}</UButton>
+  <PageHead
+    :title="$t(slug ? 'consolePosts.edit' : 'consolePosts.new')"
+    :up="{ to: { name: 'console-posts' }, text: $t('consolePosts.title') }"
+  >
+    <UButton v-if="post" :to="`/blogs/${blog}/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">
+      {{ $t('consoleProducts.inShop') }}
+    </UButton>
   </PageHead>
   <ReadOnlyUnless v-if="post || !slug" permission="SETTINGS_WRITE">
-    <FieldForm :state="form" domain="consolePosts" :errors="userErrors" :rules="rules" class="max-w-3xl" @submit="finish(save(form), 'saved')">
+    <FieldForm
+      :state="form"
+      domain="consolePosts"
+      :errors="userErrors"
+      :rules="rules"
+      class="max-w-3xl"
+      @submit="finish(save(form), 'saved')"
+    >
       <TextField v-model="form.title" name="title" :label="$t('consolePages.fields.title')" />
       <MarkdownField v-model="form.markdown" name="markdown" :label="$t('consolePages.fields.markdown')" />
       <TextField v-model="form.excerpt" name="excerpt" :label="$t('consolePosts.excerpt')" maxlength="1000" optional />
-      <ImageField v-model="form.imageUrl" name="imageUrl" :label="$t('consoleStorefront.fields.image')" :help="$t('consolePosts.imageHelp')" />
+      <ImageField
+        v-model="form.imageUrl"
+        name="imageUrl"
+        :label="$t('consoleStorefront.fields.image')"
+        :help="$t('consolePosts.imageHelp')"
+      />
       <div class="grid gap-5 sm:grid-cols-2">
         <TextField v-model="form.blog" name="blog" :label="$t('consolePosts.blog')" :readonly="Boolean(slug)" />
-        <TextField v-model="form.slug" name="slug" :label="$t('consolePages.fields.slug')" :help="`/blogs/${form.blog}/${form.slug}`" :readonly="Boolean(slug)" />
+        <TextField
+          v-model="form.slug"
+          name="slug"
+          :label="$t('consolePages.fields.slug')"
+          :help="`/blogs/${form.blog}/${form.slug}`"
+          :readonly="Boolean(slug)"
+        />
         <SelectField v-model="form.status" :label="$t('consolePages.status')" :options="statuses" large />
-        <TextField v-model="form.publishedAt" name="publishedAt" type="datetime-local" :label="$t('consolePosts.date')" :help="$t('consolePosts.dateHelp', { zone: shop.timeZone })" optional />
+        <TextField
+          v-model="form.publishedAt"
+          name="publishedAt"
+          type="datetime-local"
+          :label="$t('consolePosts.date')"
+          :help="$t('consolePosts.dateHelp', { zone: shop.timeZone })"
+          optional
+        />
         <TextField v-model="form.author" name="author" :label="$t('consolePosts.author')" maxlength="100" optional />
       </div>
       <ActionErrors domain="consolePosts" :errors="generalErrors(userErrors)" :fault="fault" />
       <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>
-      <UButton v-if="post" color="neutral" variant="outline" @click="isDeleting = true">{{ $t('consolePosts.delete') }}</UButton>
+      <UButton v-if="post" color="neutral" variant="outline" @click="isDeleting = true">
+        {{ $t('consolePosts.delete') }}
+      </UButton>
     </FieldForm>
   </ReadOnlyUnless>
   <FaultNotice v-else-if="error" :fault="error" @retry="executeQuery()" />
   <p v-else-if="data" class="text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
-  <ActionDialog v-if="isDeleting && post" v-model:open="isDeleting" :title="$t('consolePosts.delete')" :text="post.title" :confirm="$t('consolePosts.delete')" destructive :pending="deletion.pending.value" :errors="deletion.userErrors.value" :fault="deletion.fault.value" @confirm="finish(deletion.run({ id: post.id }), 'deleted')" />
+  <ActionDialog
+    v-if="isDeleting && post"
+    v-model:open="isDeleting"
+    :title="$t('consolePosts.delete')"
+    :text="post.title"
+    :confirm="$t('consolePosts.delete')"
+    destructive
+    :pending="deletion.pending.value"
+    :errors="deletion.userErrors.value"
+    :fault="deletion.fault.value"
+    @confirm="finish(deletion.run({ id: post.id }), 'deleted')"
+  />
 </template>

@@ -17,7 +17,10 @@ const { can } = useSession()
 const { t } = useI18n()
 const { date } = useFormat()
 const { filters, withChanges } = useFilters<never>()
-const { data, error, fetching, refresh } = usePolledQuery({ query: PostsQuery, variables: computed(() => ({ first: 50, after: filters.value.after || null })) }, 30_000)
+const { data, error, fetching, refresh } = usePolledQuery(
+  { query: PostsQuery, variables: computed(() => ({ first: 50, after: filters.value.after || null })) },
+  30_000,
+)
 const rows = computed(() => data.value?.posts.edges.map(({ node }) => node) ?? [])
 const columns = computed(() => [
   { id: 'title', header: t('consolePages.fields.title') },
@@ -29,16 +32,35 @@ const columns = computed(() => [
 
 <template>
   <PageHead :title="$t('consolePosts.title')" :text="$t('consolePosts.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-post-new' }">{{ $t('consolePosts.new') }}</UButton>
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-post-new' }">
+      {{ $t('consolePosts.new') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable v-else :rows="rows" :columns="columns" :label="$t('consolePosts.title')" :row-key="({ id }) => id" :fetching="fetching" :empty="{ title: $t('consolePosts.empty'), text: $t('consolePosts.emptyText') }">
+  <DataTable
+    v-else
+    :rows="rows"
+    :columns="columns"
+    :label="$t('consolePosts.title')"
+    :row-key="({ id }) => id"
+    :fetching="fetching"
+    :empty="{ title: $t('consolePosts.empty'), text: $t('consolePosts.emptyText') }"
+  >
     <template #title="{ row }">
-      <RouterLink :to="{ name: 'console-post', params: { blog: row.blog, slug: row.slug } }" class="font-medium whitespace-normal text-primary hover:underline">{{ row.title }}</RouterLink>
+      <RouterLink
+        :to="{ name: 'console-post', params: { blog: row.blog, slug: row.slug } }"
+        class="font-medium whitespace-normal text-primary hover:underline"
+      >
+        {{ row.title }}
+      </RouterLink>
     </template>
     <template #blog="{ row }">{{ blogTitle(row.blog) }}</template>
     <template #status="{ row }">{{ $t(`consolePages.${statusOf(row)}`) }}</template>
     <template #date="{ row }">{{ date(row.publishedAt) }}</template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="data?.posts.pageInfo.hasNextPage ? data.posts.pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+  <PageTurner
+    :after="filters.after"
+    :next="data?.posts.pageInfo.hasNextPage ? data.posts.pageInfo.endCursor : null"
+    :page-at="(after) => withChanges({ after })"
+  />
 </template>

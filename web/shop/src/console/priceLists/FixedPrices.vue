@@ -24,7 +24,9 @@ const table = useTemplateRef('table')
 
 const editOf = (id: string) => form.value.prices.find(({ productId }) => productId === id)
 const rows = computed(() => {
-  const page = prices.value.map(({ price, ...variant }) => editOf(variant.productId) ?? { ...variant, amount: typedIn(locale.value, price.amount) })
+  const page = prices.value.map(
+    ({ price, ...variant }) => editOf(variant.productId) ?? { ...variant, amount: typedIn(locale.value, price.amount) },
+  )
   return [...form.value.prices.filter((edit) => !page.includes(edit)), ...page].filter(({ amount }) => amount !== null)
 })
 
@@ -44,7 +46,10 @@ async function add({ id, sku, name, basePrice }: (typeof variants.value)[number]
 
 <template>
   <FormSection :title="$t('consolePriceLists.fixed.title')">
-    <p class="text-sm text-muted">{{ $t(`consolePriceLists.fixed.${form.rule === 'fixed' ? 'only' : 'exceptions'}`) }} {{ list ? '' : $t('consolePriceLists.fixed.importLater') }}</p>
+    <p class="text-sm text-muted">
+      {{ $t(`consolePriceLists.fixed.${form.rule === 'fixed' ? 'only' : 'exceptions'}`) }}
+      {{ list ? '' : $t('consolePriceLists.fixed.importLater') }}
+    </p>
     <SearchPicker
       v-slot="{ item }"
       v-model:search="search"
@@ -64,7 +69,9 @@ async function add({ id, sku, name, basePrice }: (typeof variants.value)[number]
       <li v-for="row in rows" :key="row.productId" class="flex items-start gap-2 py-2">
         <div class="min-w-0 flex-1 wrap-anywhere">
           <p :lang="catalogLanguage" class="font-medium text-highlighted">{{ row.name }}</p>
-          <p class="text-muted">{{ row.sku }} · {{ $t('consolePriceLists.fixed.base', { price: money(row.basePrice) }) }}</p>
+          <p class="text-muted">
+            {{ row.sku }} · {{ $t('consolePriceLists.fixed.base', { price: money(row.basePrice) }) }}
+          </p>
         </div>
         <UFormField :name="`price-${row.productId}`" class="w-24">
           <UInput
@@ -81,8 +88,18 @@ async function add({ id, sku, name, basePrice }: (typeof variants.value)[number]
       </li>
     </ul>
     <div v-if="next || cursors.length > 0" class="flex gap-2">
-      <UButton color="neutral" variant="outline" size="sm" :disabled="cursors.length === 0" @click="cursors.pop()">{{ $t('console.previousPage') }}</UButton>
-      <UButton color="neutral" variant="outline" size="sm" :disabled="!next" @click="next && !fetching && cursors.push(next)">{{ $t('console.nextPage') }}</UButton>
+      <UButton color="neutral" variant="outline" size="sm" :disabled="cursors.length === 0" @click="cursors.pop()">
+        {{ $t('console.previousPage') }}
+      </UButton>
+      <UButton
+        color="neutral"
+        variant="outline"
+        size="sm"
+        :disabled="!next"
+        @click="next && !fetching && cursors.push(next)"
+      >
+        {{ $t('console.nextPage') }}
+      </UButton>
     </div>
   </FormSection>
 </template>

@@ -35,7 +35,11 @@ async function confirm() {
     <TableFileField v-model="file" />
     <div v-if="failure" class="border-l-2 border-error py-1 pl-4 text-sm">
       <p role="alert" class="text-error">{{ failure.text }}</p>
-      <MessageList v-if="failure.lines.length > 0" :messages="failure.lines" :label="$t('consoleTaxes.import.errors')" />
+      <MessageList
+        v-if="failure.lines.length > 0"
+        :messages="failure.lines"
+        :label="$t('consoleTaxes.import.errors')"
+      />
     </div>
   </ActionDialog>
 </template>

@@ -17,7 +17,11 @@ const { t } = useI18n()
 const { can } = useSession()
 const { options, refresh } = useCustomerGroups()
 
-const shows = reactive({ dates: props.purpose === 'sale', countries: props.purpose === 'currency', customers: props.purpose === 'trade' })
+const shows = reactive({
+  dates: props.purpose === 'sale',
+  countries: props.purpose === 'currency',
+  customers: props.purpose === 'trade',
+})
 watchEffect(() => {
   shows.dates ||= Boolean(form.value.startsAt || form.value.endsAt)
   shows.countries ||= Boolean(form.value.countryCodes)
@@ -36,15 +40,34 @@ function choose(groupId: string) {
 <template>
   <FormSection :title="$t('consolePriceLists.conditions')">
     <div v-if="shows.dates" class="grid items-start gap-x-4 gap-y-2 sm:grid-cols-2">
-      <TextField v-model="form.startsAt" name="startsAt" type="datetime-local" :label="$t('consolePriceLists.fields.startsAt')" optional />
-      <TextField v-model="form.endsAt" name="endsAt" type="datetime-local" :label="$t('consolePriceLists.fields.endsAt')" optional />
+      <TextField
+        v-model="form.startsAt"
+        name="startsAt"
+        type="datetime-local"
+        :label="$t('consolePriceLists.fields.startsAt')"
+        optional
+      />
+      <TextField
+        v-model="form.endsAt"
+        name="endsAt"
+        type="datetime-local"
+        :label="$t('consolePriceLists.fields.endsAt')"
+        optional
+      />
       <p class="col-span-full text-sm text-muted">{{ $t('consolePriceLists.help.dates', { zone: form.timeZone }) }}</p>
     </div>
     <CountriesField v-if="shows.countries" v-model="form.countryCodes" name="countryCodes" />
     <div v-if="shows.customers" class="grid items-start gap-4 sm:grid-cols-2">
       <UFormField name="customerGroupId">
-        <SelectField v-model="form.customerGroupId" :label="$t('consoleCustomerGroups.group')" :options="groups" large />
-        <UButton v-if="can('CUSTOMERS_WRITE')" variant="link" class="px-0" @click="isAddingGroup = true">{{ $t('consoleCustomerGroups.new') }}</UButton>
+        <SelectField
+          v-model="form.customerGroupId"
+          :label="$t('consoleCustomerGroups.group')"
+          :options="groups"
+          large
+        />
+        <UButton v-if="can('CUSTOMERS_WRITE')" variant="link" class="px-0" @click="isAddingGroup = true">
+          {{ $t('consoleCustomerGroups.new') }}
+        </UButton>
       </UFormField>
       <TextField
         v-model="form.minQuantity"
@@ -58,7 +81,14 @@ function choose(groupId: string) {
     </div>
     <div class="flex flex-wrap gap-2 empty:hidden">
       <template v-for="(isShown, name) in shows" :key="name">
-        <UButton v-if="!isShown" color="neutral" variant="outline" size="sm" icon="i-lucide-plus" @click="shows[name] = true">
+        <UButton
+          v-if="!isShown"
+          color="neutral"
+          variant="outline"
+          size="sm"
+          icon="i-lucide-plus"
+          @click="shows[name] = true"
+        >
           {{ $t(`consolePriceLists.limit.${name}`) }}
         </UButton>
       </template>

@@ -13,8 +13,13 @@ const product = computed(() => data.value?.product)
 </script>
 
 <template>
-  <p v-if="product && product.price.amount !== product.basePrice.amount" class="mb-6 border-l-2 border-primary py-1 pl-4 text-sm">
+  <p
+    v-if="product && product.price.amount !== product.basePrice.amount"
+    class="mb-6 border-l-2 border-primary py-1 pl-4 text-sm"
+  >
     {{ $t('consolePriceLists.notice.replaced', { price: money(product.price), base: money(product.basePrice) }) }}
-    <RouterLink :to="{ name: 'console-price-lists' }" class="text-primary underline">{{ $t('consolePriceLists.title') }}</RouterLink>
+    <RouterLink :to="{ name: 'console-price-lists' }" class="text-primary underline">
+      {{ $t('consolePriceLists.title') }}
+    </RouterLink>
   </p>
 </template>

@@ -21,11 +21,17 @@ const { data } = usePolledQuery({ query: DestinationsQuery, variables: {} }, EVE
 const currency = computed(() => props.list.currencyCode)
 const reach = computed(() => reachOf(data.value?.destinations ?? [], currency.value))
 const unserved = computed(() => props.list.countryCodes.filter((code) => !reach.value.isServed(code)))
-const countries = computed(() => countryOptions(unserved.value, locale.value).map(({ text }) => text).join(', '))
+const countries = computed(() =>
+  countryOptions(unserved.value, locale.value)
+    .map(({ text }) => text)
+    .join(', '),
+)
 
 const lack = computed(() => {
   if (currency.value === shop.value.currency) return null
-  const inCurrency = props.lists.filter(({ currencyCode, status }) => currencyCode === currency.value && status !== 'ENDED')
+  const inCurrency = props.lists.filter(
+    ({ currencyCode, status }) => currencyCode === currency.value && status !== 'ENDED',
+  )
   const forEveryone = inCurrency.filter((list) => !list.percentOff && !list.customerGroupId && list.minQuantity === 1)
   if (forEveryone.length === 0) return 'noPrices'
   return forEveryone.some((list) => list.exchangeRate) || inCurrency.some((list) => list.invoiceRate) ? null : 'noRate'
@@ -33,11 +39,20 @@ const lack = computed(() => {
 </script>
 
 <template>
-  <div v-if="countries || reach.countries.length === 0" class="max-w-2xl space-y-2 border-l-2 border-warning py-1 pl-4 text-sm">
+  <div
+    v-if="countries || reach.countries.length === 0"
+    class="max-w-2xl space-y-2 border-l-2 border-warning py-1 pl-4 text-sm"
+  >
     <p>{{ $t(`consolePriceLists.notice.${countries ? 'unserved' : 'noZone'}`, { currency, countries }) }}</p>
-    <UButton v-if="can('SETTINGS_WRITE')" :to="{ name: 'console-destinations', query: { currency, countries: unserved.join() } }" size="sm">
+    <UButton
+      v-if="can('SETTINGS_WRITE')"
+      :to="{ name: 'console-destinations', query: { currency, countries: unserved.join() } }"
+      size="sm"
+    >
       {{ $t('consoleDestinations.new') }}
     </UButton>
   </div>
-  <p v-if="lack" class="max-w-2xl border-l-2 border-warning py-1 pl-4 text-sm">{{ $t(`consolePriceLists.notice.${lack}`, { currency }) }}</p>
+  <p v-if="lack" class="max-w-2xl border-l-2 border-warning py-1 pl-4 text-sm">
+    {{ $t(`consolePriceLists.notice.${lack}`, { currency }) }}
+  </p>
 </template>

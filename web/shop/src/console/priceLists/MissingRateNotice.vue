@@ -10,5 +10,7 @@ const currencies = computed(() => data.value?.shop?.currenciesWithoutRate?.join(
 </script>
 
 <template>
-  <p v-if="currencies" role="status" class="border-l-2 border-warning pl-3 text-sm">{{ $t(message ?? 'console.missingRate', { currencies }) }}</p>
+  <p v-if="currencies" role="status" class="border-l-2 border-warning pl-3 text-sm">
+    {{ $t(message ?? 'console.missingRate', { currencies }) }}
+  </p>
 </template>

@@ -18,9 +18,15 @@ const texts = `consolePriceLists.new.${purpose ?? 'duplicate'}`
 </script>
 
 <template>
-  <PageHead :title="$t(`${texts}.title`)" :text="$t(`${texts}.text`)" :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }" />
+  <PageHead
+    :title="$t(`${texts}.title`)"
+    :text="$t(`${texts}.text`)"
+    :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }"
+  />
   <PriceListEditor v-if="purpose || original" :purpose="purpose" :original="original" />
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  <p v-else-if="lists" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PRICE_LIST_NOT_FOUND') }}</p>
+  <p v-else-if="lists" class="border-t border-default py-10 text-muted">
+    {{ $t('console.errors.PRICE_LIST_NOT_FOUND') }}
+  </p>
   <LoadingLines v-else :count="8" />
 </template>

@@ -29,17 +29,28 @@ const { form, isDirty, save, pending, errors, fault } = usePriceListEditor(props
 const fields = useTemplateRef('fields')
 useLeaveWarning(() => isDirty.value)
 
-const state = computed(() => stateOf({ ...form.value, ...Object.fromEntries(form.value.prices.map(({ productId, amount }) => [`price-${productId}`, amount])) }))
+const state = computed(() =>
+  stateOf({
+    ...form.value,
+    ...Object.fromEntries(form.value.prices.map(({ productId, amount }) => [`price-${productId}`, amount])),
+  }),
+)
 const currencyOptions = computed(() => {
   const names = new Intl.DisplayNames(locale.value, { type: 'currency' })
   const codes = [...new Set([...currencies.value, form.value.currencyCode])].sort()
-  return codes.map((value) => ({ value, text: value ? `${value} · ${names.of(value)}` : t('consoleSettings.countries.choose') }))
+  return codes.map((value) => ({
+    value,
+    text: value ? `${value} · ${names.of(value)}` : t('consoleSettings.countries.choose'),
+  }))
 })
 
 function rules() {
   // A date without its time has an empty value, which would start a sale now or never end it.
   const incomplete = [...(fields.value?.querySelectorAll('input') ?? [])].filter(({ validity }) => validity.badInput)
-  return translate([...incomplete.map(({ name }) => ({ name, problem: 'time' })), ...problemsOf(form.value, props.purpose)])
+  return translate([
+    ...incomplete.map(({ name }) => ({ name, problem: 'time' })),
+    ...problemsOf(form.value, props.purpose),
+  ])
 }
 
 async function submit() {
@@ -51,13 +62,34 @@ async function submit() {
 </script>
 
 <template>
-  <FieldForm :state="state" domain="console" :errors="errors.atFields" :rules="rules" class="**:scroll-mb-20" @submit="submit">
+  <FieldForm
+    :state="state"
+    domain="console"
+    :errors="errors.atFields"
+    :rules="rules"
+    class="**:scroll-mb-20"
+    @submit="submit"
+  >
     <div ref="fields" class="max-w-2xl space-y-6">
       <div class="grid items-start gap-4 sm:grid-cols-2">
-        <TextField v-model="form.name" name="name" :label="$t('consolePriceLists.fields.name')" :help="$t('consolePriceLists.help.name')" autocomplete="off" />
-        <UFormField name="currencyCode" :help="isReduction(form) && form.allCurrencies ? undefined : $t('consolePriceLists.help.currencyCode')">
+        <TextField
+          v-model="form.name"
+          name="name"
+          :label="$t('consolePriceLists.fields.name')"
+          :help="$t('consolePriceLists.help.name')"
+          autocomplete="off"
+        />
+        <UFormField
+          name="currencyCode"
+          :help="isReduction(form) && form.allCurrencies ? undefined : $t('consolePriceLists.help.currencyCode')"
+        >
           <fieldset :disabled="Boolean(list)" class="min-w-0 disabled:opacity-75">
-            <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" large />
+            <SelectField
+              v-model="form.currencyCode"
+              :label="$t('consoleProducts.currency')"
+              :options="currencyOptions"
+              large
+            />
           </fieldset>
         </UFormField>
       </div>
@@ -71,7 +103,9 @@ async function submit() {
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <div class="flex gap-3">
         <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
-        <UButton :to="{ name: 'console-price-lists' }" color="neutral" variant="ghost">{{ $t('console.cancel') }}</UButton>
+        <UButton :to="{ name: 'console-price-lists' }" color="neutral" variant="ghost">
+          {{ $t('console.cancel') }}
+        </UButton>
       </div>
     </div>
   </FieldForm>

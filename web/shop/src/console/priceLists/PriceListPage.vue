@@ -56,19 +56,41 @@ async function remove() {
 </script>
 
 <template>
-  <PageHead :title="list?.name ?? $t('consolePriceLists.list')" :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }">
+  <PageHead
+    :title="list?.name ?? $t('consolePriceLists.list')"
+    :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }"
+  >
     <template #beside><DiscountStatus v-if="list" :status="list.status" /></template>
-    <UButton v-if="list" color="neutral" variant="ghost" icon="i-lucide-download" :loading="isExporting" @click="download(list)">{{ $t('consolePriceLists.export') }}</UButton>
+    <UButton
+      v-if="list"
+      color="neutral"
+      variant="ghost"
+      icon="i-lucide-download"
+      :loading="isExporting"
+      @click="download(list)"
+    >
+      {{ $t('consolePriceLists.export') }}
+    </UButton>
     <template v-if="list && can('CATALOGUE_WRITE')">
-      <UButton color="neutral" variant="ghost" icon="i-lucide-upload" @click="dialog = 'import'">{{ $t('consolePriceLists.import.title') }}</UButton>
-      <UButton :to="{ name: 'console-price-list-new', query: { from: id } }" color="neutral" variant="outline">{{ $t('consolePriceLists.duplicate') }}</UButton>
-      <UButton color="neutral" variant="outline" @click="dialog = 'delete'">{{ $t('consolePriceLists.delete.action') }}</UButton>
+      <UButton color="neutral" variant="ghost" icon="i-lucide-upload" @click="dialog = 'import'">
+        {{ $t('consolePriceLists.import.title') }}
+      </UButton>
+      <UButton :to="{ name: 'console-price-list-new', query: { from: id } }" color="neutral" variant="outline">
+        {{ $t('consolePriceLists.duplicate') }}
+      </UButton>
+      <UButton color="neutral" variant="outline" @click="dialog = 'delete'">
+        {{ $t('consolePriceLists.delete.action') }}
+      </UButton>
     </template>
   </PageHead>
   <div role="status">
     <div v-if="imported" class="mb-6 max-w-2xl border-l-2 border-primary py-1 pl-4 text-sm">
       <p>{{ imported.text }}</p>
-      <MessageList v-if="imported.warnings.length > 0" :messages="imported.warnings" :label="$t('consolePriceLists.import.warnings')" />
+      <MessageList
+        v-if="imported.warnings.length > 0"
+        :messages="imported.warnings"
+        :label="$t('consolePriceLists.import.warnings')"
+      />
     </div>
   </div>
   <div v-if="lists && list" :key="list.id" class="space-y-6">
@@ -77,7 +99,9 @@ async function remove() {
     <ReadOnlyUnless permission="CATALOGUE_WRITE"><PriceListEditor v-if="!isDeleted" :list="list" /></ReadOnlyUnless>
   </div>
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  <p v-else-if="lists" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PRICE_LIST_NOT_FOUND') }}</p>
+  <p v-else-if="lists" class="border-t border-default py-10 text-muted">
+    {{ $t('console.errors.PRICE_LIST_NOT_FOUND') }}
+  </p>
   <LoadingLines v-else :count="8" />
   <ImportPricesDialog v-if="dialog === 'import'" :list-id="id" @done="finishImport" @close="finishImport()" />
   <ActionDialog

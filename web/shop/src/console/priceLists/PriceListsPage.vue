@@ -38,7 +38,8 @@ const columns = computed(() => [
 const pricesOf = ({ percentOff, categoryIds, exchangeRate, currencyCode, priceCount }: PriceList) => [
   percentOff && t('consolePriceLists.summary.percentOff', { percent: percent(percentOff) }, categoryIds.length),
   exchangeRate && `1 ${shop.value.currency} = ${typedIn(locale.value, exchangeRate)} ${currencyCode}`,
-  (priceCount > 0 || !(percentOff ?? exchangeRate)) && t('consolePriceLists.summary.fixed', { count: number(priceCount) }, priceCount),
+  (priceCount > 0 || !(percentOff ?? exchangeRate)) &&
+    t('consolePriceLists.summary.fixed', { count: number(priceCount) }, priceCount),
 ]
 
 const conditionsOf = ({ startsAt, endsAt, countryCodes, customerGroupId, minQuantity }: PriceList) => [
@@ -56,7 +57,10 @@ const joined = (parts: unknown[]) => parts.filter(Boolean).join(' · ')
   <PageHead :title="$t('consolePriceLists.title')" :text="$t('consolePriceLists.lead')" />
   <ul v-if="can('CATALOGUE_WRITE')" class="mb-8 grid gap-3 md:grid-cols-3">
     <li v-for="purpose in PURPOSES" :key="purpose" class="relative rounded-lg border border-default p-4 hover:bg-muted">
-      <RouterLink :to="{ name: 'console-price-list-new', query: { for: purpose } }" class="flex items-center gap-2 font-semibold text-highlighted after:absolute after:inset-0">
+      <RouterLink
+        :to="{ name: 'console-price-list-new', query: { for: purpose } }"
+        class="flex items-center gap-2 font-semibold text-highlighted after:absolute after:inset-0"
+      >
         <UIcon :name="ICONS[purpose]" class="size-5 shrink-0 text-primary" />
         {{ $t(`consolePriceLists.new.${purpose}.title`) }}
       </RouterLink>
@@ -74,7 +78,10 @@ const joined = (parts: unknown[]) => parts.filter(Boolean).join(' · ')
     :empty="{ title: $t('consolePriceLists.empty.title'), text: $t('consolePriceLists.empty.text') }"
   >
     <template #name="{ row }">
-      <RouterLink :to="{ name: 'console-price-list', params: { id: row.id } }" class="font-medium wrap-anywhere text-highlighted after:absolute after:inset-0 hover:underline">
+      <RouterLink
+        :to="{ name: 'console-price-list', params: { id: row.id } }"
+        class="font-medium wrap-anywhere text-highlighted after:absolute after:inset-0 hover:underline"
+      >
         {{ row.name }}
       </RouterLink>
       <p class="text-muted">{{ joined(pricesOf(row)) }}</p>

@@ -18,15 +18,24 @@ const { shop } = useShop()
 
 const rules = computed(() => {
   const converts = form.value.rule === 'rate' || form.value.currencyCode !== shop.value.currency
-  return [...(converts ? ['rate'] : []), 'percent', 'fixed'].map((value) => ({ value, label: t(`consolePriceLists.rules.${value}`) }))
+  return [...(converts ? ['rate'] : []), 'percent', 'fixed'].map((value) => ({
+    value,
+    label: t(`consolePriceLists.rules.${value}`),
+  }))
 })
 const scopes = computed(() => ['all', 'some'].map((value) => ({ value, text: t(`consolePriceLists.scopes.${value}`) })))
 
 const roundings = computed(() => {
-  const common = digitsOfCurrency(form.value.currencyCode) === 0 ? ['10/', '100/'] : ['0.05/', '0.1/', '1/', '/0.9', '/0.95', '/0.99']
+  const common =
+    digitsOfCurrency(form.value.currencyCode) === 0
+      ? ['10/', '100/']
+      : ['0.05/', '0.1/', '1/', '/0.9', '/0.95', '/0.99']
   return [...new Set(['/', ...common, form.value.rounding])].map((value) => {
     const [multiple, ending] = value.split('/').map((decimal) => typedIn(locale.value, decimal.replace(/\.\d$/, '$&0')))
-    const parts = [multiple && t('consolePriceLists.rounding.multiple', { multiple }), ending && t('consolePriceLists.rounding.ending', { ending: ending.replace(/^0\b/, '') })]
+    const parts = [
+      multiple && t('consolePriceLists.rounding.multiple', { multiple }),
+      ending && t('consolePriceLists.rounding.ending', { ending: ending.replace(/^0\b/, '') }),
+    ]
     return { value, text: parts.filter(Boolean).join(' · ') || t('console.none') }
   })
 })
@@ -36,7 +45,14 @@ const roundings = computed(() => {
   <FormSection :title="$t('consolePriceLists.prices')">
     <URadioGroup v-model="form.rule" :legend="$t('consolePriceLists.fields.rule')" :items="rules" />
     <div v-if="form.rule !== 'fixed'" class="grid items-start gap-4 sm:grid-cols-2">
-      <TextField v-if="form.rule === 'percent'" v-model="form.percentOff" name="percentOff" :label="$t('consoleDiscounts.fields.percent')" inputmode="decimal" autocomplete="off" />
+      <TextField
+        v-if="form.rule === 'percent'"
+        v-model="form.percentOff"
+        name="percentOff"
+        :label="$t('consoleDiscounts.fields.percent')"
+        inputmode="decimal"
+        autocomplete="off"
+      />
       <TextField
         v-else
         v-model="form.exchangeRate"
@@ -46,12 +62,24 @@ const roundings = computed(() => {
         inputmode="decimal"
         autocomplete="off"
       />
-      <SelectField v-model="form.rounding" :label="$t('consolePriceLists.fields.rounding')" :options="roundings" large />
+      <SelectField
+        v-model="form.rounding"
+        :label="$t('consolePriceLists.fields.rounding')"
+        :options="roundings"
+        large
+      />
     </div>
-    <p v-if="form.rule !== 'fixed' && form.rounding !== '/'" class="text-sm text-muted">{{ $t('consolePriceLists.help.rounding') }}</p>
+    <p v-if="form.rule !== 'fixed' && form.rounding !== '/'" class="text-sm text-muted">
+      {{ $t('consolePriceLists.help.rounding') }}
+    </p>
     <UFormField v-if="form.rule === 'percent'" name="categoryIds">
       <SelectField v-model="form.scope" :label="$t('consoleDiscounts.fields.scope')" :options="scopes" large />
-      <CategoryPicker v-if="form.scope === 'some'" v-model="form.categoryIds" :label="$t('consoleDiscounts.fields.categoryIds')" class="mt-4" />
+      <CategoryPicker
+        v-if="form.scope === 'some'"
+        v-model="form.categoryIds"
+        :label="$t('consoleDiscounts.fields.categoryIds')"
+        class="mt-4"
+      />
     </UFormField>
     <UCheckbox
       v-if="isReduction(form) && (form.rule === 'percent' || form.currencyCode === shop.currency || form.allCurrencies)"

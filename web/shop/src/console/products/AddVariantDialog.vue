@@ -43,9 +43,21 @@ async function add() {
 </script>
 
 <template>
-  <UModal open :title="$t('consoleProducts.variants.add')" :description="product.group.name" :ui="{ content: 'max-w-2xl', wrapper: 'pr-8' }" @update:open="emit('close')">
+  <UModal
+    open
+    :title="$t('consoleProducts.variants.add')"
+    :description="product.group.name"
+    :ui="{ content: 'max-w-2xl', wrapper: 'pr-8' }"
+    @update:open="emit('close')"
+  >
     <template #body>
-      <FieldForm :state="stateOf(form)" domain="console" :errors="errors.atFields" :rules="() => translate(problemsOf(form))" @submit="add">
+      <FieldForm
+        :state="stateOf(form)"
+        domain="console"
+        :errors="errors.atFields"
+        :rules="() => translate(problemsOf(form))"
+        @submit="add"
+      >
         <OptionValueFields v-model="form.options" :group="product.group" />
         <StatusSelect v-model="form.status" />
         <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />

@@ -34,11 +34,15 @@ const columns = computed(() => [
   { id: 'name', header: t('consoleProducts.categories.name'), class: 'w-full sm:w-1/3' },
   { id: 'description', header: t('consoleProducts.fields.description'), class: 'w-1/2 max-sm:hidden' },
   { id: 'count', header: t('console.products'), numeric: true },
-  ...(can('CATALOGUE_WRITE') ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0' }] : []),
+  ...(can('CATALOGUE_WRITE')
+    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0' }]
+    : []),
 ])
 
 const collapsed = ref(new Set<string>())
-const rows = computed(() => categories.value.filter(({ ancestorIds }) => !ancestorIds.some((id) => collapsed.value.has(id))))
+const rows = computed(() =>
+  categories.value.filter(({ ancestorIds }) => !ancestorIds.some((id) => collapsed.value.has(id))),
+)
 const toggle = (id: string) => collapsed.value.delete(id) || collapsed.value.add(id)
 const isNested = computed(() => categories.value.some(({ hasChildren }) => hasChildren))
 
@@ -52,16 +56,25 @@ function finish() {
 
 const form = ref({ name: '', description: '', parentId: '' })
 const uForm = useTemplateRef('uForm')
-const otherErrors = computed(() => userErrors.value.filter(({ field }) => !['name', 'description'].includes(field?.[0] ?? '')))
+const otherErrors = computed(() =>
+  userErrors.value.filter(({ field }) => !['name', 'description'].includes(field?.[0] ?? '')),
+)
 
 const validate = (state: { name?: string }) =>
   state.name?.trim() ? [] : [{ name: 'name', message: t('consoleProducts.problems.nameRequired') }]
 
 async function create() {
   const name = form.value.name.trim()
-  const done = await run({ name, description: form.value.description.trim() || null, parentId: form.value.parentId || null })
+  const done = await run({
+    name,
+    description: form.value.description.trim() || null,
+    parentId: form.value.parentId || null,
+  })
   if (!done) return uForm.value?.setErrors(fieldErrors(userErrors.value, textOf))
-  toast.add({ title: () => h(NamedText, { message: 'consoleProducts.categories.created', name }), icon: 'i-lucide-check' })
+  toast.add({
+    title: () => h(NamedText, { message: 'consoleProducts.categories.created', name }),
+    icon: 'i-lucide-check',
+  })
   // The parent stays, for the next subcategory.
   form.value = { ...form.value, name: '', description: '' }
   await retry()
@@ -109,7 +122,9 @@ async function create() {
         <template #description="{ row }">
           <span :lang="catalogLanguage" class="line-clamp-2 whitespace-normal text-toned">{{ row.description }}</span>
         </template>
-        <template #count="{ row }">{{ counts.countOf(row.id) ?? '–' }}{{ counts.countOf(row.id) && !counts.areExact.value ? '+' : '' }}</template>
+        <template #count="{ row }">
+          {{ counts.countOf(row.id) ?? '–' }}{{ counts.countOf(row.id) && !counts.areExact.value ? '+' : '' }}
+        </template>
         <template #actions="{ row }">
           <div class="relative z-10 flex">
             <UButton
@@ -144,5 +159,11 @@ async function create() {
       </UForm>
     </section>
   </div>
-  <DeleteCategoryDialog v-if="deleting" :category="deleting" :count="counts.countOf(deleting.id) ?? 0" @done="finish" @close="deleting = null" />
+  <DeleteCategoryDialog
+    v-if="deleting"
+    :category="deleting"
+    :count="counts.countOf(deleting.id) ?? 0"
+    @done="finish"
+    @close="deleting = null"
+  />
 </template>

@@ -11,7 +11,9 @@ const catalogLanguage = useCatalogLanguage()
 
 const isOpen = ref(false)
 const search = ref('')
-const matches = computed(() => categories.value.filter(({ path }) => path.toLowerCase().includes(search.value.trim().toLowerCase())))
+const matches = computed(() =>
+  categories.value.filter(({ path }) => path.toLowerCase().includes(search.value.trim().toLowerCase())),
+)
 </script>
 
 <template>
@@ -50,11 +52,17 @@ const matches = computed(() => categories.value.filter(({ path }) => path.toLowe
         @keydown.enter.prevent
       />
       <div class="max-h-56 overflow-y-auto py-1">
-        <label v-for="category in matches" :key="category.id" class="flex cursor-pointer items-center gap-2 px-2.5 py-1.5 hover:bg-muted">
+        <label
+          v-for="category in matches"
+          :key="category.id"
+          class="flex cursor-pointer items-center gap-2 px-2.5 py-1.5 hover:bg-muted"
+        >
           <input v-model="chosen" type="checkbox" :value="category.id" class="size-4 shrink-0 accent-primary" />
           <span :lang="catalogLanguage" class="[overflow-wrap:anywhere]">{{ category.path }}</span>
         </label>
-        <p v-if="matches.length === 0" class="px-2.5 py-1.5 text-muted">{{ $t('consoleProducts.categories.noMatch') }}</p>
+        <p v-if="matches.length === 0" class="px-2.5 py-1.5 text-muted">
+          {{ $t('consoleProducts.categories.noMatch') }}
+        </p>
       </div>
     </div>
   </fieldset>

@@ -29,12 +29,15 @@ function shown(form: ProductForm, field: Field): string {
   const texts: Record<Field, string> = {
     ...form,
     status: t(`consoleProducts.statuses.${form.status}`),
-    description: form.description.format === 'html' ? form.description.text.replace(/<[^>]*>/g, ' ') : form.description.text,
+    description:
+      form.description.format === 'html' ? form.description.text.replace(/<[^>]*>/g, ' ') : form.description.text,
     images: t('consoleProducts.images.count', form.images.length),
     imageUrl: t('consoleProducts.images.count', form.imageUrl ? 1 : 0),
     imageAlts: form.imageAlts.map(({ alt }) => alt).join(', '),
     unlisted: form.unlisted ? t('consoleProducts.statuses.unlisted') : '',
-    quantityRule: Object.values(form.quantityRule).map((limit) => limit || '–').join(' / '),
+    quantityRule: Object.values(form.quantityRule)
+      .map((limit) => limit || '–')
+      .join(' / '),
     related: form.related.map(({ name }) => name).join(', '),
     swatches: form.swatches.map(({ value, color }) => `${value} ${color}`).join(', '),
     tags: form.tags.join(', '),
@@ -58,7 +61,8 @@ const take = (next: 'theirs' | 'both') => {
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
   <div v-else ref="notice" role="alert" class="rounded-md border border-warning p-5">
     <p class="flex items-center gap-2 font-semibold text-highlighted">
-      <UIcon name="i-lucide-git-merge" class="size-5 shrink-0 text-warning" /> {{ $t('consoleProducts.conflict.title') }}
+      <UIcon name="i-lucide-git-merge" class="size-5 shrink-0 text-warning" />
+      {{ $t('consoleProducts.conflict.title') }}
     </p>
     <template v-if="conflict && theirs">
       <p class="mt-1.5 text-sm text-toned">
@@ -68,7 +72,8 @@ const take = (next: 'theirs' | 'both') => {
         <template v-for="field in conflict.theirs" :key="field">
           <dt class="text-muted">{{ $t(`consoleProducts.fields.${field}`) }}</dt>
           <dd class="[overflow-wrap:anywhere]">
-            <s class="text-muted">{{ shown(original, field) }}</s> {{ shown(theirs, field) }}
+            <s class="text-muted">{{ shown(original, field) }}</s>
+            {{ shown(theirs, field) }}
             <span v-if="conflict.both.includes(field)" class="ml-2 font-medium text-warning">
               {{ $t('consoleProducts.conflict.yours', { value: shown(form, field) }) }}
             </span>

@@ -30,7 +30,9 @@ const reload = () => executeQuery({ requestPolicy: 'network-only' })
 
 /** The value that all variants have; undefined if they differ. */
 function saved(key: string) {
-  const values = data.value?.productGroup?.variants.map(({ metadata }) => metadata.find((entry) => entry.key === key)?.value ?? '')
+  const values = data.value?.productGroup?.variants.map(
+    ({ metadata }) => metadata.find((entry) => entry.key === key)?.value ?? '',
+  )
   return new Set(values).size === 1 ? values?.[0] : undefined
 }
 const edits = reactive(new Map<string, string>())
@@ -38,7 +40,8 @@ const changes = computed(() => [...edits].filter(([key, value]) => value !== sav
 
 async function save() {
   const sent = changes.value
-  if (!(await run({ id: props.groupId, metadata: sent.map(([key, value]) => ({ key, value: value.trim() || null })) }))) return
+  if (!(await run({ id: props.groupId, metadata: sent.map(([key, value]) => ({ key, value: value.trim() || null })) })))
+    return
   await reload()
   for (const [key, value] of sent) if (edits.get(key) === value) edits.delete(key)
   toast.add({ title: t('consoleProducts.saved'), icon: 'i-lucide-check' })
@@ -61,7 +64,9 @@ onBeforeRouteLeave(() => changes.value.length === 0 || window.confirm(t('console
           @update:model-value="edits.set(field.key, $event)"
         />
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-        <UButton v-if="changes.length > 0" type="submit" :loading="pending">{{ $t('consoleProducts.customFields.save') }}</UButton>
+        <UButton v-if="changes.length > 0" type="submit" :loading="pending">
+          {{ $t('consoleProducts.customFields.save') }}
+        </UButton>
       </form>
     </ReadOnlyUnless>
     <FaultNotice v-else-if="error" :fault="error" @retry="reload" />

@@ -25,7 +25,11 @@ async function remove() {
   <ActionDialog
     open
     :title="$t('consoleProducts.delete.title', { name: category.name })"
-    :text="category.hasChildren ? $t('consoleProducts.categories.hasChildren') : $t('consoleProducts.categories.inUse', count)"
+    :text="
+      category.hasChildren
+        ? $t('consoleProducts.categories.hasChildren')
+        : $t('consoleProducts.categories.inUse', count)
+    "
     :confirm="$t('consoleProducts.delete.action')"
     :disabled="count > 0 || category.hasChildren"
     destructive

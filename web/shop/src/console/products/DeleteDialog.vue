@@ -10,7 +10,8 @@ import { DeleteProductGroupMutation, DeleteProductMutation } from './documents'
 const props = defineProps<{ kind: 'group' | 'variant'; id: string; name: string; text: string }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const toast = useToast()
-const { run, pending, userErrors, fault } = props.kind === 'group' ? useAction(DeleteProductGroupMutation) : useAction(DeleteProductMutation)
+const { run, pending, userErrors, fault } =
+  props.kind === 'group' ? useAction(DeleteProductGroupMutation) : useAction(DeleteProductMutation)
 
 async function remove() {
   const { id, name } = props

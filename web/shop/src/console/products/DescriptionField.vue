@@ -16,11 +16,15 @@ const text = computed({
 })
 /** The plain text as escaped paragraphs. */
 const converted = ref('')
-const sanitised = computed(() => [converted.value, props.saved?.format === 'html' ? props.saved.text : ''].find((html) => html === text.value))
+const sanitised = computed(() =>
+  [converted.value, props.saved?.format === 'html' ? props.saved.text : ''].find((html) => html === text.value),
+)
 
 async function addFormatting() {
   const lines = text.value.split(/\n+/).filter((line) => line.trim())
-  converted.value = lines.map((textContent) => Object.assign(document.createElement('p'), { textContent }).outerHTML).join('')
+  converted.value = lines
+    .map((textContent) => Object.assign(document.createElement('p'), { textContent }).outerHTML)
+    .join('')
   description.value = { format: 'html', text: converted.value }
   await nextTick()
   const content = editor.value?.element()
@@ -39,11 +43,27 @@ function removeFormatting() {
       <UButton v-if="description.format === 'plain'" variant="link" size="sm" class="p-0" @click="addFormatting">
         {{ $t('consoleProducts.editor.addFormatting') }}
       </UButton>
-      <UButton v-else-if="!editor?.showsSource && !alwaysFormatted" variant="link" size="sm" class="p-0" @click="removeFormatting">
+      <UButton
+        v-else-if="!editor?.showsSource && !alwaysFormatted"
+        variant="link"
+        size="sm"
+        class="p-0"
+        @click="removeFormatting"
+      >
         {{ $t('consoleProducts.editor.removeFormatting') }}
       </UButton>
     </template>
-    <RichEditor ref="editor" v-model="text" :format="description.format" :sanitised="sanitised" :label="label ?? $t('consoleProducts.fields.description')" :readonly="!can('CATALOGUE_WRITE')" @add-formatting="addFormatting" />
-    <p v-if="description.format === 'html' && editor?.isShown === false && !label" class="mt-2 text-sm text-muted">{{ $t('consoleProducts.editor.saveToPreview') }}</p>
+    <RichEditor
+      ref="editor"
+      v-model="text"
+      :format="description.format"
+      :sanitised="sanitised"
+      :label="label ?? $t('consoleProducts.fields.description')"
+      :readonly="!can('CATALOGUE_WRITE')"
+      @add-formatting="addFormatting"
+    />
+    <p v-if="description.format === 'html' && editor?.isShown === false && !label" class="mt-2 text-sm text-muted">
+      {{ $t('consoleProducts.editor.saveToPreview') }}
+    </p>
   </UFormField>
 </template>

@@ -16,7 +16,9 @@ const { t } = useI18n()
 const router = useRouter()
 const toast = useToast()
 const { run, pending, userErrors, fault } = useAction(DuplicateProductGroupMutation)
-const title = ref([...t('consoleProducts.duplicate.name', { name: props.group.name })].slice(0, MAX_NAME_LENGTH).join(''))
+const title = ref(
+  [...t('consoleProducts.duplicate.name', { name: props.group.name })].slice(0, MAX_NAME_LENGTH).join(''),
+)
 
 async function duplicate() {
   const name = title.value.trim()

@@ -47,7 +47,14 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
 </script>
 
 <template>
-  <FieldForm :state="stateOf(form)" domain="console" :errors="errors.atFields" :rules="() => translate(problemsOf(form, original))" class="min-w-0 **:scroll-mb-20" @submit="submit">
+  <FieldForm
+    :state="stateOf(form)"
+    domain="console"
+    :errors="errors.atFields"
+    :rules="() => translate(problemsOf(form, original))"
+    class="min-w-0 **:scroll-mb-20"
+    @submit="submit"
+  >
     <ReadOnlyUnless permission="CATALOGUE_WRITE">
       <div v-if="scope === 'variant'" class="space-y-5">
         <OptionValueFields v-model="form.options" :group="product.group" />
@@ -64,8 +71,19 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
     <fieldset v-if="scope !== 'variant'" :disabled="!can('CATALOGUE_WRITE')" class="min-w-0 xl:mr-92">
       <SearchListing v-model:form="form" :description="product.description" />
     </fieldset>
-    <ConflictNotice v-if="isConflict" :id="product.id" :scope="scope" :form="form" :original="original" @adopt="adopt" />
-    <div v-if="can('CATALOGUE_WRITE')" class="space-y-3 border-t border-default bg-default py-3" :class="changeCount > 0 && ['sticky z-10', scope === 'variant' ? '-bottom-4 sm:-bottom-6' : 'bottom-0']">
+    <ConflictNotice
+      v-if="isConflict"
+      :id="product.id"
+      :scope="scope"
+      :form="form"
+      :original="original"
+      @adopt="adopt"
+    />
+    <div
+      v-if="can('CATALOGUE_WRITE')"
+      class="space-y-3 border-t border-default bg-default py-3"
+      :class="changeCount > 0 && ['sticky z-10', scope === 'variant' ? '-bottom-4 sm:-bottom-6' : 'bottom-0']"
+    >
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <SaveBar :change-count="changeCount" :pending="pending" @discard="discard" />
     </div>

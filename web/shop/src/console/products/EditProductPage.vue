@@ -46,18 +46,38 @@ const isDirty = ref(false)
     :lang="product ? catalogLanguage : undefined"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   >
-    <template #beside><StatusTag v-if="product" :status="statusOf(product.group)" :unlisted="product.unlisted" class="text-sm" /></template>
+    <template #beside>
+      <StatusTag v-if="product" :status="statusOf(product.group)" :unlisted="product.unlisted" class="text-sm" />
+    </template>
     <template v-if="product" #default>
       <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
       </UButton>
-      <UButton v-if="shop.languages.length > 1" :to="{ name: 'console-translations', query: { q: product.group.id } }" color="neutral" variant="ghost">
+      <UButton
+        v-if="shop.languages.length > 1"
+        :to="{ name: 'console-translations', query: { q: product.group.id } }"
+        color="neutral"
+        variant="ghost"
+      >
         {{ $t('consoleProducts.translate') }}
       </UButton>
-      <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" icon="i-lucide-copy" :disabled="isDirty" @click="isDuplicating = true">
+      <UButton
+        v-if="can('CATALOGUE_WRITE')"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-copy"
+        :disabled="isDirty"
+        @click="isDuplicating = true"
+      >
         {{ $t('consoleProducts.duplicate.action') }}
       </UButton>
-      <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" icon="i-lucide-trash-2" @click="isDeleting = true">
+      <UButton
+        v-if="can('CATALOGUE_WRITE')"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-trash-2"
+        @click="isDeleting = true"
+      >
         {{ $t('consoleProducts.delete.action') }}
       </UButton>
     </template>
@@ -77,16 +97,33 @@ const isDirty = ref(false)
         @changed="retry"
         @replace="router.replace({ name: 'console-product', params: { id: $event } })"
       />
-      <FilesSection v-if="scope === 'simple'" :id="product.id" :requires-shipping="product.requiresShipping" class="border-t border-default pt-5" @changed="retry" />
+      <FilesSection
+        v-if="scope === 'simple'"
+        :id="product.id"
+        :requires-shipping="product.requiresShipping"
+        class="border-t border-default pt-5"
+        @changed="retry"
+      />
       <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
     </EditProductForm>
     <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
-      <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="product.id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
+      <StockPanel
+        v-if="product.stockPolicy !== 'UNTRACKED'"
+        :id="product.id"
+        :quantity="product.stockQuantity"
+        :backordered="product.backorderedQuantity"
+      />
       <PriceHistory :product="product" />
     </div>
     <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
     <SafetySection :group="product.group" />
-    <MetadataSection v-if="scope === 'simple'" :id="product.id" owner="product" class="border-t border-default pt-5" @saved="retry" />
+    <MetadataSection
+      v-if="scope === 'simple'"
+      :id="product.id"
+      owner="product"
+      class="border-t border-default pt-5"
+      @saved="retry"
+    />
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />
     <DeleteDialog
       v-if="isDeleting"

@@ -23,13 +23,34 @@ function close() {
 </script>
 
 <template>
-  <UModal open :title="title" :description="description" :ui="{ content: 'max-w-5xl', wrapper: 'pr-8' }" @update:open="close">
+  <UModal
+    open
+    :title="title"
+    :description="description"
+    :ui="{ content: 'max-w-5xl', wrapper: 'pr-8' }"
+    @update:open="close"
+  >
     <template #body>
       <div v-if="product" class="grid gap-x-10 gap-y-8 lg:grid-cols-[minmax(0,1fr)_22rem]">
-        <EditProductForm :product="product" scope="variant" @dirty="isDirty = $event" @saved="isUploading || emit('done')" />
+        <EditProductForm
+          :product="product"
+          scope="variant"
+          @dirty="isDirty = $event"
+          @saved="isUploading || emit('done')"
+        />
         <div class="min-w-0 space-y-8">
-          <StockPanel v-if="product.stockPolicy !== 'UNTRACKED'" :id="id" :quantity="product.stockQuantity" :backordered="product.backorderedQuantity" />
-          <FilesSection :id="id" :requires-shipping="product.requiresShipping" @changed="retry" @uploading="isUploading = $event" />
+          <StockPanel
+            v-if="product.stockPolicy !== 'UNTRACKED'"
+            :id="id"
+            :quantity="product.stockQuantity"
+            :backordered="product.backorderedQuantity"
+          />
+          <FilesSection
+            :id="id"
+            :requires-shipping="product.requiresShipping"
+            @changed="retry"
+            @uploading="isUploading = $event"
+          />
           <PriceHistory :product="product" />
           <MetadataSection :id="id" owner="product" @saved="retry" />
         </div>

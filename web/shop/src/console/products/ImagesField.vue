@@ -85,7 +85,14 @@ function drop(event: DragEvent) {
       <li v-for="index in uploading" :key="`upload-${index}`"><USkeleton class="aspect-square w-full" /></li>
       <li><ImageUpload multiple @choose="add" /></li>
     </ul>
-    <UButton v-if="shown.length < images.length" class="mt-2" color="neutral" variant="ghost" size="sm" @click="showsAll = true">
+    <UButton
+      v-if="shown.length < images.length"
+      class="mt-2"
+      color="neutral"
+      variant="ghost"
+      size="sm"
+      @click="showsAll = true"
+    >
       {{ $t('consoleProducts.images.showAll', { n: images.length }) }}
     </UButton>
     <p class="sr-only" role="status">{{ uploading > 0 ? $t('consoleProducts.images.uploading') : '' }}</p>

@@ -13,15 +13,45 @@ const VALUE_SEPARATOR = /[\n\t]/
   <div v-for="(option, index) in options" :key="index" class="flex items-start gap-1">
     <div class="grid min-w-0 flex-1 gap-x-4 gap-y-2 sm:grid-cols-[12rem_minmax(0,1fr)]">
       <UFormField :name="`optionName${index}`" :label="$t('consoleProducts.options.name', { n: index + 1 })">
-        <UInput v-model="option.name" maxlength="255" class="w-full" autocomplete="off" :placeholder="$t('consoleProducts.options.nameHint')" />
+        <UInput
+          v-model="option.name"
+          maxlength="255"
+          class="w-full"
+          autocomplete="off"
+          :placeholder="$t('consoleProducts.options.nameHint')"
+        />
       </UFormField>
-      <UFormField :name="`optionValues${index}`" :label="$t('consoleProducts.options.values', { n: index + 1 })" :help="$t('consoleProducts.options.valuesHelp')">
-        <UInputTags v-model="option.values" :delimiter="VALUE_SEPARATOR" :max-length="255" add-on-blur class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+      <UFormField
+        :name="`optionValues${index}`"
+        :label="$t('consoleProducts.options.values', { n: index + 1 })"
+        :help="$t('consoleProducts.options.valuesHelp')"
+      >
+        <UInputTags
+          v-model="option.values"
+          :delimiter="VALUE_SEPARATOR"
+          :max-length="255"
+          add-on-blur
+          class="w-full"
+          :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }"
+        />
       </UFormField>
     </div>
-    <UButton class="mt-6" color="neutral" variant="ghost" icon="i-lucide-trash-2" :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })" @click="options.splice(index, 1)" />
+    <UButton
+      class="mt-6"
+      color="neutral"
+      variant="ghost"
+      icon="i-lucide-trash-2"
+      :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })"
+      @click="options.splice(index, 1)"
+    />
   </div>
-  <UButton v-if="options.length < MAX_OPTIONS" color="neutral" variant="outline" icon="i-lucide-plus" @click="options.push({ name: '', values: [] })">
+  <UButton
+    v-if="options.length < MAX_OPTIONS"
+    color="neutral"
+    variant="outline"
+    icon="i-lucide-plus"
+    @click="options.push({ name: '', values: [] })"
+  >
     {{ $t(options.length === 0 ? 'consoleProducts.options.addFirst' : 'consoleProducts.options.addAnother') }}
   </UButton>
 </template>

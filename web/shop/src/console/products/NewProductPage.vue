@@ -21,14 +21,18 @@ const router = useRouter()
 const { t } = useI18n()
 const toast = useToast()
 const translate = useProductRules()
-const { form, quantity, options, variants, included, problems, create, created, pending, errors, fault } = useNewProduct()
+const { form, quantity, options, variants, included, problems, create, created, pending, errors, fault } =
+  useNewProduct()
 
 const state = computed(() =>
   stateOf({
     ...form.value,
     variants: included.value.length,
     ...Object.fromEntries([
-      ...options.value.flatMap(({ name }, index) => [[`optionName${index}`, name], [`optionValues${index}`, options.value]]),
+      ...options.value.flatMap(({ name }, index) => [
+        [`optionName${index}`, name],
+        [`optionValues${index}`, options.value],
+      ]),
       ...variants.value.flatMap(({ key, entry, defaultSku }) => [
         [`sku-${key}`, entry.sku || defaultSku],
         [`price-${key}`, entry.price],
@@ -50,18 +54,33 @@ async function submit() {
 }
 
 onBeforeRouteLeave(
-  () => isFinished || changedFields(form.value, emptyForm(form.value.currencyCode)).length === 0 || window.confirm(t('consoleProducts.leave')),
+  () =>
+    isFinished ||
+    changedFields(form.value, emptyForm(form.value.currencyCode)).length === 0 ||
+    window.confirm(t('consoleProducts.leave')),
 )
 </script>
 
 <template>
-  <PageHead :title="$t('consoleProducts.new')" :up="{ to: { name: 'console-products' }, text: $t('console.products') }" />
-  <FieldForm :state="state" domain="console" :errors="errors.atFields" :rules="() => translate(problems())" class="**:scroll-mb-20" @submit="submit">
+  <PageHead
+    :title="$t('consoleProducts.new')"
+    :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
+  />
+  <FieldForm
+    :state="state"
+    domain="console"
+    :errors="errors.atFields"
+    :rules="() => translate(problems())"
+    class="**:scroll-mb-20"
+    @submit="submit"
+  >
     <!-- Once the first variant exists, the shared fields are saved. -->
     <fieldset :disabled="created !== null" :inert="created !== null" class="min-w-0">
       <ProductFields v-model:form="form">
         <VariantFields v-model:form="form" :for-several="options.length > 0">
-          <template #quantity><QuantityField v-if="options.length === 0 && form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
+          <template #quantity>
+            <QuantityField v-if="options.length === 0 && form.stockPolicy !== 'UNTRACKED'" v-model="quantity" />
+          </template>
         </VariantFields>
       </ProductFields>
     </fieldset>
@@ -75,7 +94,11 @@ onBeforeRouteLeave(
         <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
         <UButton :to="{ name: 'console-products' }" color="neutral" variant="ghost">{{ $t('console.cancel') }}</UButton>
         <p class="text-sm text-muted" role="status">
-          {{ createdCount > 0 ? $t('consoleProducts.variants.progress', { done: createdCount, total: included.length }) : '' }}
+          {{
+            createdCount > 0
+              ? $t('consoleProducts.variants.progress', { done: createdCount, total: included.length })
+              : ''
+          }}
         </p>
       </div>
     </div>

@@ -23,7 +23,11 @@ const id = useId()
           class="h-8 w-full rounded-md border border-accented bg-default px-2.5 text-base text-highlighted aria-invalid:border-error md:text-sm"
         />
         <datalist :id="`${id}-${index}-values`">
-          <option v-for="value in group.options.find(({ name }) => name === option.name)?.values" :key="value" :value="value" />
+          <option
+            v-for="value in group.options.find(({ name }) => name === option.name)?.values"
+            :key="value"
+            :value="value"
+          />
         </datalist>
       </div>
     </div>

@@ -28,7 +28,8 @@ const moveUp = (index: number) => options.value.splice(index - 1, 0, ...options.
 
 const wasSubmitted = ref(false)
 const problems = computed(() => translate(editedOptionProblems(options.value)))
-const errorAt = (field: string) => (wasSubmitted.value ? problems.value.find(({ name }) => name === field)?.message : undefined)
+const errorAt = (field: string) =>
+  wasSubmitted.value ? problems.value.find(({ name }) => name === field)?.message : undefined
 const areDistinct = computed(() => keepsVariantsDistinct(options.value, props.variants))
 
 async function save() {
@@ -56,10 +57,23 @@ async function save() {
   >
     <div v-for="(option, index) in options" :key="index" class="flex items-start gap-1">
       <div class="min-w-0 flex-1 space-y-2">
-        <UFormField :label="$t('consoleProducts.options.name', { n: index + 1 })" :error="errorAt(`optionName${index}`)">
-          <UInput v-model="option.name" maxlength="255" class="w-full" autocomplete="off" :placeholder="$t('consoleProducts.options.nameHint')" />
+        <UFormField
+          :label="$t('consoleProducts.options.name', { n: index + 1 })"
+          :error="errorAt(`optionName${index}`)"
+        >
+          <UInput
+            v-model="option.name"
+            maxlength="255"
+            class="w-full"
+            autocomplete="off"
+            :placeholder="$t('consoleProducts.options.nameHint')"
+          />
         </UFormField>
-        <UFormField v-if="option.previousName === null" :label="$t('consoleProducts.options.existingValue', group.variantCount)" :error="errorAt(`optionValues${index}`)">
+        <UFormField
+          v-if="option.previousName === null"
+          :label="$t('consoleProducts.options.existingValue', group.variantCount)"
+          :error="errorAt(`optionValues${index}`)"
+        >
           <UInput v-model="option.value" maxlength="255" class="w-full" autocomplete="off" />
         </UFormField>
       </div>
@@ -73,9 +87,23 @@ async function save() {
         :aria-label="$t('consoleProducts.options.moveUp', { n: index + 1 })"
         @click="moveUp(index)"
       />
-      <UButton class="mt-6" color="neutral" variant="ghost" icon="i-lucide-trash-2" :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })" @click="options.splice(index, 1)" />
+      <UButton
+        class="mt-6"
+        color="neutral"
+        variant="ghost"
+        icon="i-lucide-trash-2"
+        :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })"
+        @click="options.splice(index, 1)"
+      />
     </div>
-    <UButton v-if="options.length < MAX_OPTIONS" color="neutral" variant="outline" size="sm" icon="i-lucide-plus" @click="add">
+    <UButton
+      v-if="options.length < MAX_OPTIONS"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      icon="i-lucide-plus"
+      @click="add"
+    >
       {{ $t('consoleProducts.options.addAnother') }}
     </UButton>
     <p v-if="!areDistinct" role="alert" class="text-sm text-error">{{ $t('consoleProducts.options.duplicates') }}</p>

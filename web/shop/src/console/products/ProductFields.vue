@@ -28,16 +28,31 @@ const form = defineModel<ProductForm>('form', { required: true })
     </div>
     <div class="min-w-0 space-y-5">
       <StatusSelect v-model="form.status" :saved="saved?.status" />
-      <UCheckbox v-if="saved" v-model="form.unlisted" :label="$t('consoleProducts.fields.unlisted')" :description="$t('consoleProducts.help.unlisted')" />
+      <UCheckbox
+        v-if="saved"
+        v-model="form.unlisted"
+        :label="$t('consoleProducts.fields.unlisted')"
+        :description="$t('consoleProducts.help.unlisted')"
+      />
       <FormSection :title="$t('consoleProducts.sections.organization')">
         <UFormField name="categoryIds"><CategoryPicker v-model="form.categoryIds" /></UFormField>
         <UFormField name="brand" :label="$t('consoleProducts.fields.brand')">
           <UInput v-model="form.brand" class="w-full" autocomplete="off" />
         </UFormField>
         <UFormField name="tags" :label="$t('consoleProducts.fields.tags')" :help="$t('consoleProducts.help.tags')">
-          <UInputTags v-model="form.tags" add-on-blur add-on-paste class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+          <UInputTags
+            v-model="form.tags"
+            add-on-blur
+            add-on-paste
+            class="w-full"
+            :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }"
+          />
         </UFormField>
-        <UFormField name="slug" :label="$t('consoleProducts.fields.slug')" :help="$t(saved ? 'consoleProducts.help.slug' : 'consoleProducts.help.newSlug')">
+        <UFormField
+          name="slug"
+          :label="$t('consoleProducts.fields.slug')"
+          :help="$t(saved ? 'consoleProducts.help.slug' : 'consoleProducts.help.newSlug')"
+        >
           <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
         </UFormField>
       </FormSection>

@@ -23,14 +23,22 @@ const tabs = computed(() =>
   })),
 )
 const stockOptions = computed(() =>
-  ['', 'in', 'low', 'out'].map((value) => ({ value, text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: lowStock.value }) })),
+  ['', 'in', 'low', 'out'].map((value) => ({
+    value,
+    text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: lowStock.value }),
+  })),
 )
 </script>
 
 <template>
   <FilterTabs :tabs="tabs" :current="filters.status" :label="$t('consoleProducts.fields.status')" />
   <div class="my-4 grid grid-cols-2 gap-3 sm:flex sm:flex-wrap">
-    <SearchBox :model-value="filters.q" :label="$t('consoleProducts.search')" class="col-span-2 sm:w-80" @update:model-value="retype({ q: $event, sort: '' })" />
+    <SearchBox
+      :model-value="filters.q"
+      :label="$t('consoleProducts.search')"
+      class="col-span-2 sm:w-80"
+      @update:model-value="retype({ q: $event, sort: '' })"
+    />
     <CategorySelect
       label-hidden
       class="sm:max-w-64"
@@ -40,6 +48,12 @@ const stockOptions = computed(() =>
       :none="$t('consoleProducts.everyCategory')"
       @update:model-value="change({ category: $event })"
     />
-    <SelectField label-hidden :model-value="filters.stock" :label="$t('consoleProducts.stock.title')" :options="stockOptions" @update:model-value="change({ stock: $event })" />
+    <SelectField
+      label-hidden
+      :model-value="filters.stock"
+      :label="$t('consoleProducts.stock.title')"
+      :options="stockOptions"
+      @update:model-value="change({ stock: $event })"
+    />
   </div>
 </template>

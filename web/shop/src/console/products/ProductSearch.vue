@@ -20,10 +20,15 @@ const { can } = useSession()
 const search = ref('')
 const q = refDebounced(search, SEARCH_DELAY_MS)
 const pause = computed(() => q.value.trim().length < 2)
-const variables = computed(() => ({ first: 8, filter: { q: q.value, grouped: true, includeUnlisted: can('CATALOGUE_READ') } }))
+const variables = computed(() => ({
+  first: 8,
+  filter: { q: q.value, grouped: true, includeUnlisted: can('CATALOGUE_READ') },
+}))
 const { data, fetching } = useQuery({ query: ProductTableQuery, variables, pause })
 
-const found = computed(() => (pause.value ? [] : (data.value?.products.edges.flatMap(({ node }) => node.group ?? []) ?? [])))
+const found = computed(() =>
+  pause.value ? [] : (data.value?.products.edges.flatMap(({ node }) => node.group ?? []) ?? []),
+)
 const matches = computed(() => found.value.filter((product) => !props.chosen.some(({ id }) => id === product.id)))
 const hasNoMatch = computed(() => !pause.value && !fetching.value && matches.value.length === 0)
 </script>
@@ -62,7 +67,9 @@ const hasNoMatch = computed(() => !pause.value && !fetching.value && matches.val
       >
         {{ $t('consoleSettings.products.add', { name: product.name }) }}
       </button>
-      <p v-if="hasNoMatch" class="border-t border-default px-2.5 py-2 text-muted">{{ $t('consoleSettings.products.noMatch') }}</p>
+      <p v-if="hasNoMatch" class="border-t border-default px-2.5 py-2 text-muted">
+        {{ $t('consoleSettings.products.noMatch') }}
+      </p>
     </div>
   </fieldset>
 </template>

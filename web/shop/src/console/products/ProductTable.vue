@@ -29,13 +29,21 @@ const columns = computed(() => [
   { id: 'stock', header: t('consoleProducts.sections.inventory') },
   { id: 'category', header: t('consoleProducts.category'), class: 'max-xl:hidden' },
   { id: 'brand', header: t('consoleProducts.fields.brand'), class: 'max-xl:hidden' },
-  { id: 'price', header: t('consoleProducts.fields.price'), numeric: true, sorts: ['PRICE_ASC', 'PRICE_DESC'], descending: 'PRICE_DESC' },
+  {
+    id: 'price',
+    header: t('consoleProducts.fields.price'),
+    numeric: true,
+    sorts: ['PRICE_ASC', 'PRICE_DESC'],
+    descending: 'PRICE_DESC',
+  },
 ])
 
 const selectedCount = computed(() => props.products.filter(({ group }) => selected.value.includes(group.id)).length)
 
 function toggle(id: string) {
-  selected.value = selected.value.includes(id) ? selected.value.filter((other) => other !== id) : [...selected.value, id]
+  selected.value = selected.value.includes(id)
+    ? selected.value.filter((other) => other !== id)
+    : [...selected.value, id]
 }
 </script>
 
@@ -79,10 +87,17 @@ function toggle(id: string) {
       <p class="mt-0.5 text-xs whitespace-normal text-muted [overflow-wrap:anywhere]">
         {{ row.group.variantCount > 1 ? $t('consoleProducts.variants.count', row.group.variantCount) : row.sku }}
       </p>
-      <StatusTag v-if="row.group.draftCount > 0 || row.unlisted" :status="statusOf(row.group)" :unlisted="row.unlisted" class="text-xs md:hidden" />
+      <StatusTag
+        v-if="row.group.draftCount > 0 || row.unlisted"
+        :status="statusOf(row.group)"
+        :unlisted="row.unlisted"
+        class="text-xs md:hidden"
+      />
     </template>
     <template #status="{ row }"><StatusTag :status="statusOf(row.group)" :unlisted="row.unlisted" /></template>
-    <template #stock="{ row }"><StockFigure :quantity="row.group.stockQuantity" :in-stock="row.group.inStock" /></template>
+    <template #stock="{ row }">
+      <StockFigure :quantity="row.group.stockQuantity" :in-stock="row.group.inStock" />
+    </template>
     <template #category="{ row }">
       <span :lang="catalogLanguage" class="block max-w-36 truncate text-toned">{{ row.category?.name }}</span>
     </template>
@@ -91,7 +106,10 @@ function toggle(id: string) {
     </template>
     <template #price="{ row }">
       <MoneyText :value="row.group.minPrice" />
-      <span v-if="row.group.maxPrice.amount !== row.group.minPrice.amount" class="max-sm:block"> – <MoneyText :value="row.group.maxPrice" /></span>
+      <span v-if="row.group.maxPrice.amount !== row.group.minPrice.amount" class="max-sm:block">
+        –
+        <MoneyText :value="row.group.maxPrice" />
+      </span>
     </template>
   </DataTable>
 </template>

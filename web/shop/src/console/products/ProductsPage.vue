@@ -36,7 +36,11 @@ const isShopEmpty = computed(() => {
 const selected = ref<string[]>([])
 watch(filters, () => (selected.value = []))
 const targets = computed(() => products.value.map(({ group }) => group).filter(({ id }) => selected.value.includes(id)))
-const matching = computed(() => (total.value && total.value > targets.value.length ? `${number(total.value)}${isTotalExact.value ? '' : '+'}` : undefined))
+const matching = computed(() =>
+  total.value && total.value > targets.value.length
+    ? `${number(total.value)}${isTotalExact.value ? '' : '+'}`
+    : undefined,
+)
 
 function finish() {
   selected.value = []
@@ -47,16 +51,33 @@ function finish() {
 <template>
   <PageHead
     :title="$t('console.products')"
-    :text="total === null || isShopEmpty ? undefined : $t(isTotalExact ? 'consoleProducts.count' : 'consoleProducts.countMore', { n: number(total) }, total)"
+    :text="
+      total === null || isShopEmpty
+        ? undefined
+        : $t(isTotalExact ? 'consoleProducts.count' : 'consoleProducts.countMore', { n: number(total) }, total)
+    "
   >
     <template v-if="!isShopEmpty" #default>
-      <UButton :to="{ name: 'console-import', hash: '#export' }" color="neutral" variant="ghost" icon="i-lucide-download">
+      <UButton
+        :to="{ name: 'console-import', hash: '#export' }"
+        color="neutral"
+        variant="ghost"
+        icon="i-lucide-download"
+      >
         {{ $t('consoleProducts.export') }}
       </UButton>
-      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" color="neutral" variant="ghost" icon="i-lucide-upload">
+      <UButton
+        v-if="can('CATALOGUE_WRITE')"
+        :to="{ name: 'console-import' }"
+        color="neutral"
+        variant="ghost"
+        icon="i-lucide-upload"
+      >
         {{ $t('consoleProducts.importAction') }}
       </UButton>
-      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" icon="i-lucide-plus">{{ $t('consoleProducts.new') }}</UButton>
+      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" icon="i-lucide-plus">
+        {{ $t('consoleProducts.new') }}
+      </UButton>
     </template>
   </PageHead>
   <section v-if="isShopEmpty" class="grid justify-items-center gap-3 rounded-md bg-muted px-6 py-16 text-center">
@@ -64,8 +85,18 @@ function finish() {
     <h2 class="text-lg font-semibold text-highlighted">{{ $t('consoleProducts.empty.title') }}</h2>
     <p class="max-w-md text-toned">{{ $t('consoleProducts.empty.text') }}</p>
     <div class="mt-2 flex flex-wrap justify-center gap-2">
-      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" icon="i-lucide-upload">{{ $t('consoleProducts.empty.import') }}</UButton>
-      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" color="neutral" variant="outline" icon="i-lucide-plus">{{ $t('consoleProducts.new') }}</UButton>
+      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" icon="i-lucide-upload">
+        {{ $t('consoleProducts.empty.import') }}
+      </UButton>
+      <UButton
+        v-if="can('CATALOGUE_WRITE')"
+        :to="{ name: 'console-product-new' }"
+        color="neutral"
+        variant="outline"
+        icon="i-lucide-plus"
+      >
+        {{ $t('consoleProducts.new') }}
+      </UButton>
     </div>
   </section>
   <template v-else>
@@ -73,8 +104,18 @@ function finish() {
     <p v-if="filters.stock" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.stockFilter.help') }}</p>
     <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
     <template v-else>
-      <ProductTable v-model:selected="selected" :products="products" :fetching="fetching" :sorting="filters.sort" @sort="change({ sort: $event })" />
-      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+      <ProductTable
+        v-model:selected="selected"
+        :products="products"
+        :fetching="fetching"
+        :sorting="filters.sort"
+        @sort="change({ sort: $event })"
+      />
+      <PageTurner
+        :after="filters.after"
+        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+        :page-at="(after) => withChanges({ after })"
+      />
     </template>
     <BulkActions :targets="targets" :filter="filter" :total="matching" @done="finish" />
   </template>

@@ -5,6 +5,12 @@ const quantity = defineModel<number>({ required: true })
 
 <template>
   <UFormField name="stockQuantity" :label="$t('consoleProducts.stock.quantity')">
-    <UInputNumber :model-value="quantity" :min="0" :max="1000000" class="w-full" @update:model-value="quantity = $event || 0" />
+    <UInputNumber
+      :model-value="quantity"
+      :min="0"
+      :max="1000000"
+      class="w-full"
+      @update:model-value="quantity = $event || 0"
+    />
   </UFormField>
 </template>

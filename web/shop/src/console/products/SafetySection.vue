@@ -34,7 +34,8 @@ const changed = computed(() => FIELDS.filter(({ name }) => form[name].trim() !==
 
 async function save() {
   const changes = Object.fromEntries(changed.value.map(({ name }) => [name, form[name].trim() || null]))
-  if (await run({ ...changes, id: props.group.id })) toast.add({ title: t('consoleProducts.saved'), icon: 'i-lucide-check' })
+  if (await run({ ...changes, id: props.group.id }))
+    toast.add({ title: t('consoleProducts.saved'), icon: 'i-lucide-check' })
 }
 
 onBeforeRouteLeave(() => changed.value.length === 0 || window.confirm(t('consoleProducts.leave')))
@@ -43,11 +44,26 @@ onBeforeRouteLeave(() => changed.value.length === 0 || window.confirm(t('console
 <template>
   <FormSection :title="$t('consoleProducts.safety.title')">
     <form class="max-w-2xl space-y-4" @submit.prevent="save">
-      <UFormField v-for="{ name, most } in FIELDS" :key="name" :label="$t(`catalog.product.${name}`)" :help="$t(`consoleProducts.safety.${name}`)">
-        <UTextarea v-model="form[name]" :rows="3" :maxrows="12" :maxlength="most" :disabled="!can('CATALOGUE_WRITE')" autoresize class="w-full" />
+      <UFormField
+        v-for="{ name, most } in FIELDS"
+        :key="name"
+        :label="$t(`catalog.product.${name}`)"
+        :help="$t(`consoleProducts.safety.${name}`)"
+      >
+        <UTextarea
+          v-model="form[name]"
+          :rows="3"
+          :maxrows="12"
+          :maxlength="most"
+          :disabled="!can('CATALOGUE_WRITE')"
+          autoresize
+          class="w-full"
+        />
       </UFormField>
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-      <UButton v-if="changed.length > 0" type="submit" :loading="pending">{{ $t('consoleProducts.safety.save') }}</UButton>
+      <UButton v-if="changed.length > 0" type="submit" :loading="pending">
+        {{ $t('consoleProducts.safety.save') }}
+      </UButton>
     </form>
   </FormSection>
 </template>

@@ -10,13 +10,21 @@ const status = defineModel<Status>({ required: true })
 const { t } = useI18n()
 
 const options = computed(() =>
-  ['active', 'draft', ...(props.saved === 'mixed' ? ['mixed'] : [])].map((value) => ({ value, text: t(`consoleProducts.statuses.${value}`) })),
+  ['active', 'draft', ...(props.saved === 'mixed' ? ['mixed'] : [])].map((value) => ({
+    value,
+    text: t(`consoleProducts.statuses.${value}`),
+  })),
 )
 </script>
 
 <template>
   <div>
-    <SelectField :model-value="status" :label="$t('consoleProducts.fields.status')" :options="options" @update:model-value="status = $event as Status" />
+    <SelectField
+      :model-value="status"
+      :label="$t('consoleProducts.fields.status')"
+      :options="options"
+      @update:model-value="status = $event as Status"
+    />
     <p class="mt-2 text-sm text-muted">{{ $t(`consoleProducts.statusHelp.${status}`) }}</p>
   </div>
 </template>

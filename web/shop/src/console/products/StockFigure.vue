@@ -10,8 +10,14 @@ const { shop } = useShop()
 
 <template>
   <span v-if="quantity === null" class="text-muted">{{ $t('consoleProducts.stock.untracked') }}</span>
-  <span v-else-if="backordered" class="font-medium text-warning">{{ $t('consoleProducts.stock.backordered', { n: number(backordered) }) }}</span>
-  <span v-else-if="quantity === 0 && !inStock" class="font-medium text-error">{{ $t('consoleProducts.stock.out') }}</span>
-  <span v-else-if="quantity <= shop.lowStockThreshold" class="font-medium text-warning">{{ $t('consoleProducts.stock.low', { n: quantity }) }}</span>
+  <span v-else-if="backordered" class="font-medium text-warning">
+    {{ $t('consoleProducts.stock.backordered', { n: number(backordered) }) }}
+  </span>
+  <span v-else-if="quantity === 0 && !inStock" class="font-medium text-error">
+    {{ $t('consoleProducts.stock.out') }}
+  </span>
+  <span v-else-if="quantity <= shop.lowStockThreshold" class="font-medium text-warning">
+    {{ $t('consoleProducts.stock.low', { n: quantity }) }}
+  </span>
   <span v-else>{{ $t('consoleProducts.stock.available', { n: number(quantity) }) }}</span>
 </template>

@@ -70,7 +70,11 @@ async function adjust() {
       {{ $t('consoleProducts.stock.backordered', { n: backordered }) }}
     </p>
     <form v-if="can('CATALOGUE_WRITE')" class="space-y-4 rounded-md bg-muted p-4" @submit.prevent="adjust">
-      <div class="grid grid-cols-2 gap-1 rounded-md bg-elevated p-1 text-sm" role="radiogroup" :aria-label="$t('consoleProducts.stock.how')">
+      <div
+        class="grid grid-cols-2 gap-1 rounded-md bg-elevated p-1 text-sm"
+        role="radiogroup"
+        :aria-label="$t('consoleProducts.stock.how')"
+      >
         <label
           v-for="option in ['change', 'setTo'] as const"
           :key="option"
@@ -94,7 +98,9 @@ async function adjust() {
         <UInput v-model="reason" maxlength="500" class="w-full" :placeholder="$t('consoleProducts.stock.reasonHint')" />
       </UFormField>
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-      <UButton type="submit" color="neutral" :loading="pending" :disabled="!isValid">{{ $t('consoleProducts.stock.adjust') }}</UButton>
+      <UButton type="submit" color="neutral" :loading="pending" :disabled="!isValid">
+        {{ $t('consoleProducts.stock.adjust') }}
+      </UButton>
     </form>
 
     <h3 class="mt-6 mb-2 text-sm font-medium text-muted">{{ $t('consoleProducts.stock.history') }}</h3>
@@ -103,13 +109,22 @@ async function adjust() {
       {{ $t('consoleProducts.stock.noHistory') }}
     </p>
     <ol v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-      <li v-for="change in history.changes.value" :key="change.id" class="grid grid-cols-[3.5rem_1fr_auto] gap-x-3 py-2">
+      <li
+        v-for="change in history.changes.value"
+        :key="change.id"
+        class="grid grid-cols-[3.5rem_1fr_auto] gap-x-3 py-2"
+      >
         <span class="figures font-medium" :class="change.change < 0 ? 'text-warning' : 'text-success'">
           {{ change.change > 0 ? '+' : '−' }}{{ Math.abs(change.change) }}
         </span>
         <span class="[overflow-wrap:anywhere]">
-          {{ change.reason }} <span class="figures text-muted">→ {{ change.stockQuantity }}</span>
-          <ActorName v-if="change.actor && !['seed', 'orders'].includes(change.actor)" :actor="actorOf(change.actor)" class="block w-fit text-muted" />
+          {{ change.reason }}
+          <span class="figures text-muted">→ {{ change.stockQuantity }}</span>
+          <ActorName
+            v-if="change.actor && !['seed', 'orders'].includes(change.actor)"
+            :actor="actorOf(change.actor)"
+            class="block w-fit text-muted"
+          />
         </span>
         <TimeText :at="change.at" class="text-muted" />
       </li>

@@ -34,7 +34,9 @@ function toggleGiftCard() {
   Object.assign(form.value, { taxClass: GIFT_CARD_TAX_CLASS, requiresShipping: false, stockPolicy: 'UNTRACKED' })
 }
 
-const policyOptions = computed(() => STOCK_POLICIES.map((value) => ({ value, text: t(`consoleProducts.policies.${value}`) })))
+const policyOptions = computed(() =>
+  STOCK_POLICIES.map((value) => ({ value, text: t(`consoleProducts.policies.${value}`) })),
+)
 const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: t(`consoleProducts.units.${value}`) })))
 </script>
 
@@ -47,11 +49,19 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         </UFormField>
         <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" />
       </div>
-      <UFormField name="compareAtPrice" :label="$t('consoleProducts.fields.compareAtPrice')" :help="$t('consoleProducts.help.compareAtPrice')">
+      <UFormField
+        name="compareAtPrice"
+        :label="$t('consoleProducts.fields.compareAtPrice')"
+        :help="$t('consoleProducts.help.compareAtPrice')"
+      >
         <UInput v-model="form.compareAtPrice" inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
       <div class="grid grid-cols-[1fr_6rem] gap-2">
-        <UFormField name="netContent" :label="$t('consoleProducts.fields.netContent')" :help="$t('consoleProducts.help.netContent')">
+        <UFormField
+          name="netContent"
+          :label="$t('consoleProducts.fields.netContent')"
+          :help="$t('consoleProducts.help.netContent')"
+        >
           <UInput v-model="form.netContent.amount" inputmode="decimal" class="w-full" autocomplete="off" />
         </UFormField>
         <SelectField
@@ -61,13 +71,23 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           @update:model-value="form.netContent.unit = $event as ProductForm['netContent']['unit']"
         />
       </div>
-      <UFormField v-if="!isGiftCard" name="taxClass" :label="$t('consoleProducts.fields.taxClass')" :help="$t('consoleProducts.help.taxClass')">
+      <UFormField
+        v-if="!isGiftCard"
+        name="taxClass"
+        :label="$t('consoleProducts.fields.taxClass')"
+        :help="$t('consoleProducts.help.taxClass')"
+      >
         <UInput v-model="form.taxClass" :list="taxClassList" class="w-full" autocomplete="off" spellcheck="false" />
         <datalist :id="taxClassList">
           <option v-for="taxClass in taxClasses" :key="taxClass" :value="taxClass" />
         </datalist>
       </UFormField>
-      <UFormField v-if="!isGiftCard" name="cost" :label="$t('consoleProducts.fields.cost')" :help="$t('consoleProducts.help.cost')">
+      <UFormField
+        v-if="!isGiftCard"
+        name="cost"
+        :label="$t('consoleProducts.fields.cost')"
+        :help="$t('consoleProducts.help.cost')"
+      >
         <UInput v-model="form.cost" inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
       <UCheckbox
@@ -81,7 +101,12 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
   </FormSection>
   <FormSection :title="$t('consoleProducts.sections.inventory')">
     <div class="grid gap-4 sm:grid-cols-2">
-      <UFormField name="sku" :label="$t('consoleProducts.sku')" required :help="forSeveral ? $t('consoleProducts.help.baseSku') : undefined">
+      <UFormField
+        name="sku"
+        :label="$t('consoleProducts.sku')"
+        required
+        :help="forSeveral ? $t('consoleProducts.help.baseSku') : undefined"
+      >
         <UInput v-model="form.sku" class="w-full" autocomplete="off" spellcheck="false" />
       </UFormField>
       <UFormField v-if="!forSeveral" name="barcode" :label="$t('consoleProducts.fields.barcode')">
@@ -99,7 +124,12 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
         <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
       </UFormField>
-      <UFormField v-if="form.requiresShipping" name="shippingClass" :label="$t('consoleProducts.fields.shippingClass')" :help="$t('consoleProducts.help.shippingClass')">
+      <UFormField
+        v-if="form.requiresShipping"
+        name="shippingClass"
+        :label="$t('consoleProducts.fields.shippingClass')"
+        :help="$t('consoleProducts.help.shippingClass')"
+      >
         <UInput v-model="form.shippingClass" class="w-full" autocomplete="off" spellcheck="false" />
       </UFormField>
       <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">

@@ -14,7 +14,9 @@ const { add, uploading, failures } = useUploads((url) => {
   own.value.push(url)
   imageUrl.value = url
 })
-const choices = computed(() => [...new Set(['', ...own.value, ...props.gallery, imageUrl.value])].filter((url) => url !== undefined))
+const choices = computed(() =>
+  [...new Set(['', ...own.value, ...props.gallery, imageUrl.value])].filter((url) => url !== undefined),
+)
 </script>
 
 <template>
@@ -29,7 +31,12 @@ const choices = computed(() => [...new Set(['', ...own.value, ...props.gallery, 
         class="relative cursor-pointer rounded has-checked:ring-2 has-checked:ring-primary has-focus-visible:outline-2 has-focus-visible:outline-offset-2 has-focus-visible:outline-primary"
       >
         <input v-model="imageUrl" type="radio" class="sr-only" :name="name" :value="choice" />
-        <ProductImage v-if="choice" :src="choice" :alt="$t('consoleProducts.images.alt', { n: index })" class="w-full rounded" />
+        <ProductImage
+          v-if="choice"
+          :src="choice"
+          :alt="$t('consoleProducts.images.alt', { n: index })"
+          class="w-full rounded"
+        />
         <span v-else class="grid aspect-square place-items-center rounded bg-muted text-center text-xs text-toned">
           {{ $t('consoleProducts.images.none') }}
         </span>

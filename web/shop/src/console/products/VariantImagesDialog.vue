@@ -18,11 +18,19 @@ const option = ref(options.value[0]?.value ?? '')
 /** The unsaved images, by variant. */
 const chosen = reactive(new Map<string, string>())
 const rows = computed(() =>
-  props.group.options.find(({ name }) => name === option.value)?.values.map((value) => {
-    const variants = props.variants.filter((variant) => variant.options.some((own) => own.name === option.value && own.value === value))
-    const [image, ...others] = new Set(variants.map(({ id, imageUrl }) => chosen.get(id) ?? imageUrl ?? ''))
-    return { value, image: others.length > 0 ? undefined : image, choose: (url = '') => variants.forEach(({ id }) => chosen.set(id, url)) }
-  }),
+  props.group.options
+    .find(({ name }) => name === option.value)
+    ?.values.map((value) => {
+      const variants = props.variants.filter((variant) =>
+        variant.options.some((own) => own.name === option.value && own.value === value),
+      )
+      const [image, ...others] = new Set(variants.map(({ id, imageUrl }) => chosen.get(id) ?? imageUrl ?? ''))
+      return {
+        value,
+        image: others.length > 0 ? undefined : image,
+        choose: (url = '') => variants.forEach(({ id }) => chosen.set(id, url)),
+      }
+    }),
 )
 
 async function save() {
@@ -44,7 +52,19 @@ async function save() {
     @update:open="pending || emit('done')"
     @confirm="save"
   >
-    <SelectField v-if="options.length > 1" v-model="option" :label="$t('consoleProducts.variants.imagesBy')" :options="options" />
-    <VariantImageField v-for="row in rows" :key="row.value" :model-value="row.image" :label="row.value" :gallery="group.images" @update:model-value="row.choose" />
+    <SelectField
+      v-if="options.length > 1"
+      v-model="option"
+      :label="$t('consoleProducts.variants.imagesBy')"
+      :options="options"
+    />
+    <VariantImageField
+      v-for="row in rows"
+      :key="row.value"
+      :model-value="row.image"
+      :label="row.value"
+      :gallery="group.images"
+      @update:model-value="row.choose"
+    />
   </ActionDialog>
 </template>

@@ -27,7 +27,9 @@ const catalogLanguage = useCatalogLanguage()
 const search = ref('')
 const chosen = reactive(new Map<string, string>())
 const hasFilters = computed(() => props.variants.length >= FILTERS_FROM)
-const matches = computed(() => (hasFilters.value ? filterVariants(props.variants, search.value, chosen) : props.variants))
+const matches = computed(() =>
+  hasFilters.value ? filterVariants(props.variants, search.value, chosen) : props.variants,
+)
 
 const wantedPage = ref(0)
 const lastPage = computed(() => Math.max(Math.ceil(matches.value.length / PER_PAGE) - 1, 0))
@@ -37,7 +39,8 @@ watch([search, chosen], () => (wantedPage.value = 0))
 watch(
   () => props.options,
   (options) => {
-    for (const [name, value] of chosen) if (!options.some((option) => option.name === name && option.values.includes(value))) chosen.delete(name)
+    for (const [name, value] of chosen)
+      if (!options.some((option) => option.name === name && option.values.includes(value))) chosen.delete(name)
   },
 )
 
@@ -52,7 +55,9 @@ const columns = computed(() => [
   { id: 'status', header: t('consoleProducts.fields.status'), class: 'max-sm:hidden' },
   { id: 'stock', header: t('consoleProducts.sections.inventory') },
   { id: 'price', header: t('consoleProducts.fields.price'), numeric: true },
-  ...(can('CATALOGUE_WRITE') ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0 max-sm:pl-0' }] : []),
+  ...(can('CATALOGUE_WRITE')
+    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0 max-sm:pl-0' }]
+    : []),
 ])
 </script>
 
@@ -122,10 +127,32 @@ const columns = computed(() => [
     </template>
   </DataTable>
   <nav v-if="lastPage > 0" class="mt-3 flex items-center gap-2 text-sm" :aria-label="$t('console.pagesOfList')">
-    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-chevron-left" :disabled="page === 0" :aria-label="$t('console.previousPage')" @click="wantedPage = page - 1" />
-    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-chevron-right" :disabled="page === lastPage" :aria-label="$t('console.nextPage')" @click="wantedPage = page + 1" />
+    <UButton
+      color="neutral"
+      variant="outline"
+      size="sm"
+      icon="i-lucide-chevron-left"
+      :disabled="page === 0"
+      :aria-label="$t('console.previousPage')"
+      @click="wantedPage = page - 1"
+    />
+    <UButton
+      color="neutral"
+      variant="outline"
+      size="sm"
+      icon="i-lucide-chevron-right"
+      :disabled="page === lastPage"
+      :aria-label="$t('console.nextPage')"
+      @click="wantedPage = page + 1"
+    />
     <p class="text-muted" role="status">
-      {{ $t('consoleProducts.variants.range', { from: page * PER_PAGE + 1, to: page * PER_PAGE + rows.length, total: matches.length }) }}
+      {{
+        $t('consoleProducts.variants.range', {
+          from: page * PER_PAGE + 1,
+          to: page * PER_PAGE + rows.length,
+          total: matches.length,
+        })
+      }}
     </p>
   </nav>
 </template>

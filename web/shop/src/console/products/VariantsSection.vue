@@ -49,8 +49,12 @@ function finish() {
   <section v-if="hasOptions || can('CATALOGUE_WRITE')">
     <SectionHead :title="$t('consoleProducts.variants.title')" :count="hasOptions ? group.variantCount : undefined">
       <div v-if="hasOptions && can('CATALOGUE_WRITE')" class="flex flex-wrap gap-2">
-        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">{{ $t('consoleProducts.variants.assignImages') }}</UButton>
-        <UButton color="neutral" variant="ghost" size="sm" @click="dialog = 'price'">{{ $t('consoleProducts.bulk.price.action') }}</UButton>
+        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">
+          {{ $t('consoleProducts.variants.assignImages') }}
+        </UButton>
+        <UButton color="neutral" variant="ghost" size="sm" @click="dialog = 'price'">
+          {{ $t('consoleProducts.bulk.price.action') }}
+        </UButton>
         <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
           {{ $t('consoleProducts.options.edit') }}
         </UButton>
@@ -59,26 +63,58 @@ function finish() {
         </UButton>
       </div>
     </SectionHead>
-    <UButton v-if="!hasOptions" color="neutral" variant="outline" icon="i-lucide-plus" :disabled="hasUnsavedChanges" class="mb-3" @click="dialog = 'options'">
+    <UButton
+      v-if="!hasOptions"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-plus"
+      :disabled="hasUnsavedChanges"
+      class="mb-3"
+      @click="dialog = 'options'"
+    >
       {{ $t('consoleProducts.options.addFirst') }}
     </UButton>
     <p v-if="hasUnsavedChanges" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.options.saveFirst') }}</p>
     <template v-if="hasOptions">
-      <dl :lang="catalogLanguage" class="mb-4 grid grid-cols-[fit-content(40%)_minmax(0,1fr)] gap-x-4 gap-y-1.5 text-sm">
+      <dl
+        :lang="catalogLanguage"
+        class="mb-4 grid grid-cols-[fit-content(40%)_minmax(0,1fr)] gap-x-4 gap-y-1.5 text-sm"
+      >
         <template v-for="option in group.options" :key="option.name">
           <dt class="font-medium text-highlighted [overflow-wrap:anywhere]">{{ option.name }}</dt>
           <dd class="line-clamp-2 text-toned">{{ option.values.join(' · ') }}</dd>
         </template>
       </dl>
       <FaultNotice v-if="error" :fault="error" @retry="retry" />
-      <VariantTable v-else :variants="variants" :options="group.options" :fetching="fetching" @edit="editing = $event" @delete="deleting = $event" />
+      <VariantTable
+        v-else
+        :variants="variants"
+        :options="group.options"
+        :fetching="fetching"
+        @edit="editing = $event"
+        @delete="deleting = $event"
+      />
     </template>
 
-    <OptionsDialog v-if="dialog === 'options'" :group="group" :variants="variants" @done="finish" @outdated="emit('changed')" @close="close" />
+    <OptionsDialog
+      v-if="dialog === 'options'"
+      :group="group"
+      :variants="variants"
+      @done="finish"
+      @outdated="emit('changed')"
+      @close="close"
+    />
     <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
     <VariantImagesDialog v-if="dialog === 'images'" :group="group" :variants="variants" @done="finish" />
     <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
-    <EditVariantDialog v-if="editing" :id="editing.id" :title="titleOf(editing.options)" :description="group.name" @done="finish" @close="close" />
+    <EditVariantDialog
+      v-if="editing"
+      :id="editing.id"
+      :title="titleOf(editing.options)"
+      :description="group.name"
+      @done="finish"
+      @close="close"
+    />
     <DeleteDialog
       v-if="deleting"
       :id="deleting.id"

@@ -38,9 +38,22 @@ defineExpose({ startFrom })
 </script>
 
 <template>
-  <FieldForm :state="form" domain="consoleRedirects" :errors="atFields" class="rounded-md border border-default p-4" @submit="create">
+  <FieldForm
+    :state="form"
+    domain="consoleRedirects"
+    :errors="atFields"
+    class="rounded-md border border-default p-4"
+    @submit="create"
+  >
     <div ref="fields" class="grid items-start gap-3 md:grid-cols-[1fr_1fr_auto]">
-      <TextField v-model="form.from" name="from" :label="$t('consoleRedirects.from')" :placeholder="$t('consoleRedirects.example')" autocapitalize="off" spellcheck="false" />
+      <TextField
+        v-model="form.from"
+        name="from"
+        :label="$t('consoleRedirects.from')"
+        :placeholder="$t('consoleRedirects.example')"
+        autocapitalize="off"
+        spellcheck="false"
+      />
       <LinkPicker v-model="form.to" name="to" :label="$t('consoleRedirects.to')" />
       <UButton type="submit" size="lg" class="justify-center md:mt-6">{{ $t('consoleRedirects.create') }}</UButton>
     </div>

@@ -31,8 +31,14 @@ type Row = (typeof rows.value)[number]
 const pageInfo = computed(() => data.value?.redirects.pageInfo)
 const paths = computed(() => missing.data.value?.missingPaths)
 const columns = computed(() => [
-  ...['from', 'to'].map((id) => ({ id, header: t(`consoleRedirects.${id}`), class: 'w-1/2 whitespace-normal wrap-anywhere' })),
-  ...(can('CATALOGUE_WRITE') ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'py-0' }] : []),
+  ...['from', 'to'].map((id) => ({
+    id,
+    header: t(`consoleRedirects.${id}`),
+    class: 'w-1/2 whitespace-normal wrap-anywhere',
+  })),
+  ...(can('CATALOGUE_WRITE')
+    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'py-0' }]
+    : []),
 ])
 
 const form = useTemplateRef('form')
@@ -50,7 +56,12 @@ function finish() {
   <RedirectForm v-if="can('CATALOGUE_WRITE')" ref="form" :from="filters.from" class="mb-8" @created="finish" />
   <div class="grid gap-x-12 gap-y-10 xl:grid-cols-[minmax(0,1fr)_24rem]">
     <div class="min-w-0">
-      <SearchBox :model-value="filters.q" :label="$t('consoleRedirects.search')" class="mb-4" @update:model-value="retype({ q: $event })" />
+      <SearchBox
+        :model-value="filters.q"
+        :label="$t('consoleRedirects.search')"
+        class="mb-4"
+        @update:model-value="retype({ q: $event })"
+      />
       <FaultNotice v-if="error" :fault="error" @retry="refresh" />
       <DataTable
         v-else
@@ -61,24 +72,52 @@ function finish() {
         :fetching="fetching"
         :empty="{ title: $t(filters.q ? 'consoleDrafts.noResults' : 'consoleRedirects.none') }"
       >
-        <template #from="{ row }"><span class="font-medium text-highlighted">{{ row.from }}</span></template>
+        <template #from="{ row }">
+          <span class="font-medium text-highlighted">{{ row.from }}</span>
+        </template>
         <template #to="{ row }">{{ row.to }}</template>
-        <template #actions="{ row }"><IconButton icon="i-lucide-trash-2" :label="$t('consoleProducts.delete.of', { name: row.from })" @click="deleting = row" /></template>
+        <template #actions="{ row }">
+          <IconButton
+            icon="i-lucide-trash-2"
+            :label="$t('consoleProducts.delete.of', { name: row.from })"
+            @click="deleting = row"
+          />
+        </template>
       </DataTable>
-      <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+      <PageTurner
+        :after="filters.after"
+        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+        :page-at="(after) => withChanges({ after })"
+      />
     </div>
     <section class="min-w-0">
       <SectionHead :title="$t('consoleRedirects.missing.title')" />
       <FaultNotice v-if="missing.error.value" :fault="missing.error.value" @retry="missing.refresh" />
       <LoadingLines v-else-if="!paths" :count="4" />
-      <p v-else-if="paths.length === 0" class="border-t border-default py-4 text-sm text-muted">{{ $t('consoleRedirects.missing.none') }}</p>
+      <p v-else-if="paths.length === 0" class="border-t border-default py-4 text-sm text-muted">
+        {{ $t('consoleRedirects.missing.none') }}
+      </p>
       <ol v-else class="divide-y divide-default border-y border-default text-sm">
-        <li v-for="{ path, requests, lastRequestedAt } in paths" :key="path" class="flex items-center justify-between gap-3 py-2">
+        <li
+          v-for="{ path, requests, lastRequestedAt } in paths"
+          :key="path"
+          class="flex items-center justify-between gap-3 py-2"
+        >
           <div class="min-w-0">
             <p class="font-medium wrap-anywhere text-highlighted">{{ path }}</p>
-            <p class="text-xs text-muted">{{ $t('consoleRedirects.missing.requests', requests) }} · <TimeText :at="lastRequestedAt" /></p>
+            <p class="text-xs text-muted">
+              {{ $t('consoleRedirects.missing.requests', requests) }} ·
+              <TimeText :at="lastRequestedAt" />
+            </p>
           </div>
-          <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" :aria-label="$t('consoleRedirects.missing.actionOf', { path })" @click="form?.startFrom(path)">
+          <UButton
+            v-if="can('CATALOGUE_WRITE')"
+            color="neutral"
+            variant="outline"
+            size="sm"
+            :aria-label="$t('consoleRedirects.missing.actionOf', { path })"
+            @click="form?.startFrom(path)"
+          >
             {{ $t('consoleRedirects.missing.action') }}
           </UButton>
         </li>

@@ -24,14 +24,18 @@ const { data, error, fetching, refresh } = usePolledQuery({ query: AbandonedChec
 const rows = computed(() => data.value?.abandonedCheckouts.edges.map(({ node }) => node) ?? [])
 const pageInfo = computed(() => data.value?.abandonedCheckouts.pageInfo)
 const summary = computed(() => data.value?.abandonedCheckoutSummary)
-const columns = computed(() => ['email', 'items', 'total', 'created', 'status'].map((id) => ({ id, header: t(`consoleReminders.${id}`) })))
+const columns = computed(() =>
+  ['email', 'items', 'total', 'created', 'status'].map((id) => ({ id, header: t(`consoleReminders.${id}`) })),
+)
 const keyOf = ({ id }: (typeof rows.value)[number]) => id
 const pageAt = (after: string) => withChanges({ after })
 </script>
 
 <template>
   <PageHead :title="$t('consoleReminders.title')" :text="$t('consoleReminders.lead')">
-    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reminders" color="neutral" variant="outline">{{ $t('consoleReminders.settings') }}</UButton>
+    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reminders" color="neutral" variant="outline">
+      {{ $t('consoleReminders.settings') }}
+    </UButton>
   </PageHead>
   <dl v-if="summary" class="mb-6 flex flex-wrap gap-x-10 gap-y-3">
     <div v-for="count in ['sent', 'recovered'] as const" :key="count">
@@ -40,18 +44,39 @@ const pageAt = (after: string) => withChanges({ after })
     </div>
     <div v-if="summary.recovered > 0">
       <dt class="text-sm text-muted">{{ $t('consoleReminders.amount') }}</dt>
-      <dd v-for="total in summary.recoveredTotals" :key="total.currencyCode" class="text-2xl font-semibold text-highlighted"><MoneyText :value="total" /></dd>
+      <dd
+        v-for="total in summary.recoveredTotals"
+        :key="total.currencyCode"
+        class="text-2xl font-semibold text-highlighted"
+      >
+        <MoneyText :value="total" />
+      </dd>
     </div>
   </dl>
   <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
-  <DataTable v-else :rows="rows" :columns="columns" :label="$t('consoleReminders.title')" :row-key="keyOf" :fetching="fetching" :empty="{ title: $t('consoleReminders.empty') }">
+  <DataTable
+    v-else
+    :rows="rows"
+    :columns="columns"
+    :label="$t('consoleReminders.title')"
+    :row-key="keyOf"
+    :fetching="fetching"
+    :empty="{ title: $t('consoleReminders.empty') }"
+  >
     <template #email="{ row }">{{ row.email }}</template>
-    <template #items="{ row }"><span class="block min-w-48 whitespace-normal">{{ row.items.join(', ') }}</span></template>
+    <template #items="{ row }">
+      <span class="block min-w-48 whitespace-normal">{{ row.items.join(', ') }}</span>
+    </template>
     <template #total="{ row }"><MoneyText :value="row.total" /></template>
     <template #created="{ row }">{{ dateTime(row.createdAt) }}</template>
     <template #status="{ row }">
-      <RouterLink v-if="row.orderId && row.orderTotal" :to="{ name: 'console-order', params: { id: row.orderId } }" class="font-medium text-primary hover:underline">
-        {{ $t('consoleReminders.RECOVERED') }} <MoneyText :value="row.orderTotal" />
+      <RouterLink
+        v-if="row.orderId && row.orderTotal"
+        :to="{ name: 'console-order', params: { id: row.orderId } }"
+        class="font-medium text-primary hover:underline"
+      >
+        {{ $t('consoleReminders.RECOVERED') }}
+        <MoneyText :value="row.orderTotal" />
       </RouterLink>
       <template v-else>{{ $t(`consoleReminders.${row.status}`) }}</template>
     </template>

@@ -26,9 +26,15 @@ const { opened, advance, pending, userErrors, fault } = useNewReturn()
 
 const REASONS = ['CHANGED_MIND', 'WRONG_SIZE', 'DAMAGED', 'WRONG_ITEM', 'NOT_AS_DESCRIBED', 'OTHER'] as const
 const options = computed(() => REASONS.map((value) => ({ value, text: t(`consoleReturns.reasons.${value}`) })))
-const outcomes = computed(() => ['expect', 'refund', 'exchange'].map((value) => ({ value, label: t(`consoleReturns.create.outcomes.${value}`) })))
+const outcomes = computed(() =>
+  ['expect', 'refund', 'exchange'].map((value) => ({ value, label: t(`consoleReturns.create.outcomes.${value}`) })),
+)
 
-const lines = linesOf<ConsoleItem>(props.order.items, (item) => item.returnableQuantity, () => 0)
+const lines = linesOf<ConsoleItem>(
+  props.order.items,
+  (item) => item.returnableQuantity,
+  () => 0,
+)
 const typed = ref<Typed>(lines.length === 1 && lines[0] ? { [lines[0].itemId]: '1' } : {})
 const items = computed(() => chosenItems(lines, typed.value))
 const reason = ref('OTHER')
@@ -46,7 +52,11 @@ async function confirm() {
   const known = REASONS.find((value) => value === reason.value)
   if (!items.value || !known) return
   const input = { orderId: props.order.id, items: items.value, reason: known, comment: comment.value.trim() || null }
-  if (isExpected.value) return finish(await advance(input, { status: 'APPROVED', message: message.value.trim() || null }), 'consoleReturns.create.done')
+  if (isExpected.value)
+    return finish(
+      await advance(input, { status: 'APPROVED', message: message.value.trim() || null }),
+      'consoleReturns.create.done',
+    )
   await advance(input, { status: 'RECEIVED', restock: restock.value })
   emit('tried')
 }
@@ -76,7 +86,12 @@ async function confirm() {
       <UFormField :label="$t('consoleReturns.comment')" :hint="$t('consoleOrders.optional')">
         <UTextarea v-model="comment" :rows="1" autoresize maxlength="1000" class="w-full" />
       </UFormField>
-      <URadioGroup v-if="can('REFUNDS_WRITE')" v-model="outcome" :legend="$t('consoleReturns.create.outcome')" :items="outcomes" />
+      <URadioGroup
+        v-if="can('REFUNDS_WRITE')"
+        v-model="outcome"
+        :legend="$t('consoleReturns.create.outcome')"
+        :items="outcomes"
+      />
     </fieldset>
     <UFormField v-if="isExpected" :label="$t('consoleReturns.message')" :hint="$t('consoleOrders.optional')">
       <UTextarea v-model="message" :rows="1" autoresize maxlength="1000" class="w-full" />

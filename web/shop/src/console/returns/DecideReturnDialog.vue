@@ -25,7 +25,9 @@ const message = ref('')
 /** The units that approving a withdrawal cancels and refunds. */
 const cancelled = computed(() => {
   const items: readonly ConsoleItem[] = props.step === 'approve' && props.request.withdrawalId ? props.order.items : []
-  return items.map(({ id, name, unshippedQuantity }) => ({ itemId: id, name, quantity: unshippedQuantity })).filter(({ quantity }) => quantity > 0)
+  return items
+    .map(({ id, name, unshippedQuantity }) => ({ itemId: id, name, quantity: unshippedQuantity }))
+    .filter(({ quantity }) => quantity > 0)
 })
 
 async function confirm() {
@@ -56,7 +58,10 @@ async function confirm() {
     @confirm="confirm"
   >
     <UnitList :lines="order.items" :items="cancelled" />
-    <p v-if="cancelled.length > 0 && isPaidDirectly(order)" class="border-l-2 border-warning pl-3 text-sm font-medium text-highlighted">
+    <p
+      v-if="cancelled.length > 0 && isPaidDirectly(order)"
+      class="border-l-2 border-warning pl-3 text-sm font-medium text-highlighted"
+    >
       {{ $t('consoleReturns.approve.manual') }}
     </p>
     <UFormField

@@ -23,7 +23,11 @@ const catalogLanguage = useCatalogLanguage()
 
 function nextSteps(request: ConsoleReturn) {
   const items: readonly ConsoleItem[] = props.order.items
-  return stepsOf(request, items.some((item) => item.unshippedQuantity > 0), can)
+  return stepsOf(
+    request,
+    items.some((item) => item.unshippedQuantity > 0),
+    can,
+  )
 }
 
 const asked = shallowRef<{ request: ConsoleReturn; step: Step } | null>(null)
@@ -44,7 +48,9 @@ watch(
       <li v-for="request in order.returns" :key="request.id" class="space-y-1.5 py-3 [overflow-wrap:anywhere]">
         <div class="flex flex-wrap items-baseline gap-x-5">
           <h3 class="font-medium text-highlighted">{{ $t('consoleReturns.name', { number: request.number }) }}</h3>
-          <ReturnStatusTag :status="order.edits.some(({ returnId }) => returnId === request.id) ? 'EXCHANGED' : request.status" />
+          <ReturnStatusTag
+            :status="order.edits.some(({ returnId }) => returnId === request.id) ? 'EXCHANGED' : request.status"
+          />
           <span v-if="request.reason !== 'OTHER'">{{ $t(`consoleReturns.reasons.${request.reason}`) }}</span>
           <TimeText :at="request.createdAt" class="ml-auto text-muted" />
         </div>
@@ -54,7 +60,10 @@ watch(
             <span v-if="item.receivedQuantity > 0 || request.status === 'RECEIVED'" class="text-muted">
               {{ $t('consoleReturns.counts', { received: item.receivedQuantity, restocked: item.restockedQuantity }) }}
             </span>
-            <MetadataList :entries="order.items.find(({ id }) => id === item.itemId)?.metadata ?? []" class="w-full pl-6" />
+            <MetadataList
+              :entries="order.items.find(({ id }) => id === item.itemId)?.metadata ?? []"
+              class="w-full pl-6"
+            />
           </li>
         </ul>
         <p v-else class="text-muted">{{ $t('consoleReturns.noItems') }}</p>
@@ -65,10 +74,12 @@ watch(
           </p>
         </template>
         <p v-if="request.comment" class="whitespace-pre-line">
-          <span class="text-muted">{{ $t('consoleReturns.comment') }}:</span> {{ request.comment }}
+          <span class="text-muted">{{ $t('consoleReturns.comment') }}:</span>
+          {{ request.comment }}
         </p>
         <p v-if="request.staffMessage" class="whitespace-pre-line">
-          <span class="text-muted">{{ $t('consoleReturns.message') }}:</span> {{ request.staffMessage }}
+          <span class="text-muted">{{ $t('consoleReturns.message') }}:</span>
+          {{ request.staffMessage }}
         </p>
         <div v-if="nextSteps(request).length > 0" class="flex flex-wrap gap-2 pt-1">
           <!-- Keyed by position, so that the focus stays on the button for the next step. -->
@@ -87,7 +98,12 @@ watch(
     </ul>
     <template v-if="asked">
       <ReceiveReturnDialog v-if="asked.step === 'receive'" :order="order" :request="asked.request" v-on="listeners" />
-      <RefundReturnDialog v-else-if="asked.step === 'refund'" :order="order" :request="asked.request" v-on="listeners" />
+      <RefundReturnDialog
+        v-else-if="asked.step === 'refund'"
+        :order="order"
+        :request="asked.request"
+        v-on="listeners"
+      />
       <EditOrderDialog v-else-if="asked.step === 'exchange'" :order="order" :request="asked.request" v-on="listeners" />
       <DecideReturnDialog v-else :order="order" :request="asked.request" :step="asked.step" v-on="listeners" />
     </template>

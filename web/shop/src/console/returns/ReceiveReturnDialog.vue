@@ -16,7 +16,10 @@ const emit = defineEmits<{ tried: []; close: [] }>()
 const finish = useFinish(emit)
 const { run, pending, userErrors, fault } = useAction(ReceiveReturnMutation)
 
-const lines = linesOf(props.order.items, ({ id }) => props.request.items.find(({ itemId }) => itemId === id)?.quantity ?? 0)
+const lines = linesOf(
+  props.order.items,
+  ({ id }) => props.request.items.find(({ itemId }) => itemId === id)?.quantity ?? 0,
+)
 const received = ref<Typed>({})
 const restock = ref(true)
 const restocked = ref<Typed>({})
@@ -30,7 +33,9 @@ const choosesRestocked = computed(() => restock.value && unitCount(receivedLines
 
 const input = computed(() => {
   const items = chosenItems(lines, received.value)
-  const restockItems = restock.value ? chosenItems(receivedLines.value, choosesRestocked.value ? restocked.value : {}) : []
+  const restockItems = restock.value
+    ? chosenItems(receivedLines.value, choosesRestocked.value ? restocked.value : {})
+    : []
   if (!items?.length || !restockItems) return null
   return { id: props.request.id, items, restockItems: restockItems.length > 0 ? restockItems : null }
 })
@@ -55,6 +60,11 @@ async function confirm() {
   >
     <QuantityPicker v-model="received" :lines="lines" :legend="$t('consoleReturns.received')" />
     <UCheckbox v-model="restock" :label="$t('consoleAfterSale.restock')" />
-    <QuantityPicker v-if="choosesRestocked" v-model="restocked" :lines="receivedLines" :legend="$t('consoleReturns.restocked')" />
+    <QuantityPicker
+      v-if="choosesRestocked"
+      v-model="restocked"
+      :lines="receivedLines"
+      :legend="$t('consoleReturns.restocked')"
+    />
   </ActionDialog>
 </template>

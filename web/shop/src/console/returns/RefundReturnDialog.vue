@@ -63,7 +63,13 @@ async function confirm() {
     <UCheckbox v-if="hasShippingCost(order)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     <DestinationSelect v-model="destination" :order="order" />
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
-    <RefundSummary v-else-if="errors.length === 0" :preview="preview" :loading="loading" :order="order" :destination="destination" />
+    <RefundSummary
+      v-else-if="errors.length === 0"
+      :preview="preview"
+      :loading="loading"
+      :order="order"
+      :destination="destination"
+    />
     <UCheckbox v-if="!lacksEmail(order)" v-model="notifyCustomer" :label="$t('consoleEdits.notify')" />
   </ActionDialog>
 </template>

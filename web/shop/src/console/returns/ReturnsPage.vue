@@ -19,7 +19,10 @@ const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
 const { filters, withChanges } = useFilters('status')
 const status = computed(() => RETURN_STATUSES.find((known) => known === filters.value.status) ?? null)
-const { returns, pageInfo, error, fetching, retry } = useReturns(() => ({ status: status.value, after: filters.value.after || null }))
+const { returns, pageInfo, error, fetching, retry } = useReturns(() => ({
+  status: status.value,
+  after: filters.value.after || null,
+}))
 
 const tabs = computed(() =>
   ['', ...RETURN_STATUSES].map((value) => ({
@@ -66,7 +69,9 @@ const pageAt = (after: string) => withChanges({ after })
       <template #status="{ row }"><ReturnStatusTag :status="row.status" /></template>
       <template #reason="{ row }">{{ $t(`consoleReturns.reasons.${row.reason}`) }}</template>
       <template #items="{ row }">
-        <span v-if="row.items.length > 0" :lang="catalogLanguage" class="block max-w-[24rem] truncate text-toned">{{ summary(row) }}</span>
+        <span v-if="row.items.length > 0" :lang="catalogLanguage" class="block max-w-[24rem] truncate text-toned">
+          {{ summary(row) }}
+        </span>
         <span v-else class="text-muted">{{ $t('consoleReturns.noItems') }}</span>
       </template>
       <template #created="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>

@@ -28,6 +28,8 @@ async function save() {
     @update:open="emit('close')"
     @confirm="save"
   >
-    <UFormField :label="$t(`consoleReviews.${action}.label`)"><UTextarea v-model="text" :rows="4" :maxlength="rejects ? 500 : 2000" class="w-full" /></UFormField>
+    <UFormField :label="$t(`consoleReviews.${action}.label`)">
+      <UTextarea v-model="text" :rows="4" :maxlength="rejects ? 500 : 2000" class="w-full" />
+    </UFormField>
   </ActionDialog>
 </template>

@@ -35,10 +35,25 @@ function finish() {
 </script>
 
 <template>
-  <PageHead :title="$t('consoleReviews.title')" :text="$t(shop.reviews.enabled ? 'consoleReviews.lead' : 'consoleReviews.off')">
-    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews" color="neutral" variant="outline">{{ $t('consoleReviews.settings.open') }}</UButton>
+  <PageHead
+    :title="$t('consoleReviews.title')"
+    :text="$t(shop.reviews.enabled ? 'consoleReviews.lead' : 'consoleReviews.off')"
+  >
+    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews" color="neutral" variant="outline">
+      {{ $t('consoleReviews.settings.open') }}
+    </UButton>
   </PageHead>
-  <FilterTabs :tabs="STATUSES.map((value) => ({ value, text: $t(`consoleReviews.status.${value}`), to: withChanges({ status: value }) }))" :current="status" :label="$t('consoleReviews.title')" />
+  <FilterTabs
+    :tabs="
+      STATUSES.map((value) => ({
+        value,
+        text: $t(`consoleReviews.status.${value}`),
+        to: withChanges({ status: value }),
+      }))
+    "
+    :current="status"
+    :label="$t('consoleReviews.title')"
+  />
   <ActionErrors :errors="userErrors" :fault="fault" domain="console" class="mt-4" />
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="!data" :count="4" />
@@ -51,14 +66,36 @@ function finish() {
       <ReviewEntry :review="review" />
       <div class="flex flex-wrap gap-2">
         <template v-if="can('CATALOGUE_WRITE')">
-          <UButton v-if="review.status !== 'PUBLISHED'" @click="publish({ id: review.id }).then(finish)">{{ $t('consoleReviews.publish') }}</UButton>
-          <UButton color="neutral" variant="outline" @click="dialog = { review, action: 'reply' }">{{ $t('consoleReviews.reply.title') }}</UButton>
-          <UButton v-if="review.status !== 'REJECTED'" color="neutral" variant="outline" @click="dialog = { review, action: 'reject' }">{{ $t('consoleReviews.reject.title') }}</UButton>
+          <UButton v-if="review.status !== 'PUBLISHED'" @click="publish({ id: review.id }).then(finish)">
+            {{ $t('consoleReviews.publish') }}
+          </UButton>
+          <UButton color="neutral" variant="outline" @click="dialog = { review, action: 'reply' }">
+            {{ $t('consoleReviews.reply.title') }}
+          </UButton>
+          <UButton
+            v-if="review.status !== 'REJECTED'"
+            color="neutral"
+            variant="outline"
+            @click="dialog = { review, action: 'reject' }"
+          >
+            {{ $t('consoleReviews.reject.title') }}
+          </UButton>
         </template>
-        <UButton v-if="review.orderId && can('ORDERS_READ')" :to="`/console/orders/${review.orderId}`" color="neutral" variant="ghost">{{ $t('consoleReviews.order') }}</UButton>
+        <UButton
+          v-if="review.orderId && can('ORDERS_READ')"
+          :to="`/console/orders/${review.orderId}`"
+          color="neutral"
+          variant="ghost"
+        >
+          {{ $t('consoleReviews.order') }}
+        </UButton>
       </div>
     </li>
   </ul>
-  <PageTurner :after="filters.after" :next="data?.reviews.pageInfo.hasNextPage ? data.reviews.pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+  <PageTurner
+    :after="filters.after"
+    :next="data?.reviews.pageInfo.hasNextPage ? data.reviews.pageInfo.endCursor : null"
+    :page-at="(after) => withChanges({ after })"
+  />
   <ReviewDialog v-if="dialog" v-bind="dialog" @close="finish" />
 </template>

@@ -18,7 +18,13 @@ const { data, error, refresh } = usePolledQuery({ query: StoreSearchQuery, varia
 const { run, pending, userErrors, fault } = useAction(SaveSynonymsMutation)
 const groups = computed(() => [...(data.value?.shop.searchSynonyms ?? [])].sort((a, b) => a.localeCompare(b)))
 const change = ref<{ action: 'add' | 'edit' | 'delete'; before: string; text: string }>()
-const words = computed(() => change.value?.text.split(',').map((word) => word.trim()).filter(Boolean) ?? [])
+const words = computed(
+  () =>
+    change.value?.text
+      .split(',')
+      .map((word) => word.trim())
+      .filter(Boolean) ?? [],
+)
 
 function start(action: 'add' | 'edit' | 'delete', text = '') {
   userErrors.value = []
@@ -45,23 +51,48 @@ async function save() {
         <li v-for="group in groups" :key="group" class="flex items-center gap-1 py-2">
           <span class="grow font-medium wrap-anywhere text-highlighted">{{ group }}</span>
           <template v-if="can('SETTINGS_WRITE')">
-            <IconButton icon="i-lucide-pencil" :label="`${$t('consoleSearch.actions.edit')}: ${group}`" @click="start('edit', group)" />
-            <IconButton icon="i-lucide-trash-2" :label="`${$t('consoleSearch.actions.delete')}: ${group}`" @click="start('delete', group)" />
+            <IconButton
+              icon="i-lucide-pencil"
+              :label="`${$t('consoleSearch.actions.edit')}: ${group}`"
+              @click="start('edit', group)"
+            />
+            <IconButton
+              icon="i-lucide-trash-2"
+              :label="`${$t('consoleSearch.actions.delete')}: ${group}`"
+              @click="start('delete', group)"
+            />
           </template>
         </li>
       </ul>
-      <UButton v-if="can('SETTINGS_WRITE')" class="mt-4" @click="start('add')">{{ $t('consoleSearch.actions.add') }}</UButton>
+      <UButton v-if="can('SETTINGS_WRITE')" class="mt-4" @click="start('add')">
+        {{ $t('consoleSearch.actions.add') }}
+      </UButton>
     </section>
     <section class="min-w-0">
       <SectionHead :title="$t('consoleSearch.missed')" />
       <ol class="divide-y divide-default border-y border-default">
         <li v-if="data.missedSearches.length === 0" class="py-4 text-muted">{{ $t('consoleSearch.noneMissed') }}</li>
-        <li v-for="{ text, count, lastSearchedAt } in data.missedSearches" :key="text" class="flex items-center justify-between gap-3 py-2">
+        <li
+          v-for="{ text, count, lastSearchedAt } in data.missedSearches"
+          :key="text"
+          class="flex items-center justify-between gap-3 py-2"
+        >
           <div class="min-w-0">
             <p class="font-medium wrap-anywhere text-highlighted">{{ text }}</p>
-            <p class="text-xs text-muted">{{ $t('consoleSearch.count', count) }} · <TimeText :at="lastSearchedAt" /></p>
+            <p class="text-xs text-muted">
+              {{ $t('consoleSearch.count', count) }} ·
+              <TimeText :at="lastSearchedAt" />
+            </p>
           </div>
-          <UButton v-if="can('SETTINGS_WRITE')" color="neutral" variant="outline" size="sm" class="shrink-0" :aria-label="`${$t('consoleSearch.actions.add')}: ${text}`" @click="start('add', `${text}, `)">
+          <UButton
+            v-if="can('SETTINGS_WRITE')"
+            color="neutral"
+            variant="outline"
+            size="sm"
+            class="shrink-0"
+            :aria-label="`${$t('consoleSearch.actions.add')}: ${text}`"
+            @click="start('add', `${text}, `)"
+          >
             {{ $t('consoleSearch.actions.add') }}
           </UButton>
         </li>
@@ -80,6 +111,14 @@ async function save() {
     @update:open="change = undefined"
     @confirm="save"
   >
-    <TextField v-if="change.action !== 'delete'" v-model="change.text" name="searchSynonyms" :label="$t('consoleSearch.synonyms')" maxlength="200" autocapitalize="off" autofocus />
+    <TextField
+      v-if="change.action !== 'delete'"
+      v-model="change.text"
+      name="searchSynonyms"
+      :label="$t('consoleSearch.synonyms')"
+      maxlength="200"
+      autocapitalize="off"
+      autofocus
+    />
   </ActionDialog>
 </template>

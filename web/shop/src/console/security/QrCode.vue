@@ -9,7 +9,9 @@ const props = defineProps<{ text: string; label: string }>()
 const BORDER = 4
 
 const code = computed(() => encode(props.text, { ecc: 'M', border: BORDER }))
-const path = computed(() => code.value.data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ''))).join(''))
+const path = computed(() =>
+  code.value.data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ''))).join(''),
+)
 </script>
 
 <template>

@@ -25,7 +25,11 @@ function finish(codes: readonly string[]) {
 </script>
 
 <template>
-  <PageHead :title="$t('consoleSecurity.title')" :text="$t('consoleSecurity.lead', { email: user?.email ?? '' })" class="wrap-anywhere">
+  <PageHead
+    :title="$t('consoleSecurity.title')"
+    :text="$t('consoleSecurity.lead', { email: user?.email ?? '' })"
+    class="wrap-anywhere"
+  >
     <UButton :to="{ name: 'account' }" color="neutral" variant="outline">{{ $t('consoleSecurity.toAccount') }}</UButton>
   </PageHead>
   <div class="max-w-2xl space-y-8">
@@ -33,15 +37,25 @@ function finish(codes: readonly string[]) {
     <LoadingLines v-else-if="!status" :count="3" />
     <section v-else class="space-y-4 border-t border-default pt-5">
       <SectionHead :title="$t('consoleSecurity.twoFactor')">
-        <OutcomeTag v-if="status.enabled" :text="$t('consoleSecurity.on')" icon="i-lucide-shield-check" tone="good" class="text-sm" />
+        <OutcomeTag
+          v-if="status.enabled"
+          :text="$t('consoleSecurity.on')"
+          icon="i-lucide-shield-check"
+          tone="good"
+          class="text-sm"
+        />
         <OutcomeTag v-else :text="$t('consoleSecurity.off')" icon="i-lucide-shield" tone="quiet" class="text-sm" />
       </SectionHead>
       <p class="text-sm text-muted">{{ $t('consoleSecurity.text') }}</p>
       <template v-if="status.enabled">
         <p class="text-sm text-toned">{{ $t('consoleSecurity.codesLeft', status.recoveryCodesLeft) }}</p>
         <div class="flex flex-wrap gap-2">
-          <UButton color="neutral" variant="outline" @click="dialog = 'regenerate'">{{ $t('consoleSecurity.regenerate.action') }}</UButton>
-          <UButton color="neutral" variant="outline" @click="dialog = 'disable'">{{ $t('consoleSecurity.disable.action') }}</UButton>
+          <UButton color="neutral" variant="outline" @click="dialog = 'regenerate'">
+            {{ $t('consoleSecurity.regenerate.action') }}
+          </UButton>
+          <UButton color="neutral" variant="outline" @click="dialog = 'disable'">
+            {{ $t('consoleSecurity.disable.action') }}
+          </UButton>
         </div>
       </template>
       <UButton v-else @click="dialog = 'setup'">{{ $t('consoleSecurity.setup.action') }}</UButton>

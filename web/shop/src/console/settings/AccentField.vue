@@ -17,9 +17,20 @@ const shown = computed({
 
 <template>
   <div class="space-y-3">
-    <TextField v-model="color" name="accentColor" :label="$t('consoleSettings.fields.accentColor')" :help="$t('consoleSettings.help.accentColor')" class="max-w-32" />
+    <TextField
+      v-model="color"
+      name="accentColor"
+      :label="$t('consoleSettings.fields.accentColor')"
+      :help="$t('consoleSettings.help.accentColor')"
+      class="max-w-32"
+    />
     <div class="flex flex-wrap items-center gap-3">
-      <input v-model="shown" type="color" class="size-11 cursor-pointer" :aria-label="$t('consoleSettings.accent.pick')" />
+      <input
+        v-model="shown"
+        type="color"
+        class="size-11 cursor-pointer"
+        :aria-label="$t('consoleSettings.accent.pick')"
+      />
       <p
         v-for="theme in THEMES"
         :key="theme"

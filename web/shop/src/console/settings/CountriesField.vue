@@ -13,7 +13,10 @@ const picked = ref('')
 const codes = computed(() => joined.value.split(',').filter(Boolean))
 const options = computed(() => [
   { value: '', text: t('consoleSettings.countries.choose') },
-  ...countryOptions(WORLD.filter((code) => !codes.value.includes(code)), locale.value),
+  ...countryOptions(
+    WORLD.filter((code) => !codes.value.includes(code)),
+    locale.value,
+  ),
 ])
 
 /** Leaving the select also adds its country, which saving would otherwise ignore. */
@@ -26,8 +29,17 @@ function add() {
 <template>
   <UFormField :name="name" :help="codes.length === 0 ? $t('consoleSettings.countries.all') : undefined">
     <div class="flex items-end gap-2">
-      <SelectField v-model="picked" :label="$t('consoleSettings.countries.label')" :options="options" large class="min-w-0" @focusout="add" />
-      <UButton color="neutral" variant="outline" size="lg" @click="add">{{ $t('consoleSettings.countries.add') }}</UButton>
+      <SelectField
+        v-model="picked"
+        :label="$t('consoleSettings.countries.label')"
+        :options="options"
+        large
+        class="min-w-0"
+        @focusout="add"
+      />
+      <UButton color="neutral" variant="outline" size="lg" @click="add">
+        {{ $t('consoleSettings.countries.add') }}
+      </UButton>
     </div>
     <div v-if="codes.length > 0" class="mt-2 flex flex-wrap gap-2">
       <UButton

@@ -13,7 +13,8 @@ const { add, uploading, failures } = useUploads((uploaded) => (url.value = uploa
 // The upload tile and the remove button replace each other, and pass the focus on.
 const field = useTemplateRef('field')
 watch(url, () => {
-  if (field.value?.contains(document.activeElement)) requestAnimationFrame(() => field.value?.querySelector<HTMLElement>('button, input')?.focus())
+  if (field.value?.contains(document.activeElement))
+    requestAnimationFrame(() => field.value?.querySelector<HTMLElement>('button, input')?.focus())
 })
 </script>
 
@@ -24,7 +25,9 @@ watch(url, () => {
       <div class="flex items-center gap-3">
         <ProductImage v-if="url" :src="url" :alt="label" class="size-24 rounded" />
         <ImageUpload v-else class="size-24" @choose="add" />
-        <UButton v-if="url" color="neutral" variant="outline" size="sm" @click="url = ''">{{ $t('consoleSettings.removeImage') }}</UButton>
+        <UButton v-if="url" color="neutral" variant="outline" size="sm" @click="url = ''">
+          {{ $t('consoleSettings.removeImage') }}
+        </UButton>
         <p role="status" class="text-muted">{{ uploading > 0 ? $t('consoleSettings.uploading') : '' }}</p>
       </div>
       <p v-for="failure in failures" :key="failure" role="alert" class="mt-2 text-error">{{ failure }}</p>

@@ -10,25 +10,48 @@ const props = defineProps<{ saved: Settings['invoices'] }>()
 const form = defineModel<SettingsForm>('form', { required: true })
 const { t } = useI18n()
 
-const timings = computed(() => ['CONFIRMATION', 'SHIPMENT', 'NEVER'].map((value) => ({ value, text: t(`consoleSettings.timings.${value}`) })))
+const timings = computed(() =>
+  ['CONFIRMATION', 'SHIPMENT', 'NEVER'].map((value) => ({ value, text: t(`consoleSettings.timings.${value}`) })),
+)
 const state = computed(() => {
   const { active, timing, missingSellerFields } = props.saved
   if (active) return t('consoleSettings.invoices.active')
   if (timing === 'NEVER') return t('consoleSettings.invoices.off')
-  return t('consoleSettings.invoices.missing', { fields: missingSellerFields.map((name) => t(`consoleSettings.fields.${name}`)).join(', ') })
+  return t('consoleSettings.invoices.missing', {
+    fields: missingSellerFields.map((name) => t(`consoleSettings.fields.${name}`)).join(', '),
+  })
 })
 </script>
 
 <template>
   <p class="border-l-2 py-1 pl-4 text-sm" :class="saved.active ? 'border-primary' : 'border-warning'">{{ state }}</p>
   <UFormField name="invoices.timing">
-    <SelectField v-model="form['invoices.timing']" :label="$t('consoleSettings.fields.timing')" :options="timings" large />
+    <SelectField
+      v-model="form['invoices.timing']"
+      :label="$t('consoleSettings.fields.timing')"
+      :options="timings"
+      large
+    />
   </UFormField>
   <div class="grid gap-5 sm:grid-cols-2">
-    <TextField v-model="form['invoices.invoicePrefix']" name="invoices.invoicePrefix" :label="$t('consoleSettings.fields.invoicePrefix')" :help="$t('consoleSettings.help.invoicePrefix')" />
-    <TextField v-model="form['invoices.creditNotePrefix']" name="invoices.creditNotePrefix" :label="$t('consoleSettings.fields.creditNotePrefix')" :help="$t('consoleSettings.help.creditNotePrefix')" />
+    <TextField
+      v-model="form['invoices.invoicePrefix']"
+      name="invoices.invoicePrefix"
+      :label="$t('consoleSettings.fields.invoicePrefix')"
+      :help="$t('consoleSettings.help.invoicePrefix')"
+    />
+    <TextField
+      v-model="form['invoices.creditNotePrefix']"
+      name="invoices.creditNotePrefix"
+      :label="$t('consoleSettings.fields.creditNotePrefix')"
+      :help="$t('consoleSettings.help.creditNotePrefix')"
+    />
   </div>
-  <UFormField name="invoices.footer" :label="$t('consoleSettings.fields.footer')" :help="$t('consoleSettings.help.footer')">
+  <UFormField
+    name="invoices.footer"
+    :label="$t('consoleSettings.fields.footer')"
+    :help="$t('consoleSettings.help.footer')"
+  >
     <UTextarea v-model="form['invoices.footer']" :rows="3" class="w-full" />
   </UFormField>
 </template>

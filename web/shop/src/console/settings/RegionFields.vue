@@ -8,7 +8,8 @@ import type { SettingsForm } from './settingsForm'
 const form = defineModel<SettingsForm>('form', { required: true })
 const { currencies } = useCurrencies()
 
-const optionsOf = (values: readonly string[]) => [...new Set(values)].map((value) => ({ value, text: value.replaceAll('_', ' ') }))
+const optionsOf = (values: readonly string[]) =>
+  [...new Set(values)].map((value) => ({ value, text: value.replaceAll('_', ' ') }))
 
 const currencyOptions = computed(() => optionsOf([...currencies.value, form.value.currency]))
 const timeZones = computed(() => optionsOf(['UTC', ...Intl.supportedValuesOf('timeZone'), form.value.timeZone]))
@@ -17,9 +18,20 @@ const timeZones = computed(() => optionsOf(['UTC', ...Intl.supportedValuesOf('ti
 <template>
   <div class="grid gap-5 sm:grid-cols-2">
     <UFormField name="currency" :help="$t('consoleSettings.help.currency')">
-      <SelectField v-model="form.currency" :label="$t('consoleSettings.fields.currency')" :options="currencyOptions" large />
+      <SelectField
+        v-model="form.currency"
+        :label="$t('consoleSettings.fields.currency')"
+        :options="currencyOptions"
+        large
+      />
     </UFormField>
-    <TextField v-model="form.locale" name="locale" :label="$t('consoleSettings.fields.locale')" :help="$t('consoleSettings.help.locale')" autocapitalize="off" />
+    <TextField
+      v-model="form.locale"
+      name="locale"
+      :label="$t('consoleSettings.fields.locale')"
+      :help="$t('consoleSettings.help.locale')"
+      autocapitalize="off"
+    />
     <UFormField name="timeZone" :help="$t('consoleSettings.help.timeZone')">
       <SelectField v-model="form.timeZone" :label="$t('consoleSettings.fields.timeZone')" :options="timeZones" large />
     </UFormField>

@@ -36,12 +36,15 @@ const { form, changeCount, errors, pending, fault, save, discard } = useSettings
 
 const TAG_IDS = ['googleAnalyticsId', 'googleAdsId', 'metaPixelId', 'plausibleDomain'] as const
 const warnings = shallowRef<readonly string[]>([])
-const state = computed(() => Object.fromEntries(Object.entries(form.value).map(([name, value]) => [name, String(value)])))
+const state = computed(() =>
+  Object.fromEntries(Object.entries(form.value).map(([name, value]) => [name, String(value)])),
+)
 
 /** A change can make another topic's field invalid, as a new currency does with amounts. All sections are then shown. */
 const showsAll = shallowRef(false)
 const shows = (section: string) => showsAll.value || props.sections.includes(section)
-const reveal = (names: string[]) => (showsAll.value ||= names.some((name) => document.getElementsByName(name).length === 0))
+const reveal = (names: string[]) =>
+  (showsAll.value ||= names.some((name) => document.getElementsByName(name).length === 0))
 watch(errors, ({ atFields }) => reveal(atFields.map(({ field }) => field?.join('.') ?? '')))
 
 function rules() {
@@ -60,40 +63,86 @@ async function submit() {
 }
 
 // The section that a link names does not exist until the settings have loaded.
-watch(() => route.hash, (hash) => requestAnimationFrame(() => document.getElementById(hash.slice(1))?.scrollIntoView()), { immediate: true })
+watch(
+  () => route.hash,
+  (hash) => requestAnimationFrame(() => document.getElementById(hash.slice(1))?.scrollIntoView()),
+  { immediate: true },
+)
 const mayLeave = () => changeCount.value === 0 || window.confirm(t('consoleProducts.leave'))
 onBeforeRouteLeave(mayLeave)
 onBeforeRouteUpdate(mayLeave)
 </script>
 
 <template>
-  <FieldForm :state="state" domain="consoleSettings" :errors="errors.atFields" :rules="rules" class="space-y-0! **:scroll-mb-24" @submit="submit">
+  <FieldForm
+    :state="state"
+    domain="consoleSettings"
+    :errors="errors.atFields"
+    :rules="rules"
+    class="space-y-0! **:scroll-mb-24"
+    @submit="submit"
+  >
     <SettingsSection v-if="shows('general')" id="general">
       <TextField v-model="form.name" name="name" :label="$t('consoleSettings.fields.name')" />
-      <ImageField v-model="form.logoUrl" name="logoUrl" :label="$t('consoleSettings.fields.logoUrl')" :help="$t('consoleSettings.help.logoUrl')" />
+      <ImageField
+        v-model="form.logoUrl"
+        name="logoUrl"
+        :label="$t('consoleSettings.fields.logoUrl')"
+        :help="$t('consoleSettings.help.logoUrl')"
+      />
       <AccentField v-model="form.accentColor" />
       <RegionFields v-model:form="form" />
-      <TextField v-model="form.backorderDays" name="backorderDays" :label="$t('consoleSettings.fields.backorderDays')" :help="$t('consoleSettings.help.backorderDays')" inputmode="numeric" class="max-w-32" />
+      <TextField
+        v-model="form.backorderDays"
+        name="backorderDays"
+        :label="$t('consoleSettings.fields.backorderDays')"
+        :help="$t('consoleSettings.help.backorderDays')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
     </SettingsSection>
 
-    <SettingsSection v-if="shows('languages')" id="languages"><LanguageFields v-model="form.languages" /></SettingsSection>
+    <SettingsSection v-if="shows('languages')" id="languages">
+      <LanguageFields v-model="form.languages" />
+    </SettingsSection>
     <SettingsSection v-if="shows('seller')" id="seller"><SellerFields v-model:form="form" /></SettingsSection>
 
     <SettingsSection v-if="shows('home')" id="home">
       <UFormField name="home.text" :label="$t('consoleSettings.fields.text')" :help="$t('consoleSettings.help.text')">
         <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
       </UFormField>
-      <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">{{ $t('consoleSettings.editHome') }}</UButton>
+      <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">
+        {{ $t('consoleSettings.editHome') }}
+      </UButton>
     </SettingsSection>
 
     <SettingsSection v-if="shows('filters')" id="filters"><FilterFields v-model:form="form" /></SettingsSection>
     <SettingsSection v-if="shows('tracking')" id="tracking">
-      <TextField v-for="id in TAG_IDS" :key="id" v-model="form[`tracking.${id}`]" :name="`tracking.${id}`" :label="$t(`consoleSettings.fields.${id}`)" :help="$t(`consoleSettings.help.${id}`)" spellcheck="false" />
+      <TextField
+        v-for="id in TAG_IDS"
+        :key="id"
+        v-model="form[`tracking.${id}`]"
+        :name="`tracking.${id}`"
+        :label="$t(`consoleSettings.fields.${id}`)"
+        :help="$t(`consoleSettings.help.${id}`)"
+        spellcheck="false"
+      />
     </SettingsSection>
 
     <SettingsSection v-if="shows('password')" id="password">
-      <CheckField v-model="form['passwordPage.enabled']" name="passwordPage.enabled" :label="$t('consoleSettings.fields.passwordPage')" />
-      <TextField v-model="form['passwordPage.password']" name="passwordPage.password" :label="$t('consoleSettings.fields.password')" :help="$t('consoleSettings.help.password')" autocapitalize="off" spellcheck="false" />
+      <CheckField
+        v-model="form['passwordPage.enabled']"
+        name="passwordPage.enabled"
+        :label="$t('consoleSettings.fields.passwordPage')"
+      />
+      <TextField
+        v-model="form['passwordPage.password']"
+        name="passwordPage.password"
+        :label="$t('consoleSettings.fields.password')"
+        :help="$t('consoleSettings.help.password')"
+        autocapitalize="off"
+        spellcheck="false"
+      />
       <UFormField name="passwordPage.message" :label="$t('consoleSettings.fields.message')">
         <UTextarea v-model="form['passwordPage.message']" :rows="3" class="w-full" />
       </UFormField>
@@ -101,45 +150,121 @@ onBeforeRouteUpdate(mayLeave)
 
     <SettingsSection v-if="shows('payments')" id="payments"><PaymentFields v-model:form="form" /></SettingsSection>
 
-    <SettingsSection v-if="shows('invoices')" id="invoices"><InvoiceFields v-model:form="form" :saved="settings.invoices" /></SettingsSection>
+    <SettingsSection v-if="shows('invoices')" id="invoices">
+      <InvoiceFields v-model:form="form" :saved="settings.invoices" />
+    </SettingsSection>
 
     <SettingsSection v-if="shows('business')" id="business">
-      <CheckField v-model="form.reverseCharge" name="reverseCharge" :label="$t('consoleSettings.fields.reverseCharge')" :help="$t('consoleSettings.help.reverseCharge')" />
+      <CheckField
+        v-model="form.reverseCharge"
+        name="reverseCharge"
+        :label="$t('consoleSettings.fields.reverseCharge')"
+        :help="$t('consoleSettings.help.reverseCharge')"
+      />
     </SettingsSection>
     <SettingsSection v-if="shows('returns')" id="returns">
-      <TextField v-model="form['returns.days']" name="returns.days" :label="$t('consoleSettings.fields.returnDays')" :help="$t('consoleSettings.help.returnDays')" inputmode="numeric" class="max-w-32" />
-      <UFormField name="returns.instructions" :label="$t('consoleSettings.fields.returnInstructions')" :help="$t('consoleSettings.help.returnInstructions')">
+      <TextField
+        v-model="form['returns.days']"
+        name="returns.days"
+        :label="$t('consoleSettings.fields.returnDays')"
+        :help="$t('consoleSettings.help.returnDays')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
+      <UFormField
+        name="returns.instructions"
+        :label="$t('consoleSettings.fields.returnInstructions')"
+        :help="$t('consoleSettings.help.returnInstructions')"
+      >
         <UTextarea v-model="form['returns.instructions']" :rows="4" class="w-full" />
       </UFormField>
     </SettingsSection>
 
     <SettingsSection v-if="shows('reviews')" id="reviews">
-      <CheckField v-model="form['reviews.enabled']" name="reviews.enabled" :label="$t('consoleReviews.settings.enabled')" />
+      <CheckField
+        v-model="form['reviews.enabled']"
+        name="reviews.enabled"
+        :label="$t('consoleReviews.settings.enabled')"
+      />
       <UFormField name="reviews.invite" :help="$t('consoleReviews.settings.inviteHelp')">
-        <SelectField v-model="form['reviews.invite']" :label="$t('consoleReviews.settings.invite')" :options="['NOBODY', 'SUBSCRIBERS', 'ALL'].map((value) => ({ value, text: $t(`consoleReviews.settings.${value}`) }))" large />
+        <SelectField
+          v-model="form['reviews.invite']"
+          :label="$t('consoleReviews.settings.invite')"
+          :options="
+            ['NOBODY', 'SUBSCRIBERS', 'ALL'].map((value) => ({ value, text: $t(`consoleReviews.settings.${value}`) }))
+          "
+          large
+        />
       </UFormField>
-      <TextField v-model="form['reviews.invitationDays']" name="reviews.invitationDays" :label="$t('consoleReviews.settings.days')" :help="$t('consoleReviews.settings.daysHelp')" inputmode="numeric" class="max-w-32" />
+      <TextField
+        v-model="form['reviews.invitationDays']"
+        name="reviews.invitationDays"
+        :label="$t('consoleReviews.settings.days')"
+        :help="$t('consoleReviews.settings.daysHelp')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
     </SettingsSection>
 
     <SettingsSection v-if="shows('reminders')" id="reminders">
-      <CheckField v-model="form['reminders.abandonedCheckout']" name="reminders.abandonedCheckout" :label="$t('consoleReminders.checkout')" :help="$t('consoleReminders.checkoutHelp')" />
-      <TextField v-model="form['reminders.delayMinutes']" name="reminders.delayMinutes" :label="$t('consoleReminders.delay')" :help="$t('consoleReminders.delayHelp')" inputmode="numeric" class="max-w-32" />
-      <CheckField v-model="form['reminders.backInStock']" name="reminders.backInStock" :label="$t('consoleReminders.stock')" :help="$t('consoleReminders.stockHelp')" />
+      <CheckField
+        v-model="form['reminders.abandonedCheckout']"
+        name="reminders.abandonedCheckout"
+        :label="$t('consoleReminders.checkout')"
+        :help="$t('consoleReminders.checkoutHelp')"
+      />
+      <TextField
+        v-model="form['reminders.delayMinutes']"
+        name="reminders.delayMinutes"
+        :label="$t('consoleReminders.delay')"
+        :help="$t('consoleReminders.delayHelp')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
+      <CheckField
+        v-model="form['reminders.backInStock']"
+        name="reminders.backInStock"
+        :label="$t('consoleReminders.stock')"
+        :help="$t('consoleReminders.stockHelp')"
+      />
       <p v-if="!sendsEmail" class="text-sm text-warning">{{ $t('consoleReminders.noEmail') }}</p>
     </SettingsSection>
 
     <SettingsSection v-if="shows('notifications')" id="notifications">
-      <TextField v-model="form.notificationEmails" name="notificationEmails" :label="$t('consoleSettings.fields.notificationEmails')" :help="$t('consoleSettings.help.notificationEmails')" inputmode="email" />
-      <TextField v-model="form.lowStockThreshold" name="lowStockThreshold" :label="$t('consoleSettings.fields.lowStockThreshold')" :help="$t('consoleSettings.help.lowStockThreshold')" inputmode="numeric" class="max-w-32" />
+      <TextField
+        v-model="form.notificationEmails"
+        name="notificationEmails"
+        :label="$t('consoleSettings.fields.notificationEmails')"
+        :help="$t('consoleSettings.help.notificationEmails')"
+        inputmode="email"
+      />
+      <TextField
+        v-model="form.lowStockThreshold"
+        name="lowStockThreshold"
+        :label="$t('consoleSettings.fields.lowStockThreshold')"
+        :help="$t('consoleSettings.help.lowStockThreshold')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
     </SettingsSection>
 
     <SettingsSection v-if="shows('legal')" id="legal">
-      <CheckField v-model="form.withdrawalForm" name="withdrawalForm" :label="$t('consoleSettings.fields.withdrawalForm')" :help="$t('consoleSettings.help.withdrawalForm')" />
+      <CheckField
+        v-model="form.withdrawalForm"
+        name="withdrawalForm"
+        :label="$t('consoleSettings.fields.withdrawalForm')"
+        :help="$t('consoleSettings.help.withdrawalForm')"
+      />
     </SettingsSection>
 
-    <div class="space-y-3 border-t border-default bg-default py-3" :class="{ 'sticky bottom-0 z-10': changeCount > 0 || warnings.length > 0 }">
+    <div
+      class="space-y-3 border-t border-default bg-default py-3"
+      :class="{ 'sticky bottom-0 z-10': changeCount > 0 || warnings.length > 0 }"
+    >
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
-      <p v-for="warning in warnings" :key="warning" role="alert" lang="en" class="text-sm text-warning">{{ warning }}</p>
+      <p v-for="warning in warnings" :key="warning" role="alert" lang="en" class="text-sm text-warning">
+        {{ warning }}
+      </p>
       <SaveBar :change-count="changeCount" :pending="pending" @discard="discard" />
     </div>
   </FieldForm>

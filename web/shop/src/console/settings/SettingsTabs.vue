@@ -18,5 +18,10 @@ const tabs = computed(() =>
 </script>
 
 <template>
-  <FilterTabs :tabs="tabs" :current="$route.path" :label="$t('consoleSettings.title')" class="mb-6 sm:*:w-auto sm:*:flex-wrap" />
+  <FilterTabs
+    :tabs="tabs"
+    :current="$route.path"
+    :label="$t('consoleSettings.title')"
+    class="mb-6 sm:*:w-auto sm:*:flex-wrap"
+  />
 </template>

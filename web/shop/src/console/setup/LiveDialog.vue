@@ -18,7 +18,11 @@ const { can } = useSession()
 const testOrders = useTestOrders()
 
 const offersCancelling = computed(
-  () => props.mode === 'live' && can('ORDERS_READ') && can('REFUNDS_WRITE') && props.setup.warnings.some(({ code }) => code === 'TEST_ORDERS'),
+  () =>
+    props.mode === 'live' &&
+    can('ORDERS_READ') &&
+    can('REFUNDS_WRITE') &&
+    props.setup.warnings.some(({ code }) => code === 'TEST_ORDERS'),
 )
 const cancelsTestOrders = ref(true)
 
@@ -27,7 +31,9 @@ const warnings = computed(() =>
   (props.mode === 'live' ? props.setup.warnings : [])
     // The notice and the checkbox below say these.
     .filter(({ code }) => code !== 'NO_OWN_ADMIN' && !(code === 'TEST_ORDERS' && offersCancelling.value))
-    .map(({ code, message, items }) => (te(`consoleSetup.warnings.${code}`) ? t(`consoleSetup.warnings.${code}`, { items: items.join(', ') }) : message)),
+    .map(({ code, message, items }) =>
+      te(`consoleSetup.warnings.${code}`) ? t(`consoleSetup.warnings.${code}`, { items: items.join(', ') }) : message,
+    ),
 )
 
 async function confirm() {

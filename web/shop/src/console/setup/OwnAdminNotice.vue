@@ -8,7 +8,11 @@ defineProps<{ needsOwnAdmin: boolean }>()
 <template>
   <p class="border-l-2 border-warning py-1 pl-4 text-sm text-toned">
     {{ $t('consoleSetup.ownAdmin.text') }}
-    <RouterLink v-if="needsOwnAdmin" :to="{ name: 'setup' }" class="font-medium text-primary underline underline-offset-4">
+    <RouterLink
+      v-if="needsOwnAdmin"
+      :to="{ name: 'setup' }"
+      class="font-medium text-primary underline underline-offset-4"
+    >
       {{ $t('consoleSetup.ownAdmin.create') }}
     </RouterLink>
     <template v-else>{{ $t('consoleSetup.ownAdmin.logIn') }}</template>

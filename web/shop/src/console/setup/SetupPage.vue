@@ -86,7 +86,14 @@ function finish() {
           {{ $t('consoleSetup.remoteImages', { n: number(setup.remoteImages) }, setup.remoteImages) }}
         </p>
         <template v-else-if="KINDS_BY_STEP[kind]">
-          <ConnectionCard v-for="name in KINDS_BY_STEP[kind]" :key="name" :kind="name" :setup="setup" :connections="connections" @changed="refreshConnections" />
+          <ConnectionCard
+            v-for="name in KINDS_BY_STEP[kind]"
+            :key="name"
+            :kind="name"
+            :setup="setup"
+            :connections="connections"
+            @changed="refreshConnections"
+          />
         </template>
         <UButton
           v-else-if="kind === 'GO_LIVE' && (done ? isAdmin : can('SETTINGS_WRITE'))"
@@ -99,7 +106,9 @@ function finish() {
 
         <div v-if="LINKS[kind]" class="flex flex-wrap gap-2">
           <template v-for="(to, name) in LINKS[kind]" :key="name">
-            <UButton v-if="mayOpen(to)" :to="to" color="neutral" variant="outline">{{ $t(`consoleSetup.links.${name}`) }}</UButton>
+            <UButton v-if="mayOpen(to)" :to="to" color="neutral" variant="outline">
+              {{ $t(`consoleSetup.links.${name}`) }}
+            </UButton>
           </template>
         </div>
       </li>

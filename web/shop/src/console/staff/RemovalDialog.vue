@@ -3,7 +3,12 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
-import { DeleteStaffRoleMutation, RemoveStaffMemberMutation, ResetStaffTotpMutation, RevokeStaffInvitationMutation } from './documents'
+import {
+  DeleteStaffRoleMutation,
+  RemoveStaffMemberMutation,
+  ResetStaffTotpMutation,
+  RevokeStaffInvitationMutation,
+} from './documents'
 import type { Removal } from './useStaff'
 
 /** Confirms the removal of a member, a member's second factor, an invitation or a role. */
@@ -22,7 +27,10 @@ const { pending, userErrors, fault } = actions[props.removal.kind]
 
 async function confirm() {
   const { kind, id } = props.removal
-  const payload = kind === 'remove' || kind === 'resetTotp' ? await actions[kind].run({ userId: id }) : await actions[kind].run({ id })
+  const payload =
+    kind === 'remove' || kind === 'resetTotp'
+      ? await actions[kind].run({ userId: id })
+      : await actions[kind].run({ id })
   if (!payload) return
   toast.add({ title: t(`consoleStaff.${kind}.done`), icon: 'i-lucide-check' })
   emit('close')

@@ -14,6 +14,8 @@ const chosen = computed(() => props.roles.find(({ id }) => id === roleId.value))
 <template>
   <div>
     <SelectField v-model="roleId" :label="$t('consoleStaff.role')" :options="options" />
-    <p role="status" class="mt-1.5 text-sm text-muted"><PermissionList v-if="chosen" :permissions="chosen.permissions" /></p>
+    <p role="status" class="mt-1.5 text-sm text-muted">
+      <PermissionList v-if="chosen" :permissions="chosen.permissions" />
+    </p>
   </div>
 </template>

@@ -54,7 +54,11 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
           {{ member.username }} · {{ member.role?.name ?? $t('consoleStaff.admin') }} ·
           {{ $t(member.twoFactorEnabled ? 'consoleStaff.twoFactorOn' : 'consoleStaff.twoFactorOff') }}
           <template v-if="mayManage(member)" #actions>
-            <UButton v-if="member.twoFactorEnabled" v-bind="BUTTON" @click="removal = { kind: 'resetTotp', id: member.id, name: member.email }">
+            <UButton
+              v-if="member.twoFactorEnabled"
+              v-bind="BUTTON"
+              @click="removal = { kind: 'resetTotp', id: member.id, name: member.email }"
+            >
               {{ $t('consoleStaff.resetTotp.action') }}
             </UButton>
             <template v-if="!member.isAdmin">
@@ -74,7 +78,9 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
         <StaffRow v-for="{ id, email, role, expiresAt } in invitations" :key="id" :name="email">
           {{ role.name }} · {{ $t('consoleStaff.validUntil', { at: dateTime(expiresAt) }) }}
           <template v-if="mayGrant(role)" #actions>
-            <UButton v-bind="BUTTON" @click="removal = { kind: 'revoke', id, name: email }">{{ $t('consoleStaff.revoke.action') }}</UButton>
+            <UButton v-bind="BUTTON" @click="removal = { kind: 'revoke', id, name: email }">
+              {{ $t('consoleStaff.revoke.action') }}
+            </UButton>
           </template>
         </StaffRow>
       </ul>
@@ -88,10 +94,15 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
       </SectionHead>
       <ul v-if="roles.length > 0" :class="LIST">
         <StaffRow v-for="role in roles" :key="role.id" :name="role.name">
-          <PermissionList :permissions="role.permissions" /> · {{ $t('consoleStaff.memberCount', role.memberCount) }}
+          <PermissionList :permissions="role.permissions" />
+          · {{ $t('consoleStaff.memberCount', role.memberCount) }}
           <template v-if="mayGrant(role)" #actions>
             <UButton v-bind="BUTTON" @click="editing = role">{{ $t('consoleStaff.editor.edit') }}</UButton>
-            <UButton v-if="role.memberCount === 0" v-bind="BUTTON" @click="removal = { kind: 'deleteRole', id: role.id, name: role.name }">
+            <UButton
+              v-if="role.memberCount === 0"
+              v-bind="BUTTON"
+              @click="removal = { kind: 'deleteRole', id: role.id, name: role.name }"
+            >
               {{ $t('consoleStaff.deleteRole.action') }}
             </UButton>
           </template>

@@ -9,11 +9,19 @@ defineProps<{ name: string; userId?: string }>()
   <li class="flex flex-wrap items-center gap-x-6 gap-y-2 py-3 text-sm">
     <div class="min-w-0 grow basis-64 wrap-anywhere">
       <p class="font-medium text-highlighted">
-        <ConsoleLink v-if="userId" :to="{ name: 'console-customer', params: { id: userId } }" class="text-primary hover:underline">{{ name }}</ConsoleLink>
+        <ConsoleLink
+          v-if="userId"
+          :to="{ name: 'console-customer', params: { id: userId } }"
+          class="text-primary hover:underline"
+        >
+          {{ name }}
+        </ConsoleLink>
         <template v-else>{{ name }}</template>
       </p>
       <p class="text-muted"><slot /></p>
     </div>
-    <div v-if="$slots.actions" role="group" :aria-label="name" class="flex flex-wrap gap-2"><slot name="actions" /></div>
+    <div v-if="$slots.actions" role="group" :aria-label="name" class="flex flex-wrap gap-2">
+      <slot name="actions" />
+    </div>
   </li>
 </template>

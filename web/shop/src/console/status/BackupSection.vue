@@ -23,7 +23,12 @@ const LOOKS = {
 <template>
   <section>
     <SectionHead :title="$t('consoleStatus.backups.title')">
-      <OutcomeTag v-if="backup !== undefined" v-bind="LOOKS[state]" :text="$t(`consoleStatus.backups.states.${state}`)" class="text-sm" />
+      <OutcomeTag
+        v-if="backup !== undefined"
+        v-bind="LOOKS[state]"
+        :text="$t(`consoleStatus.backups.states.${state}`)"
+        class="text-sm"
+      />
     </SectionHead>
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="backup === undefined" :count="3" />
@@ -34,18 +39,29 @@ const LOOKS = {
         <dd>{{ recoverable }}</dd>
       </template>
       <dt>{{ $t('consoleStatus.backups.continuous') }}</dt>
-      <dd v-if="backup.continuousFailure"><span lang="en" class="text-error">{{ backup.continuousFailure }}</span></dd>
-      <dd v-else-if="backup.recoverableFrom">{{ $t('consoleStatus.backups.since', { time: dateTime(backup.recoverableFrom) }) }}</dd>
+      <dd v-if="backup.continuousFailure">
+        <span lang="en" class="text-error">{{ backup.continuousFailure }}</span>
+      </dd>
+      <dd v-else-if="backup.recoverableFrom">
+        {{ $t('consoleStatus.backups.since', { time: dateTime(backup.recoverableFrom) }) }}
+      </dd>
       <dd v-else>{{ $t(backup.continuous ? 'consoleStatus.backups.starting' : 'consoleStatus.backups.periodic') }}</dd>
       <dt>{{ $t('consoleStatus.backups.last') }}</dt>
       <dd>{{ backup.lastSuccessAt ? dateTime(backup.lastSuccessAt) : $t('console.none') }}</dd>
       <template v-if="backup.lastName">
         <dt>{{ $t('consoleStatus.backups.file') }}</dt>
-        <dd>{{ backup.lastName }} <span v-if="backup.lastSizeBytes" class="ml-1 whitespace-nowrap text-muted">{{ fileSize(backup.lastSizeBytes, textRegion) }}</span></dd>
+        <dd>
+          {{ backup.lastName }}
+          <span v-if="backup.lastSizeBytes" class="ml-1 whitespace-nowrap text-muted">
+            {{ fileSize(backup.lastSizeBytes, textRegion) }}
+          </span>
+        </dd>
       </template>
       <template v-if="backup.failure">
         <dt>{{ $t('consoleStatus.backups.failure') }}</dt>
-        <dd><span lang="en" class="text-error">{{ backup.failure }}</span></dd>
+        <dd>
+          <span lang="en" class="text-error">{{ backup.failure }}</span>
+        </dd>
       </template>
       <dt>{{ $t('consoleStatus.backups.next') }}</dt>
       <dd>{{ dateTime(backup.nextAt) }}</dd>

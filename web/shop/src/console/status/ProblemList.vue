@@ -44,21 +44,41 @@ const isEncrypting = ref(false)
 <template>
   <ul class="divide-y divide-default rounded-md border border-default text-sm">
     <li v-for="{ problem, link } in rows" :key="problem.kind" class="flex gap-3 p-4">
-      <UIcon :name="problem.urgent ? 'i-lucide-triangle-alert' : 'i-lucide-info'" class="size-5 shrink-0" :class="problem.urgent ? 'text-error' : 'text-muted'" />
+      <UIcon
+        :name="problem.urgent ? 'i-lucide-triangle-alert' : 'i-lucide-info'"
+        class="size-5 shrink-0"
+        :class="problem.urgent ? 'text-error' : 'text-muted'"
+      />
       <div class="flex min-w-0 flex-1 flex-wrap items-start justify-between gap-x-6 gap-y-3">
         <div class="max-w-2xl min-w-0 grow basis-72">
           <h3 :id="`problem-${problem.kind}`" class="font-semibold text-highlighted">
-            {{ problem.title }} <span v-if="!problem.urgent" class="ml-1 font-normal text-muted">{{ $t('consoleStatus.notUrgent') }}</span>
+            {{ problem.title }}
+            <span v-if="!problem.urgent" class="ml-1 font-normal text-muted">{{ $t('consoleStatus.notUrgent') }}</span>
           </h3>
           <p class="mt-1 wrap-anywhere text-toned">{{ problem.advice }}</p>
         </div>
-        <UButton v-if="problem.kind === 'secrets_unencrypted' && isAdmin" color="neutral" variant="outline" @click="isEncrypting = true">
+        <UButton
+          v-if="problem.kind === 'secrets_unencrypted' && isAdmin"
+          color="neutral"
+          variant="outline"
+          @click="isEncrypting = true"
+        >
           {{ $t('consoleStatus.encrypt.action') }}
         </UButton>
-        <UButton v-else-if="link" :to="link.to" color="neutral" variant="outline" :aria-describedby="`problem-${problem.kind}`">
+        <UButton
+          v-else-if="link"
+          :to="link.to"
+          color="neutral"
+          variant="outline"
+          :aria-describedby="`problem-${problem.kind}`"
+        >
           {{ $t(link.text) }}
         </UButton>
-        <pre v-if="detailed && problem.detail" lang="en" class="w-full rounded bg-muted p-3 text-xs wrap-anywhere whitespace-pre-wrap text-toned">{{ problem.detail }}</pre>
+        <pre
+          v-if="detailed && problem.detail"
+          lang="en"
+          class="w-full rounded bg-muted p-3 text-xs wrap-anywhere whitespace-pre-wrap text-toned"
+          >{{ problem.detail }}</pre>
       </div>
     </li>
   </ul>

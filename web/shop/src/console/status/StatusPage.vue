@@ -22,7 +22,13 @@ const monitorUrl = `${location.origin}/health/shop`
       <SectionHead :title="$t('consoleStatus.problems')" />
       <FaultNotice v-if="error" :fault="error" @retry="refresh" />
       <LoadingLines v-else-if="!problems" :count="1" />
-      <OutcomeTag v-else-if="problems.length === 0" :text="$t('consoleStatus.none')" icon="i-lucide-check" tone="good" class="text-sm" />
+      <OutcomeTag
+        v-else-if="problems.length === 0"
+        :text="$t('consoleStatus.none')"
+        icon="i-lucide-check"
+        tone="good"
+        class="text-sm"
+      />
       <ProblemList v-if="problems?.length" :problems="problems" detailed />
     </section>
     <BackupSection />

@@ -21,12 +21,17 @@ const { categories, pathOf } = useCategoryTree()
 const { products, fetching, error } = useProductMatches(() => (isProducts ? search.value : ''))
 const productNames = useProductNames('product', () => (isProducts ? ids.value : []))
 
-const chosen = computed({ get: () => ids.value.map((id) => ({ id })), set: (items) => (ids.value = items.map(({ id }) => id)) })
+const chosen = computed({
+  get: () => ids.value.map((id) => ({ id })),
+  set: (items) => (ids.value = items.map(({ id }) => id)),
+})
 const isFull = computed(() => ids.value.length >= props.max)
 const matches = computed(() => {
   const found: Choice[] = isProducts
     ? products.value
-    : categories.value.filter(({ path }) => path.toLowerCase().includes(search.value.toLowerCase())).map(({ id, path }) => ({ id, name: path }))
+    : categories.value
+        .filter(({ path }) => path.toLowerCase().includes(search.value.toLowerCase()))
+        .map(({ id, path }) => ({ id, name: path }))
   return found.filter(({ id }) => !ids.value.includes(id))
 })
 
@@ -50,11 +55,16 @@ function nameOf({ id }: { id: string }) {
       :opens-for="(text) => !isFull && (text !== '' || (!isProducts && ids.length === 0))"
       @pick="ids = [...ids, $event.id]"
     >
-      <span class="flex items-center gap-2"><ProductImage v-if="isProducts" :src="item.imageUrl" class="size-8 shrink-0 rounded" />{{ item.name }}</span>
+      <span class="flex items-center gap-2">
+        <ProductImage v-if="isProducts" :src="item.imageUrl" class="size-8 shrink-0 rounded" />
+        {{ item.name }}
+      </span>
     </SearchPicker>
     <SortableList v-slot="{ item }" v-model="chosen" :label="$t(`console.${of}`)" :name-of="nameOf" removable>
       <span class="min-w-0 flex-1 truncate">{{ nameOf(item) }}</span>
     </SortableList>
-    <p role="status" class="text-muted">{{ ids.length > 0 ? $t('consoleStorefront.chosen.count', { n: ids.length, max }) : help }}</p>
+    <p role="status" class="text-muted">
+      {{ ids.length > 0 ? $t('consoleStorefront.chosen.count', { n: ids.length, max }) : help }}
+    </p>
   </div>
 </template>

@@ -6,6 +6,8 @@ defineEmits<{ keep: []; load: [] }>()
 <template>
   <div class="flex flex-wrap gap-2">
     <UButton size="sm" @click="$emit('keep')">{{ $t('consolePages.keepMine') }}</UButton>
-    <UButton size="sm" color="neutral" variant="outline" @click="$emit('load')">{{ $t('consolePages.loadTheirs') }}</UButton>
+    <UButton size="sm" color="neutral" variant="outline" @click="$emit('load')">
+      {{ $t('consolePages.loadTheirs') }}
+    </UButton>
   </div>
 </template>

@@ -30,7 +30,9 @@ const targets = computed(() => {
     target('page', '/', t('consoleStorefront.home')),
     target('page', '/products', t('consoleStorefront.link.products')),
     target('page', '/collections', t('consoleStorefront.link.categories')),
-    ...(pages.value ?? []).map(({ slug, title, published }) => target(published ? 'page' : 'draft', `/pages/${slug}`, title)),
+    ...(pages.value ?? []).map(({ slug, title, published }) =>
+      target(published ? 'page' : 'draft', `/pages/${slug}`, title),
+    ),
     ...blogs.value.map((blog) => target('page', `/blogs/${blog}`, blogTitle(blog))),
     ...categories.value.map(({ slug, name, path }) => target('category', `/collections/${slug}`, name, path)),
   ]
@@ -63,7 +65,8 @@ function pick({ id, title }: ReturnType<typeof target>) {
     @pick="pick"
   >
     <span class="flex items-baseline justify-between gap-3">
-      {{ item.text }} <span class="shrink-0 text-xs text-toned">{{ $t(`consoleStorefront.link.kinds.${item.kind}`) }}</span>
+      {{ item.text }}
+      <span class="shrink-0 text-xs text-toned">{{ $t(`consoleStorefront.link.kinds.${item.kind}`) }}</span>
     </span>
   </SearchPicker>
 </template>

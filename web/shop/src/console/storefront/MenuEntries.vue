@@ -35,16 +35,48 @@ function addTo(list: MenuEntry[]) {
     <SortableList v-model="entries" :label="label" :name-of="nameOf" :readonly="isReadOnly" removable>
       <template #default="{ item }">
         <RowToggle :id="item.id" v-model="openId" :title="nameOf(item)" :detail="item.url" icon="i-lucide-pencil" />
-        <IconButton v-if="!nested" icon="i-lucide-plus" :label="$t('consoleStorefront.menus.addBelow', { name: nameOf(item) })" :disabled="isFull(item.items)" @click="addTo(item.items)" />
+        <IconButton
+          v-if="!nested"
+          icon="i-lucide-plus"
+          :label="$t('consoleStorefront.menus.addBelow', { name: nameOf(item) })"
+          :disabled="isFull(item.items)"
+          @click="addTo(item.items)"
+        />
       </template>
       <template #below="{ item, index }">
-        <div v-if="item.id === openId" :id="item.id" class="mb-3 grid gap-3 rounded-md border border-default p-3 sm:grid-cols-2">
-          <LinkFields v-model:url="item.url" v-model:title="item.title" :path="`${path}.${index}`" :url-label="$t('consoleStorefront.menus.url')" :title-label="$t('consoleStorefront.menus.label')" />
+        <div
+          v-if="item.id === openId"
+          :id="item.id"
+          class="mb-3 grid gap-3 rounded-md border border-default p-3 sm:grid-cols-2"
+        >
+          <LinkFields
+            v-model:url="item.url"
+            v-model:title="item.title"
+            :path="`${path}.${index}`"
+            :url-label="$t('consoleStorefront.menus.url')"
+            :title-label="$t('consoleStorefront.menus.label')"
+          />
         </div>
-        <MenuEntries v-if="!nested" v-model="item.items" v-model:open-id="openId" :path="`${path}.${index}.items`" :label="nameOf(item)" nested class="ml-3 border-l border-default pl-3 sm:ml-8" />
+        <MenuEntries
+          v-if="!nested"
+          v-model="item.items"
+          v-model:open-id="openId"
+          :path="`${path}.${index}.items`"
+          :label="nameOf(item)"
+          nested
+          class="ml-3 border-l border-default pl-3 sm:ml-8"
+        />
       </template>
     </SortableList>
-    <UButton v-if="!nested" class="mt-2" color="neutral" variant="outline" icon="i-lucide-plus" :disabled="isFull(entries)" @click="addTo(entries)">
+    <UButton
+      v-if="!nested"
+      class="mt-2"
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-plus"
+      :disabled="isFull(entries)"
+      @click="addTo(entries)"
+    >
       {{ $t('consoleStorefront.menus.add') }}
     </UButton>
   </div>

@@ -12,7 +12,11 @@ const { filters, withChanges } = useFilters('menu')
 
 const handle = computed(() => (filters.value.menu === 'footer' ? 'footer' : 'main'))
 const tabs = computed(() =>
-  ['main', 'footer'].map((value) => ({ value, text: t(`consoleStorefront.menus.${value}`), to: withChanges({ menu: value === 'main' ? '' : value }) })),
+  ['main', 'footer'].map((value) => ({
+    value,
+    text: t(`consoleStorefront.menus.${value}`),
+    to: withChanges({ menu: value === 'main' ? '' : value }),
+  })),
 )
 </script>
 

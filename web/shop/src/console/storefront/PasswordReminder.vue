@@ -12,11 +12,16 @@ const { data } = usePolledQuery({ query: PasswordPageQuery, variables: {} }, EVE
 </script>
 
 <template>
-  <p v-if="data?.shop.passwordPage.enabled" class="mb-5 flex items-center gap-2 rounded border border-warning px-3 py-2 text-sm print:hidden">
+  <p
+    v-if="data?.shop.passwordPage.enabled"
+    class="mb-5 flex items-center gap-2 rounded border border-warning px-3 py-2 text-sm print:hidden"
+  >
     <UIcon name="i-lucide-lock" class="size-4 shrink-0 text-warning" />
     <span>
       {{ $t('consoleStorefront.locked') }}
-      <RouterLink v-if="can('SETTINGS_READ')" to="/console/settings#password" class="text-primary underline">{{ $t('consoleStorefront.managePassword') }}</RouterLink>
+      <RouterLink v-if="can('SETTINGS_READ')" to="/console/settings#password" class="text-primary underline">
+        {{ $t('consoleStorefront.managePassword') }}
+      </RouterLink>
     </span>
   </p>
 </template>

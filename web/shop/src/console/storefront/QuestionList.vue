@@ -23,17 +23,31 @@ function add() {
 <template>
   <div>
     <SortableList v-model="questions" :label="$t('consoleStorefront.kinds.FAQ')" :name-of="nameOf" removable>
-      <template #default="{ item }"><span class="min-w-0 flex-1 truncate font-semibold">{{ nameOf(item) }}</span></template>
+      <template #default="{ item }">
+        <span class="min-w-0 flex-1 truncate font-semibold">{{ nameOf(item) }}</span>
+      </template>
       <template #below="{ item, index }">
         <div :id="item.id" class="space-y-3 pb-4">
-          <TextField v-model="item.question" :name="`${path}.${index}.question`" :label="$t('consoleStorefront.faq.question')" maxlength="200" />
+          <TextField
+            v-model="item.question"
+            :name="`${path}.${index}.question`"
+            :label="$t('consoleStorefront.faq.question')"
+            maxlength="200"
+          />
           <UFormField :name="`${path}.${index}.answer`" :label="$t('consoleStorefront.faq.answer')">
             <UTextarea v-model="item.answer" :rows="3" maxlength="2000" class="w-full" />
           </UFormField>
         </div>
       </template>
     </SortableList>
-    <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-plus" :disabled="questions.length >= MAX_QUESTIONS" @click="add">
+    <UButton
+      color="neutral"
+      variant="outline"
+      size="sm"
+      icon="i-lucide-plus"
+      :disabled="questions.length >= MAX_QUESTIONS"
+      @click="add"
+    >
       {{ $t('consoleStorefront.faq.add') }}
     </UButton>
   </div>

@@ -11,9 +11,14 @@ const openId = defineModel<string>({ required: true })
     :aria-expanded="openId === id"
     @click="openId = openId === id ? '' : id"
   >
-    <UIcon :name="openId === id ? 'i-lucide-chevron-down' : (icon ?? 'i-lucide-chevron-right')" class="size-4 shrink-0 text-muted" />
+    <UIcon
+      :name="openId === id ? 'i-lucide-chevron-down' : (icon ?? 'i-lucide-chevron-right')"
+      class="size-4 shrink-0 text-muted"
+    />
     <span class="min-w-0">
-      <span class="block truncate font-medium" :class="muted ? 'text-muted line-through' : 'text-highlighted'">{{ title }}</span>
+      <span class="block truncate font-medium" :class="muted ? 'text-muted line-through' : 'text-highlighted'">
+        {{ title }}
+      </span>
       <span v-if="detail" class="block truncate text-xs text-muted">{{ detail }}</span>
     </span>
   </button>

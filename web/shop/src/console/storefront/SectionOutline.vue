@@ -25,8 +25,11 @@ const nameOf = ({ heading, kind }: SectionForm) => heading.trim() || t(`consoleS
 
 /** Why a form cannot be sent, and where to change that. */
 function obstaclesOf({ kind }: SectionForm) {
-  if ((kind === 'CONTACT_FORM' || kind === 'NEWSLETTER') && !sendsEmail.value) return [{ text: t('consoleStorefront.noEmail'), to: '/console/connections' }]
-  return kind === 'CONTACT_FORM' && !props.hasStaffEmail ? [{ text: t('consoleStorefront.noStaffEmail'), to: '/console/settings#notifications' }] : []
+  if ((kind === 'CONTACT_FORM' || kind === 'NEWSLETTER') && !sendsEmail.value)
+    return [{ text: t('consoleStorefront.noEmail'), to: '/console/connections' }]
+  return kind === 'CONTACT_FORM' && !props.hasStaffEmail
+    ? [{ text: t('consoleStorefront.noStaffEmail'), to: '/console/settings#notifications' }]
+    : []
 }
 
 function add(kind: Kind) {
@@ -39,9 +42,22 @@ function add(kind: Kind) {
 </script>
 
 <template>
-  <SortableList v-model="sections" :label="$t('consoleStorefront.sections')" :name-of="nameOf" :readonly="isReadOnly" removable>
+  <SortableList
+    v-model="sections"
+    :label="$t('consoleStorefront.sections')"
+    :name-of="nameOf"
+    :readonly="isReadOnly"
+    removable
+  >
     <template #default="{ item }">
-      <RowToggle :id="item.id" v-model="openId" :title="nameOf(item)" :detail="item.heading.trim() && $t(`consoleStorefront.kinds.${item.kind}`)" :icon="ICONS[item.kind]" :muted="item.hidden" />
+      <RowToggle
+        :id="item.id"
+        v-model="openId"
+        :title="nameOf(item)"
+        :detail="item.heading.trim() && $t(`consoleStorefront.kinds.${item.kind}`)"
+        :icon="ICONS[item.kind]"
+        :muted="item.hidden"
+      />
       <IconButton
         :icon="item.hidden ? 'i-lucide-eye-off' : 'i-lucide-eye'"
         :label="$t('consoleStorefront.hide', { name: nameOf(item) })"
@@ -52,18 +68,42 @@ function add(kind: Kind) {
     </template>
     <template #below="{ item, index }">
       <p v-for="{ text, to } in obstaclesOf(item)" :key="to" class="mb-3 border-l-2 border-warning pl-3 text-toned">
-        {{ text }} <RouterLink :to="to" class="text-primary underline">{{ $t('consoleStorefront.setUp') }}</RouterLink>
+        {{ text }}
+        <RouterLink :to="to" class="text-primary underline">{{ $t('consoleStorefront.setUp') }}</RouterLink>
       </p>
-      <fieldset v-if="item.id === openId" :id="item.id" :aria-label="nameOf(item)" :disabled="isReadOnly" class="mb-3 min-w-0 space-y-4 rounded-md border border-default p-3">
+      <fieldset
+        v-if="item.id === openId"
+        :id="item.id"
+        :aria-label="nameOf(item)"
+        :disabled="isReadOnly"
+        class="mb-3 min-w-0 space-y-4 rounded-md border border-default p-3"
+      >
         <SectionSettings :form="item" :path="`sections.${index}`" />
       </fieldset>
     </template>
   </SortableList>
-  <p v-if="sections.length >= MAX_SECTIONS" class="mt-2 text-sm text-muted">{{ $t('consoleStorefront.full', { max: MAX_SECTIONS }) }}</p>
+  <p v-if="sections.length >= MAX_SECTIONS" class="mt-2 text-sm text-muted">
+    {{ $t('consoleStorefront.full', { max: MAX_SECTIONS }) }}
+  </p>
   <div v-else-if="!isReadOnly" class="mt-2 space-y-2">
-    <UButton color="neutral" variant="outline" icon="i-lucide-plus" block :aria-expanded="isAdding" @click="isAdding = !isAdding">{{ $t('consoleStorefront.add') }}</UButton>
+    <UButton
+      color="neutral"
+      variant="outline"
+      icon="i-lucide-plus"
+      block
+      :aria-expanded="isAdding"
+      @click="isAdding = !isAdding"
+    >
+      {{ $t('consoleStorefront.add') }}
+    </UButton>
     <div v-if="isAdding" role="group" :aria-label="$t('consoleStorefront.add')" class="grid grid-cols-2 gap-2">
-      <button v-for="(icon, kind) in ICONS" :key="kind" type="button" class="flex items-center gap-2 rounded-md bg-muted p-3 text-left text-sm hover:bg-elevated" @click="add(kind)">
+      <button
+        v-for="(icon, kind) in ICONS"
+        :key="kind"
+        type="button"
+        class="flex items-center gap-2 rounded-md bg-muted p-3 text-left text-sm hover:bg-elevated"
+        @click="add(kind)"
+      >
         <UIcon :name="icon" class="size-4 shrink-0 text-primary" />
         {{ $t(`consoleStorefront.kinds.${kind}`) }}
       </button>

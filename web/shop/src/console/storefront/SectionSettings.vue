@@ -24,31 +24,78 @@ const limit = computed({
   get: () => String(form.value.limit ?? (is('PRODUCT_ROW') ? 4 : 6)),
   set: (text) => (form.value.limit = Number(text)),
 })
-const categoryId = computed({ get: () => form.value.categoryIds[0] ?? '', set: (id) => (form.value.categoryIds = id ? [id] : []) })
+const categoryId = computed({
+  get: () => form.value.categoryIds[0] ?? '',
+  set: (id) => (form.value.categoryIds = id ? [id] : []),
+})
 
 /** Chosen items replace a row's category, and all of them are shown. */
 const chosen = computed({
   get: () => (is('PRODUCT_ROW') ? form.value.productIds : form.value.categoryIds),
-  set: (ids) => Object.assign(form.value, { categoryIds: [], [is('PRODUCT_ROW') ? 'productIds' : 'categoryIds']: ids, limit: null }),
+  set: (ids) =>
+    Object.assign(form.value, {
+      categoryIds: [],
+      [is('PRODUCT_ROW') ? 'productIds' : 'categoryIds']: ids,
+      limit: null,
+    }),
 })
 </script>
 
 <template>
-  <TextField v-model="form.heading" :name="`${path}.heading`" :label="$t('consoleStorefront.fields.heading')" maxlength="120" />
-  <MarkdownField v-if="is('RICH_TEXT')" v-model="form.text" :label="$t('consoleStorefront.fields.text')" :name="`${path}.text`" />
+  <TextField
+    v-model="form.heading"
+    :name="`${path}.heading`"
+    :label="$t('consoleStorefront.fields.heading')"
+    maxlength="120"
+  />
+  <MarkdownField
+    v-if="is('RICH_TEXT')"
+    v-model="form.text"
+    :label="$t('consoleStorefront.fields.text')"
+    :name="`${path}.text`"
+  />
   <UFormField v-else :name="`${path}.text`" :label="$t('consoleStorefront.fields.text')">
     <UTextarea v-model="form.text" :rows="2" :maxrows="10" autoresize maxlength="2000" class="w-full" />
   </UFormField>
 
   <template v-if="is('HERO', 'IMAGE_WITH_TEXT')">
-    <ImageField v-model="form.imageUrl" :name="`${path}.imageUrl`" :label="$t('consoleStorefront.fields.image')" :help="$t('consoleStorefront.help.image')" />
-    <TextField v-if="form.imageUrl" v-model="form.imageAlt" :name="`${path}.imageAlt`" :label="$t('consoleStorefront.fields.imageAlt')" :help="$t('consoleProducts.help.imageAlts')" maxlength="512" />
-    <ChosenList v-else-if="is('HERO')" v-model="form.productIds" of="products" :max="3" :help="$t('consoleStorefront.help.HERO')" />
+    <ImageField
+      v-model="form.imageUrl"
+      :name="`${path}.imageUrl`"
+      :label="$t('consoleStorefront.fields.image')"
+      :help="$t('consoleStorefront.help.image')"
+    />
+    <TextField
+      v-if="form.imageUrl"
+      v-model="form.imageAlt"
+      :name="`${path}.imageAlt`"
+      :label="$t('consoleStorefront.fields.imageAlt')"
+      :help="$t('consoleProducts.help.imageAlts')"
+      maxlength="512"
+    />
+    <ChosenList
+      v-else-if="is('HERO')"
+      v-model="form.productIds"
+      of="products"
+      :max="3"
+      :help="$t('consoleStorefront.help.HERO')"
+    />
   </template>
   <template v-else-if="is('PRODUCT_ROW', 'CATEGORY_TILES')">
-    <ChosenList v-model="chosen" :of="is('PRODUCT_ROW') ? 'products' : 'categories'" :max="MAX_CHOSEN" :help="$t(`consoleStorefront.help.${form.kind}`)" />
+    <ChosenList
+      v-model="chosen"
+      :of="is('PRODUCT_ROW') ? 'products' : 'categories'"
+      :max="MAX_CHOSEN"
+      :help="$t(`consoleStorefront.help.${form.kind}`)"
+    />
     <template v-if="chosen.length === 0">
-      <CategorySelect v-if="is('PRODUCT_ROW')" v-model="categoryId" :categories="categories" :label="$t('consoleStorefront.link.kinds.category')" :none="$t('consoleStorefront.fields.newest')" />
+      <CategorySelect
+        v-if="is('PRODUCT_ROW')"
+        v-model="categoryId"
+        :categories="categories"
+        :label="$t('consoleStorefront.link.kinds.category')"
+        :none="$t('consoleStorefront.fields.newest')"
+      />
       <SelectField v-model="limit" :label="$t('consoleStorefront.fields.limit')" :options="LIMITS" />
     </template>
   </template>
@@ -56,7 +103,13 @@ const chosen = computed({
   <p v-else-if="is('CONTACT_FORM', 'NEWSLETTER')" class="text-muted">{{ $t(`consoleStorefront.help.${form.kind}`) }}</p>
 
   <template v-if="is('HERO', 'IMAGE_WITH_TEXT', 'PRODUCT_ROW')">
-    <LinkFields v-model:url="form.link.url" v-model:title="form.link.title" :path="`${path}.link`" :url-label="$t('consoleStorefront.fields.buttonUrl')" :title-label="$t('consoleStorefront.fields.buttonTitle')" />
+    <LinkFields
+      v-model:url="form.link.url"
+      v-model:title="form.link.title"
+      :path="`${path}.link`"
+      :url-label="$t('consoleStorefront.fields.buttonUrl')"
+      :title-label="$t('consoleStorefront.fields.buttonTitle')"
+    />
     <label class="flex items-center gap-2">
       <input v-model="form.mirrored" type="checkbox" class="size-4 shrink-0 accent-primary" />
       {{ $t('consoleStorefront.fields.mirrored') }}

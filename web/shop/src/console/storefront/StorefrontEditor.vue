@@ -29,8 +29,12 @@ const props = defineProps<{ slug: string; settings: Settings }>()
 const emit = defineEmits<{ stale: [] }>()
 const { t } = useI18n()
 const isReadOnly = useLacks('SETTINGS_WRITE')
-const { items, head, state, errors, readFault, fault, pending, isDirty, isConflict, load, refresh, save } = useSectionsEditor(props.slug)
-const theme = useSettingsEditor(() => props.settings, () => emit('stale'))
+const { items, head, state, errors, readFault, fault, pending, isDirty, isConflict, load, refresh, save } =
+  useSectionsEditor(props.slug)
+const theme = useSettingsEditor(
+  () => props.settings,
+  () => emit('stale'),
+)
 
 const openId = ref('')
 /** A narrow screen shows either the fields or the preview. */
@@ -81,24 +85,39 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
 </script>
 
 <template>
-  <FieldForm v-if="head" :state="{ ...state, ...stateOf(theme.form.value) }" domain="consoleStorefront" :errors="fieldErrors" :rules="rules" @submit="submit">
+  <FieldForm
+    v-if="head"
+    :state="{ ...state, ...stateOf(theme.form.value) }"
+    domain="consoleStorefront"
+    :errors="fieldErrors"
+    :rules="rules"
+    @submit="submit"
+  >
     <div class="sticky top-0 z-30 space-y-3 border-y border-default bg-default py-2.5">
       <div class="flex flex-wrap items-center gap-2">
         <div class="flex min-h-8 grow items-center gap-2 text-sm max-sm:w-full">
           <span class="size-2 shrink-0 rounded-full" :class="status === 'published' ? 'bg-success' : 'bg-warning'" />
           <p role="status" class="text-toned">{{ $t(`consoleStorefront.status.${status}`) }}</p>
-          <UButton v-if="hasChanges" color="neutral" variant="ghost" class="ml-auto" @click="discard">{{ $t('consoleProducts.discard') }}</UButton>
+          <UButton v-if="hasChanges" color="neutral" variant="ghost" class="ml-auto" @click="discard">
+            {{ $t('consoleProducts.discard') }}
+          </UButton>
         </div>
         <UButton color="neutral" variant="outline" class="mr-auto lg:hidden" @click="showsPreview = !showsPreview">
           {{ $t(showsPreview ? 'consolePages.write' : 'consolePages.preview') }}
         </UButton>
         <!-- Never disabled, so that they keep the focus. Enter in a field presses the first. -->
         <template v-if="!isReadOnly">
-          <UButton type="submit" color="neutral" variant="outline" @click="stage = 'draft'">{{ $t('consoleStorefront.saveDraft') }}</UButton>
+          <UButton type="submit" color="neutral" variant="outline" @click="stage = 'draft'">
+            {{ $t('consoleStorefront.saveDraft') }}
+          </UButton>
           <UButton type="submit" @click="stage = 'published'">{{ $t('consoleStorefront.publish') }}</UButton>
         </template>
       </div>
-      <ActionErrors domain="console" :errors="[...errors.general, ...theme.errors.value.general]" :fault="fault ?? readFault ?? theme.fault.value" />
+      <ActionErrors
+        domain="console"
+        :errors="[...errors.general, ...theme.errors.value.general]"
+        :fault="fault ?? readFault ?? theme.fault.value"
+      />
       <ConflictChoice v-if="isConflict" @keep="overwrite" @load="load" />
     </div>
     <div class="grid items-start gap-6 lg:grid-cols-[22rem_minmax(0,1fr)]">
@@ -106,13 +125,25 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
         <section>
           <SectionHead :title="$t('consoleStorefront.sections')" />
           <p v-if="slug" class="mb-2 text-sm text-muted">{{ $t('consoleStorefront.belowText') }}</p>
-          <SectionOutline v-model="items" v-model:open-id="openId" :has-staff-email="Boolean(settings.notificationEmails?.length || settings.seller.email)" />
+          <SectionOutline
+            v-model="items"
+            v-model:open-id="openId"
+            :has-staff-email="Boolean(settings.notificationEmails?.length || settings.seller.email)"
+          />
         </section>
         <FormSection :title="$t('consoleStorefront.theme.title')">
           <ReadOnlyUnless permission="SETTINGS_WRITE"><ThemeFields :form="theme.form.value" /></ReadOnlyUnless>
         </FormSection>
       </div>
-      <LivePreview :key="settings.theme.customCss ?? ''" :slug="slug" :sections="items" :settings="theme.form.value" :open-id="openId" class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18" :class="{ 'max-lg:hidden': !showsPreview }" />
+      <LivePreview
+        :key="settings.theme.customCss ?? ''"
+        :slug="slug"
+        :sections="items"
+        :settings="theme.form.value"
+        :open-id="openId"
+        class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18"
+        :class="{ 'max-lg:hidden': !showsPreview }"
+      />
     </div>
   </FieldForm>
   <FaultNotice v-else-if="readFault" :fault="readFault" @retry="load" />

@@ -16,7 +16,10 @@ const { settings, error, reload } = useSettings()
 const pages = useContentPages()
 
 const slug = computed(() => filters.value.page)
-const options = computed(() => [{ value: '', text: t('consoleStorefront.home') }, ...(pages.value ?? []).map((page) => ({ value: page.slug, text: page.title }))])
+const options = computed(() => [
+  { value: '', text: t('consoleStorefront.home') },
+  ...(pages.value ?? []).map((page) => ({ value: page.slug, text: page.title })),
+])
 const isMissing = computed(() => pages.value && !options.value.some(({ value }) => value === slug.value))
 
 const selected = ref('')
@@ -31,8 +34,23 @@ async function open(page: string) {
 
 <template>
   <PageHead :title="$t('consoleStorefront.title')">
-    <SelectField v-model="selected" :label="$t('consoleStorefront.link.kinds.page')" :options="options" label-hidden class="w-44" @update:model-value="open" />
-    <UButton :to="slug ? `/pages/${encodeURIComponent(slug)}` : '/'" target="_blank" color="neutral" variant="ghost" icon="i-lucide-external-link">{{ $t('consoleProducts.inShop') }}</UButton>
+    <SelectField
+      v-model="selected"
+      :label="$t('consoleStorefront.link.kinds.page')"
+      :options="options"
+      label-hidden
+      class="w-44"
+      @update:model-value="open"
+    />
+    <UButton
+      :to="slug ? `/pages/${encodeURIComponent(slug)}` : '/'"
+      target="_blank"
+      color="neutral"
+      variant="ghost"
+      icon="i-lucide-external-link"
+    >
+      {{ $t('consoleProducts.inShop') }}
+    </UButton>
   </PageHead>
   <p v-if="isMissing" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
   <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" @stale="reload" />

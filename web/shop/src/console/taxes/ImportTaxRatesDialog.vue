@@ -19,7 +19,12 @@ const replace = ref(false)
 async function confirm() {
   if (!file.value || pending.value) return
   const result = await run(file.value, { replace: replace.value })
-  if (result) return emit('done', t('consoleTaxes.import.done', { number: result.imported.toLocaleString(region.value) }), result.warnings)
+  if (result)
+    return emit(
+      'done',
+      t('consoleTaxes.import.done', { number: result.imported.toLocaleString(region.value) }),
+      result.warnings,
+    )
   file.value = undefined
 }
 
@@ -42,10 +47,18 @@ function close() {
     @confirm="confirm"
   >
     <TableFileField v-model="file" />
-    <UCheckbox v-model="replace" :label="$t('consoleTaxes.import.replace')" :description="$t('consoleTaxes.import.replaceText')" />
+    <UCheckbox
+      v-model="replace"
+      :label="$t('consoleTaxes.import.replace')"
+      :description="$t('consoleTaxes.import.replaceText')"
+    />
     <div v-if="failure" class="border-l-2 border-error py-1 pl-4 text-sm">
       <p role="alert" class="text-error">{{ failure.text }}</p>
-      <MessageList v-if="failure.lines.length > 0" :messages="failure.lines" :label="$t('consoleTaxes.import.errors')" />
+      <MessageList
+        v-if="failure.lines.length > 0"
+        :messages="failure.lines"
+        :label="$t('consoleTaxes.import.errors')"
+      />
     </div>
   </ActionDialog>
 </template>

@@ -35,13 +35,21 @@ const classList = useId()
 const knownClasses = useTaxClasses()
 const classes = computed(() => [...new Set(['standard', 'reduced-rate', ...knownClasses.value])])
 const countryChoices = computed(() => [{ value: '', text: t('consoleTaxes.everyCountry') }, ...countries.value])
-const categories = computed(() => UNTAXED_CATEGORIES.map((value) => ({ value, text: t(`consoleTaxes.categories.${value}`) })))
+const categories = computed(() =>
+  UNTAXED_CATEGORIES.map((value) => ({ value, text: t(`consoleTaxes.categories.${value}`) })),
+)
 
 async function confirm() {
   const saved = input.value && (await run({ ...input.value, id: props.rate?.id ?? null }))
   if (!saved) return
   const { resultingPercent, warnings } = saved
-  emit('done', resultingPercent ? t('consoleTaxes.set.result', { percent: percentText(resultingPercent) }) : t('consoleTaxes.set.done'), warnings)
+  emit(
+    'done',
+    resultingPercent
+      ? t('consoleTaxes.set.result', { percent: percentText(resultingPercent) })
+      : t('consoleTaxes.set.done'),
+    warnings,
+  )
 }
 </script>
 
@@ -79,12 +87,24 @@ async function confirm() {
     </div>
     <template v-if="isUntaxed">
       <SelectField v-model="form.category" :label="$t('consoleTaxes.category')" :options="categories" />
-      <UFormField v-if="form.category !== 'ZERO'" :label="$t('consoleTaxes.exemptionReason')" :required="form.category === 'EXEMPT'">
-        <UInput v-model="form.exemptionReason" :required="form.category === 'EXEMPT'" maxlength="200" class="w-full" autocomplete="off" />
+      <UFormField
+        v-if="form.category !== 'ZERO'"
+        :label="$t('consoleTaxes.exemptionReason')"
+        :required="form.category === 'EXEMPT'"
+      >
+        <UInput
+          v-model="form.exemptionReason"
+          :required="form.category === 'EXEMPT'"
+          maxlength="200"
+          class="w-full"
+          autocomplete="off"
+        />
       </UFormField>
     </template>
     <details :open="rate !== null && isAdvanced(rate)">
-      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleTaxes.advanced') }}</summary>
+      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+        {{ $t('consoleTaxes.advanced') }}
+      </summary>
       <div class="mt-3 space-y-5">
         <UFormField :label="$t('consoleTaxes.region')" :help="$t('consoleTaxes.help.region')">
           <UInput v-model="form.regionCode" maxlength="100" class="w-full" autocomplete="off" />

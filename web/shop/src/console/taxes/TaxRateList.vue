@@ -44,7 +44,9 @@ const columns = computed(() => [
   { id: 'name', header: t('consoleTaxes.name'), class: 'max-sm:hidden' },
   { id: 'priority', header: t('consoleTaxes.priority'), numeric: true, class: 'max-md:hidden' },
   { id: 'shipping', header: t('consoleTaxes.shipping'), class: 'max-md:hidden' },
-  ...(can('SETTINGS_WRITE') ? [{ id: 'actions', header: t('consoleTaxes.actions'), hideHeader: true, class: 'w-0' }] : []),
+  ...(can('SETTINGS_WRITE')
+    ? [{ id: 'actions', header: t('consoleTaxes.actions'), hideHeader: true, class: 'w-0' }]
+    : []),
 ])
 
 const dialog = ref<'set' | 'remove' | 'import' | null>(null)
@@ -75,10 +77,18 @@ function finish(title: string, newWarnings: readonly string[] = []) {
       class="mr-auto w-56"
       @update:model-value="change({ country: $event })"
     />
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-file-spreadsheet" color="neutral" variant="outline" @click="open('import')">
+    <UButton
+      v-if="can('SETTINGS_WRITE')"
+      icon="i-lucide-file-spreadsheet"
+      color="neutral"
+      variant="outline"
+      @click="open('import')"
+    >
       {{ $t('consoleTaxes.import.open') }}
     </UButton>
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="open('set')">{{ $t('consoleTaxes.new') }}</UButton>
+    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="open('set')">
+      {{ $t('consoleTaxes.new') }}
+    </UButton>
   </div>
   <div role="status">
     <div v-if="warnings.length > 0" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
@@ -106,7 +116,9 @@ function finish(title: string, newWarnings: readonly string[] = []) {
         <span class="whitespace-normal">{{ row.name ?? '–' }}</span>
       </template>
       <template #priority="{ row }">{{ row.priority }}</template>
-      <template #shipping="{ row }">{{ row.taxesShipping ? $t('consoleTaxes.taxed') : $t('consoleTaxes.untaxed') }}</template>
+      <template #shipping="{ row }">
+        {{ row.taxesShipping ? $t('consoleTaxes.taxed') : $t('consoleTaxes.untaxed') }}
+      </template>
       <template #actions="{ row }">
         <div class="flex">
           <UButton
@@ -128,9 +140,19 @@ function finish(title: string, newWarnings: readonly string[] = []) {
         </div>
       </template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
+    <PageTurner
+      :after="filters.after"
+      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+      :page-at="(after) => withChanges({ after })"
+    />
   </template>
-  <SetTaxRateDialog v-if="dialog === 'set'" :rate="selected" :country="filters.country" @done="finish" @close="dialog = null" />
+  <SetTaxRateDialog
+    v-if="dialog === 'set'"
+    :rate="selected"
+    :country="filters.country"
+    @done="finish"
+    @close="dialog = null"
+  />
   <RemoveTaxRateDialog v-if="dialog === 'remove' && selected" :rate="selected" @done="finish" @close="dialog = null" />
   <ImportTaxRatesDialog v-if="dialog === 'import'" @done="finish" @close="dialog = null" />
 </template>

@@ -25,7 +25,10 @@ const { countryOf } = useTaxNames()
 const { filters, retype } = useFilters('tab', 'from', 'to')
 
 const { period, isInvalid } = usePeriod(filters)
-const { data, error, fetching, isCurrent, refresh } = usePolledQuery({ query: TaxReportQuery, variables: period, pause: isInvalid }, EVERY_MS)
+const { data, error, fetching, isCurrent, refresh } = usePolledQuery(
+  { query: TaxReportQuery, variables: period, pause: isInvalid },
+  EVERY_MS,
+)
 const report = computed(() => (isCurrent.value && !isInvalid.value ? data.value?.taxReport : undefined))
 
 const columns = computed(() => [
@@ -37,7 +40,8 @@ const columns = computed(() => [
   { id: 'gross', header: t('consoleTaxes.report.gross'), numeric: true, class: 'max-sm:hidden' },
 ])
 
-const keyOf = (row: Row) => [row.net.currencyCode, row.countryCode, row.regionCode, row.percent, row.categoryCode, row.name].join()
+const keyOf = (row: Row) =>
+  [row.net.currencyCode, row.countryCode, row.regionCode, row.percent, row.categoryCode, row.name].join()
 const placeOf = ({ countryCode, regionCode }: Row) =>
   [countryCode ? countryOf(countryCode) : t('consoleTaxes.report.unknown'), regionCode].filter(Boolean).join(', ')
 
@@ -71,8 +75,12 @@ function download() {
     <template #percent="{ row }">
       {{ row.percent === null ? $t('consoleTaxes.report.unknown') : percentText(row.percent) }}
       <span v-if="row.name" class="block text-muted">{{ row.name }}</span>
-      <span v-if="row.categoryCode === 'K' || row.categoryCode === 'AE'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.categoryCode}`) }}</span>
-      <span v-else-if="row.category && row.category !== 'STANDARD'" class="block text-muted">{{ $t(`consoleTaxes.categories.${row.category}`) }}</span>
+      <span v-if="row.categoryCode === 'K' || row.categoryCode === 'AE'" class="block text-muted">
+        {{ $t(`consoleTaxes.categories.${row.categoryCode}`) }}
+      </span>
+      <span v-else-if="row.category && row.category !== 'STANDARD'" class="block text-muted">
+        {{ $t(`consoleTaxes.categories.${row.category}`) }}
+      </span>
     </template>
     <template #orders="{ row }">{{ row.orders }}</template>
     <template #net="{ row }"><MoneyText :value="row.net" /></template>

@@ -11,7 +11,12 @@ const { t } = useI18n()
 const items = computed(() =>
   (['home', 'destination'] as const).map((value) => {
     const disabled = value === 'home' && !props.country
-    return { value, disabled, label: t(`consoleTaxes.scheme.${value}`), description: t(`consoleTaxes.scheme.help.${disabled ? 'noCountry' : value}`) }
+    return {
+      value,
+      disabled,
+      label: t(`consoleTaxes.scheme.${value}`),
+      description: t(`consoleTaxes.scheme.help.${disabled ? 'noCountry' : value}`),
+    }
   }),
 )
 </script>

@@ -20,9 +20,17 @@ async function confirm() {
 <template>
   <div v-if="isInUnion" class="mb-5 flex flex-wrap items-center gap-x-3 gap-y-1 text-sm">
     <p id="vat-scheme">
-      {{ $t('consoleTaxes.scheme.title') }}: <span class="font-medium text-highlighted">{{ $t(`consoleTaxes.scheme.${current}`) }}</span>
+      {{ $t('consoleTaxes.scheme.title') }}:
+      <span class="font-medium text-highlighted">{{ $t(`consoleTaxes.scheme.${current}`) }}</span>
     </p>
-    <UButton v-if="can('SETTINGS_WRITE')" color="neutral" variant="outline" size="sm" aria-describedby="vat-scheme" @click="chosen = current">
+    <UButton
+      v-if="can('SETTINGS_WRITE')"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      aria-describedby="vat-scheme"
+      @click="chosen = current"
+    >
       {{ $t('consoleTaxes.scheme.change') }}
     </UButton>
     <ActionDialog

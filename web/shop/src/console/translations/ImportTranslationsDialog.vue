@@ -52,7 +52,13 @@ async function confirm() {
   >
     <label class="block text-sm">
       <span class="mb-1 block font-medium text-default">{{ $t('consoleTranslations.import.file') }}</span>
-      <input :key="attempt" type="file" accept=".csv,.tsv,.txt" class="w-full file:mr-3 file:rounded-md file:border file:border-accented file:px-2.5 file:py-1.5 file:text-highlighted" @change="choose" />
+      <input
+        :key="attempt"
+        type="file"
+        accept=".csv,.tsv,.txt"
+        class="w-full file:mr-3 file:rounded-md file:border file:border-accented file:px-2.5 file:py-1.5 file:text-highlighted"
+        @change="choose"
+      />
     </label>
     <p v-if="imported > 0" role="status" class="text-sm">{{ $t('consoleTranslations.import.done', imported) }}</p>
     <p v-if="text === null" role="alert" class="text-sm text-error">{{ $t('consoleTranslations.import.encoding') }}</p>

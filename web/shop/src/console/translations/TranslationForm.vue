@@ -16,10 +16,15 @@ const { t } = useI18n()
 const { run, pending, userErrors, fault } = useAction(SetTranslationMutation)
 
 const fields = shallowRef(props.translation.fields)
-watch(() => props.translation.fields, (read) => (fields.value = read))
+watch(
+  () => props.translation.fields,
+  (read) => (fields.value = read),
+)
 
 const edits = ref<Record<string, string | undefined>>({})
-const changes = computed(() => Object.entries(edits.value).flatMap(([key, text]) => (text === undefined ? [] : [{ key, text }])))
+const changes = computed(() =>
+  Object.entries(edits.value).flatMap(([key, text]) => (text === undefined ? [] : [{ key, text }])),
+)
 const sent = shallowRef(changes.value)
 watch(changes, ({ length }) => emit('dirty', length > 0))
 onBeforeUnmount(() => emit('dirty', false))
@@ -27,7 +32,9 @@ onBeforeUnmount(() => emit('dirty', false))
 const title = computed(() => {
   const { kind, objectId, title } = props.translation
   if (kind === 'MENU') return t(`consoleTranslations.names.${title}`)
-  return objectId === 'sections' ? t('consoleTranslations.names.home') : title || t('consoleTranslations.names.standard')
+  return objectId === 'sections'
+    ? t('consoleTranslations.names.home')
+    : title || t('consoleTranslations.names.standard')
 })
 const keyOf = ({ field }: UserError) => sent.value[Number(field?.[1])]?.key
 
@@ -55,6 +62,12 @@ async function save() {
       :error="userErrors.find((error) => keyOf(error) === field.key)?.message"
     />
     <ActionErrors domain="console" :errors="userErrors.filter((error) => !keyOf(error))" :fault="fault" />
-    <SaveBar v-if="changes.length > 0 || sent.length > 0" :change-count="changes.length" :pending="pending" class="md:ml-[50%] md:pl-3" @discard="edits = {}" />
+    <SaveBar
+      v-if="changes.length > 0 || sent.length > 0"
+      :change-count="changes.length"
+      :pending="pending"
+      class="md:ml-[50%] md:pl-3"
+      @discard="edits = {}"
+    />
   </form>
 </template>

@@ -24,11 +24,24 @@ const TAGS = {
 
 const label = computed(() => t(`consoleTranslations.fields.${props.field.key.split('.')[0]}`))
 const stored = computed(() => props.field.text ?? '')
-const text = computed({ get: () => edit.value ?? stored.value, set: (text) => (edit.value = text === stored.value ? undefined : text) })
-const description = computed({ get: (): Description => ({ format: 'html', text: text.value }), set: (value: Description) => (text.value = value.text) })
+const text = computed({
+  get: () => edit.value ?? stored.value,
+  set: (text) => (edit.value = text === stored.value ? undefined : text),
+})
+const description = computed({
+  get: (): Description => ({ format: 'html', text: text.value }),
+  set: (value: Description) => (text.value = value.text),
+})
 /** The editor renders only HTML that the server has sanitised: the original, or the stored translation. */
-const preview = computed<Description>(() => ({ format: 'html', text: text.value === props.field.original ? text.value : stored.value }))
-const { data: original } = useQuery({ query: PagePreviewQuery, variables: computed(() => ({ markdown: props.field.original })), pause: props.field.format !== 'MARKDOWN' })
+const preview = computed<Description>(() => ({
+  format: 'html',
+  text: text.value === props.field.original ? text.value : stored.value,
+}))
+const { data: original } = useQuery({
+  query: PagePreviewQuery,
+  variables: computed(() => ({ markdown: props.field.original })),
+  pause: props.field.format !== 'MARKDOWN',
+})
 </script>
 
 <template>
@@ -48,13 +61,39 @@ const { data: original } = useQuery({ query: PagePreviewQuery, variables: comput
       <DescriptionField v-if="field.format === 'HTML'" v-model="description" :saved="preview" always-formatted />
       <MarkdownField v-else-if="field.format === 'MARKDOWN'" v-model="text" :label="label" />
       <UFormField v-else :label="label">
-        <UInput v-if="field.format === 'LINE'" v-model="text" :lang="to" :maxlength="field.maxLength" :readonly="readonly" class="w-full" />
-        <UTextarea v-else v-model="text" :lang="to" :maxlength="field.maxLength" :readonly="readonly" :rows="3" autoresize class="w-full" />
+        <UInput
+          v-if="field.format === 'LINE'"
+          v-model="text"
+          :lang="to"
+          :maxlength="field.maxLength"
+          :readonly="readonly"
+          class="w-full"
+        />
+        <UTextarea
+          v-else
+          v-model="text"
+          :lang="to"
+          :maxlength="field.maxLength"
+          :readonly="readonly"
+          :rows="3"
+          autoresize
+          class="w-full"
+        />
       </UFormField>
       <p v-if="error" role="alert" lang="en" class="mt-1 text-error first-letter:uppercase">{{ error }}</p>
       <template v-if="!readonly && edit === undefined">
-        <UButton v-if="field.status === 'OUTDATED'" variant="link" size="sm" class="px-0" @click="edit = stored">{{ $t('consoleTranslations.confirm') }}</UButton>
-        <UButton v-else-if="field.status === 'MISSING'" variant="link" size="sm" class="px-0" @click="edit = field.original">{{ $t('consoleTranslations.copy') }}</UButton>
+        <UButton v-if="field.status === 'OUTDATED'" variant="link" size="sm" class="px-0" @click="edit = stored">
+          {{ $t('consoleTranslations.confirm') }}
+        </UButton>
+        <UButton
+          v-else-if="field.status === 'MISSING'"
+          variant="link"
+          size="sm"
+          class="px-0"
+          @click="edit = field.original"
+        >
+          {{ $t('consoleTranslations.copy') }}
+        </UButton>
       </template>
     </div>
   </div>

@@ -38,7 +38,9 @@ const { filters, change, retype, withChanges } = useFilters('language', 'kind', 
 
 const nameOf = (tag: string) => new Intl.DisplayNames(locale.value, { type: 'language' }).of(tag) ?? tag
 const first = computed(() => shop.value.languages[0] ?? 'en')
-const languages = computed(() => [...new Set([...shop.value.languages, ...LOCALES])].filter((tag) => tag !== first.value))
+const languages = computed(() =>
+  [...new Set([...shop.value.languages, ...LOCALES])].filter((tag) => tag !== first.value),
+)
 const kinds = computed(() => [...CATALOGUE, ...(can('SETTINGS_READ') ? CONTENT : [])])
 const filter = computed<TranslationFilter>(() => ({
   language: languages.value.find((tag) => tag === filters.value.language) ?? languages.value[0] ?? '',
@@ -47,8 +49,16 @@ const filter = computed<TranslationFilter>(() => ({
   q: filters.value.q || null,
 }))
 const mayWrite = computed(() => can(CATALOGUE.includes(filter.value.kind) ? 'CATALOGUE_WRITE' : 'SETTINGS_WRITE'))
-const tabs = computed(() => kinds.value.map((kind) => ({ value: kind, text: t(`consoleTranslations.kinds.${kind}`), to: withChanges({ kind, q: '' }) })))
-const statuses = computed(() => ['', ...STATUSES].map((value) => ({ value, text: t(`consoleTranslations.status.${value || 'all'}`) })))
+const tabs = computed(() =>
+  kinds.value.map((kind) => ({
+    value: kind,
+    text: t(`consoleTranslations.kinds.${kind}`),
+    to: withChanges({ kind, q: '' }),
+  })),
+)
+const statuses = computed(() =>
+  ['', ...STATUSES].map((value) => ({ value, text: t(`consoleTranslations.status.${value || 'all'}`) })),
+)
 
 // Not polled: rows must not move while they are edited.
 const variables = computed(() => ({ filter: filter.value, after: filters.value.after || null }))
@@ -62,7 +72,8 @@ onBeforeRouteUpdate(mayLeave)
 
 const importing = ref(false)
 function finishImport(imported?: number) {
-  if (imported !== undefined) toast.add({ title: t('consoleTranslations.import.done', imported), icon: 'i-lucide-check' })
+  if (imported !== undefined)
+    toast.add({ title: t('consoleTranslations.import.done', imported), icon: 'i-lucide-check' })
   importing.value = false
   refresh()
 }
@@ -83,9 +94,16 @@ async function exportAll() {
 </script>
 
 <template>
-  <PageHead :title="$t('consoleTranslations.title')" :text="$t('consoleTranslations.lead', { language: nameOf(first) })">
-    <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">{{ $t('consoleTranslations.export') }}</UButton>
-    <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">{{ $t('consoleTranslations.import.open') }}</UButton>
+  <PageHead
+    :title="$t('consoleTranslations.title')"
+    :text="$t('consoleTranslations.lead', { language: nameOf(first) })"
+  >
+    <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">
+      {{ $t('consoleTranslations.export') }}
+    </UButton>
+    <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">
+      {{ $t('consoleTranslations.import.open') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />
   <FilterTabs :tabs="tabs" :current="filter.kind" :label="$t('consoleTranslations.kind')" />
@@ -96,8 +114,17 @@ async function exportAll() {
       :options="languages.map((value) => ({ value, text: nameOf(value) }))"
       @update:model-value="change({ language: $event })"
     />
-    <SelectField :model-value="filter.status ?? ''" :label="$t('consoleTranslations.status.label')" :options="statuses" @update:model-value="change({ status: $event })" />
-    <SearchBox :model-value="filters.q" :label="$t('consoleTranslations.search')" @update:model-value="retype({ q: $event })" />
+    <SelectField
+      :model-value="filter.status ?? ''"
+      :label="$t('consoleTranslations.status.label')"
+      :options="statuses"
+      @update:model-value="change({ status: $event })"
+    />
+    <SearchBox
+      :model-value="filters.q"
+      :label="$t('consoleTranslations.search')"
+      @update:model-value="retype({ q: $event })"
+    />
   </div>
   <p v-if="!shop.languages.includes(filter.language)" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
     {{ $t('consoleTranslations.notOffered', { language: nameOf(filter.language) }) }}
@@ -105,7 +132,13 @@ async function exportAll() {
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="fetching || !list" :count="6" />
   <p v-else-if="list.edges.length === 0" class="border-t border-default py-6 text-sm text-muted">
-    {{ $t(filter.q || filter.status ? 'consoleDrafts.noResults' : `consoleTranslations.none.${['MENU', 'SECTIONS'].includes(filter.kind) ? filter.kind : 'other'}`) }}
+    {{
+      $t(
+        filter.q || filter.status
+          ? 'consoleDrafts.noResults'
+          : `consoleTranslations.none.${['MENU', 'SECTIONS'].includes(filter.kind) ? filter.kind : 'other'}`,
+      )
+    }}
   </p>
   <div v-else class="divide-y divide-default border-y border-default">
     <TranslationForm
@@ -117,6 +150,16 @@ async function exportAll() {
       @dirty="$event ? unsaved.add(node.objectId) : unsaved.delete(node.objectId)"
     />
   </div>
-  <PageTurner :after="filters.after" :next="list?.pageInfo.hasNextPage ? list.pageInfo.endCursor : null" :page-at="(after) => withChanges({ after })" />
-  <ImportTranslationsDialog v-if="importing" :language="filter.language" :language-name="nameOf(filter.language)" @done="finishImport" @close="finishImport" />
+  <PageTurner
+    :after="filters.after"
+    :next="list?.pageInfo.hasNextPage ? list.pageInfo.endCursor : null"
+    :page-at="(after) => withChanges({ after })"
+  />
+  <ImportTranslationsDialog
+    v-if="importing"
+    :language="filter.language"
+    :language-name="nameOf(filter.language)"
+    @done="finishImport"
+    @close="finishImport"
+  />
 </template>

@@ -14,6 +14,10 @@ const id = computed(() => payload.value?.webhook?.id)
 </script>
 
 <template>
-  <WebhookSecret v-if="id" :secret="payload?.secret ?? null" @close="router.push({ name: 'console-webhook', params: { id } })" />
+  <WebhookSecret
+    v-if="id"
+    :secret="payload?.secret ?? null"
+    @close="router.push({ name: 'console-webhook', params: { id } })"
+  />
   <WebhookForm v-else :pending="pending" :errors="userErrors" :fault="fault" @save="run" @close="emit('close')" />
 </template>

@@ -26,12 +26,20 @@ async function replay() {
 </script>
 
 <template>
-  <UModal open :title="delivery.eventType" :description="full(delivery.createdAt)" :ui="{ content: 'max-w-2xl' }" @update:open="emit('close')">
+  <UModal
+    open
+    :title="delivery.eventType"
+    :description="full(delivery.createdAt)"
+    :ui="{ content: 'max-w-2xl' }"
+    @update:open="emit('close')"
+  >
     <template #body>
       <div class="space-y-6 text-sm">
         <DetailList>
           <dt>{{ $t('consoleWebhooks.status') }}</dt>
-          <dd><span role="status"><DeliveryStatus :status="delivery.status" /></span></dd>
+          <dd>
+            <span role="status"><DeliveryStatus :status="delivery.status" /></span>
+          </dd>
           <template v-if="delivery.status === 'PENDING' && delivery.nextAttemptAt">
             <dt>{{ $t('consoleWebhooks.delivery.nextAttempt') }}</dt>
             <dd>{{ full(delivery.nextAttemptAt) }}</dd>
@@ -51,8 +59,13 @@ async function replay() {
                 <AttemptResult :attempt="attempt" class="font-medium text-highlighted" />
                 <span class="text-muted">{{ full(attempt.at) }} · {{ duration(attempt.durationMs) }}</span>
               </p>
-              <p v-if="attempt.statusCode && attempt.error" lang="en" class="text-muted [overflow-wrap:anywhere]">{{ attempt.error }}</p>
-              <pre v-if="attempt.responseBody" class="mt-1 text-xs whitespace-pre-wrap text-muted [overflow-wrap:anywhere]">{{ attempt.responseBody }}</pre>
+              <p v-if="attempt.statusCode && attempt.error" lang="en" class="text-muted [overflow-wrap:anywhere]">
+                {{ attempt.error }}
+              </p>
+              <pre
+                v-if="attempt.responseBody"
+                class="mt-1 text-xs whitespace-pre-wrap text-muted [overflow-wrap:anywhere]"
+                >{{ attempt.responseBody }}</pre>
             </li>
           </ol>
           <p v-else class="text-muted">{{ $t('consoleWebhooks.delivery.noAttempts') }}</p>
@@ -65,7 +78,14 @@ async function replay() {
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
         <div v-if="canReplay" class="flex items-center justify-between gap-4">
           <p class="text-muted">{{ $t('consoleWebhooks.replay.help') }}</p>
-          <UButton color="neutral" variant="outline" icon="i-lucide-rotate-cw" class="shrink-0" :loading="pending" @click="replay">
+          <UButton
+            color="neutral"
+            variant="outline"
+            icon="i-lucide-rotate-cw"
+            class="shrink-0"
+            :loading="pending"
+            @click="replay"
+          >
             {{ $t('consoleWebhooks.replay.action') }}
           </UButton>
         </div>

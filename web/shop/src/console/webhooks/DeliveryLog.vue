@@ -42,7 +42,11 @@ const opened = shallowRef<Delivery | null>(null)
 
 const tabs = computed(() => [
   { value: '', text: t('console.all'), to: withChanges({ status: '' }) },
-  ...DELIVERY_STATUSES.map((value) => ({ value, text: t(`consoleWebhooks.statuses.${value}`), to: withChanges({ status: value }) })),
+  ...DELIVERY_STATUSES.map((value) => ({
+    value,
+    text: t(`consoleWebhooks.statuses.${value}`),
+    to: withChanges({ status: value }),
+  })),
 ])
 const keyOf = ({ id }: Delivery) => id
 const columns = computed(() => [
@@ -76,10 +80,18 @@ function replayed() {
   <section>
     <SectionHead :title="$t('consoleWebhooks.log.title')">
       <div v-if="canManage && webhook.enabled" class="flex flex-wrap gap-2">
-        <UButton v-if="webhook.failedCount > 0" color="neutral" variant="outline" icon="i-lucide-rotate-cw" @click="isReplayingFailed = true">
+        <UButton
+          v-if="webhook.failedCount > 0"
+          color="neutral"
+          variant="outline"
+          icon="i-lucide-rotate-cw"
+          @click="isReplayingFailed = true"
+        >
           {{ $t('consoleWebhooks.replayFailed.action') }}
         </UButton>
-        <UButton icon="i-lucide-send" :loading="test.pending.value" @click="sendTest">{{ $t('consoleWebhooks.test') }}</UButton>
+        <UButton icon="i-lucide-send" :loading="test.pending.value" @click="sendTest">
+          {{ $t('consoleWebhooks.test') }}
+        </UButton>
       </div>
     </SectionHead>
     <ActionErrors domain="console" :errors="test.userErrors.value" :fault="test.fault.value" class="mb-3" />
@@ -95,18 +107,33 @@ function replayed() {
       :empty="{ title: $t('consoleWebhooks.log.none'), text: $t('consoleWebhooks.log.noneText') }"
     >
       <template #event="{ row }">
-        <button type="button" class="py-0.5 font-medium text-primary hover:underline" @click="opened = row">{{ row.eventType }}</button>
+        <button type="button" class="py-0.5 font-medium text-primary hover:underline" @click="opened = row">
+          {{ row.eventType }}
+        </button>
       </template>
       <template #status="{ row }"><DeliveryStatus :status="row.status" /></template>
       <template #result="{ row }">
-        <span v-if="row.waitingReason" lang="en" class="whitespace-normal text-muted [overflow-wrap:anywhere]">{{ row.waitingReason }}</span>
+        <span v-if="row.waitingReason" lang="en" class="whitespace-normal text-muted [overflow-wrap:anywhere]">
+          {{ row.waitingReason }}
+        </span>
         <AttemptResult v-else :attempt="row.attempts.at(-1)" class="text-muted" />
       </template>
       <template #attempts="{ row }">{{ row.attempts.length }}</template>
       <template #created="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
     </DataTable>
     <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
-    <DeliveryDialog v-if="opened" :opened="opened" :can-replay="canManage && webhook.enabled" @replayed="replayed" @close="opened = null" />
-    <ReplayFailedDialog v-if="isReplayingFailed" :webhook-id="webhook.id" @done="reload" @close="isReplayingFailed = false" />
+    <DeliveryDialog
+      v-if="opened"
+      :opened="opened"
+      :can-replay="canManage && webhook.enabled"
+      @replayed="replayed"
+      @close="opened = null"
+    />
+    <ReplayFailedDialog
+      v-if="isReplayingFailed"
+      :webhook-id="webhook.id"
+      @done="reload"
+      @close="isReplayingFailed = false"
+    />
   </section>
 </template>

@@ -14,7 +14,12 @@ import { isEndpointUrl } from './webhooks'
 import type { Webhook } from './webhooks'
 
 /** The dialog that edits `webhook`, or describes a new one. */
-const props = defineProps<{ webhook?: Webhook; pending: boolean; errors: readonly UserError[]; fault?: CombinedError }>()
+const props = defineProps<{
+  webhook?: Webhook
+  pending: boolean
+  errors: readonly UserError[]
+  fault?: CombinedError
+}>()
 const emit = defineEmits<{ save: [fields: { url: string; description: string; events: string[] }]; close: [] }>()
 const { te } = useI18n()
 const { can } = useSession()
@@ -33,7 +38,8 @@ const textKeyOf = (event: string) => `consoleWebhooks.eventTypes.${event.replace
 
 function confirm() {
   isUrlInvalid.value = !isEndpointUrl(url.value.trim())
-  if (!isUrlInvalid.value) emit('save', { url: url.value.trim(), description: description.value.trim(), events: events.value })
+  if (!isUrlInvalid.value)
+    emit('save', { url: url.value.trim(), description: description.value.trim(), events: events.value })
 }
 </script>
 
@@ -50,16 +56,32 @@ function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
-    <UFormField :label="$t('consoleWebhooks.url')" :error="isUrlInvalid ? $t('consoleWebhooks.form.wrongUrl') : undefined">
+    <UFormField
+      :label="$t('consoleWebhooks.url')"
+      :error="isUrlInvalid ? $t('consoleWebhooks.form.wrongUrl') : undefined"
+    >
       <UInput v-model="url" size="lg" inputmode="url" maxlength="2000" autocomplete="off" class="w-full" />
     </UFormField>
-    <TextField v-model="description" name="description" :label="$t('consoleWebhooks.description')" optional maxlength="500" autocomplete="off" />
+    <TextField
+      v-model="description"
+      name="description"
+      :label="$t('consoleWebhooks.description')"
+      optional
+      maxlength="500"
+      autocomplete="off"
+    />
     <fieldset>
       <legend class="text-sm font-medium text-default">{{ $t('consoleWebhooks.events') }}</legend>
       <FaultNotice v-if="error" :fault="error" @retry="retry" />
       <LoadingLines v-else-if="eventTypes.length === 0" :count="9" />
       <label v-for="type in eventTypes" :key="type.name" class="mt-2 flex items-start gap-2.5 text-sm">
-        <input v-model="events" type="checkbox" :value="type.name" :disabled="!can(type.permission)" class="mt-0.5 size-4 shrink-0 accent-primary" />
+        <input
+          v-model="events"
+          type="checkbox"
+          :value="type.name"
+          :disabled="!can(type.permission)"
+          class="mt-0.5 size-4 shrink-0 accent-primary"
+        />
         <span>
           <code class="block text-highlighted">{{ type.name }}</code>
           <span v-if="!can(type.permission)" class="text-muted">{{ $t('consoleWebhooks.form.notAllowed') }}</span>

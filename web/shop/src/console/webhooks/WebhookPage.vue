@@ -18,12 +18,17 @@ const { eventTypes } = useEventTypes()
 
 /** Managing a webhook also needs the permission to read everything that it sends. */
 const canManage = computed(
-  () => can('SYSTEM_WRITE') && eventTypes.value.every(({ name, permission }) => !webhook.value?.events.includes(name) || can(permission)),
+  () =>
+    can('SYSTEM_WRITE') &&
+    eventTypes.value.every(({ name, permission }) => !webhook.value?.events.includes(name) || can(permission)),
 )
 </script>
 
 <template>
-  <PageHead :title="$t('consoleWebhooks.webhook')" :up="{ to: { name: 'console-webhooks' }, text: $t('consoleWebhooks.title') }">
+  <PageHead
+    :title="$t('consoleWebhooks.webhook')"
+    :up="{ to: { name: 'console-webhooks' }, text: $t('consoleWebhooks.title') }"
+  >
     <template #beside><WebhookHealth v-if="webhook" :webhook="webhook" class="text-sm" /></template>
     <WebhookActions v-if="webhook && canManage" :webhook="webhook" />
   </PageHead>
@@ -53,6 +58,8 @@ const canManage = computed(
     <DeliveryLog :webhook="webhook" :can-manage="canManage" @changed="refresh" />
   </div>
   <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  <p v-else-if="webhook === null" class="border-t border-default py-10 text-muted">{{ $t('consoleWebhooks.unknown') }}</p>
+  <p v-else-if="webhook === null" class="border-t border-default py-10 text-muted">
+    {{ $t('consoleWebhooks.unknown') }}
+  </p>
   <USkeleton v-else class="h-64 w-full" />
 </template>

@@ -27,7 +27,9 @@ const columns = computed(() => [
 
 <template>
   <PageHead :title="$t('consoleWebhooks.title')" :text="$t('consoleWebhooks.lead')">
-    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleWebhooks.create') }}</UButton>
+    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+      {{ $t('consoleWebhooks.create') }}
+    </UButton>
   </PageHead>
   <FaultNotice v-if="error && webhooks.length === 0" :fault="error" @retry="refresh" />
   <DataTable
@@ -41,7 +43,10 @@ const columns = computed(() => [
   >
     <template #url="{ row }">
       <div class="whitespace-normal [overflow-wrap:anywhere]">
-        <RouterLink :to="{ name: 'console-webhook', params: { id: row.id } }" class="font-medium text-primary hover:underline">
+        <RouterLink
+          :to="{ name: 'console-webhook', params: { id: row.id } }"
+          class="font-medium text-primary hover:underline"
+        >
           {{ row.url }}
         </RouterLink>
         <p v-if="row.description" class="text-toned">{{ row.description }}</p>

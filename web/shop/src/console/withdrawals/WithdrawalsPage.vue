@@ -34,9 +34,15 @@ const keyOf = ({ id }: Row) => id
 const pageAt = (after: string) => withChanges({ after })
 
 const tabs = computed(() =>
-  ['OPEN', 'DONE'].map((value) => ({ value, text: t(`consoleWithdrawals.${value}`), to: withChanges({ status: value === 'OPEN' ? '' : value }) })),
+  ['OPEN', 'DONE'].map((value) => ({
+    value,
+    text: t(`consoleWithdrawals.${value}`),
+    to: withChanges({ status: value === 'OPEN' ? '' : value }),
+  })),
 )
-const columns = computed(() => ['sender', 'order', 'received', 'status'].map((id) => ({ id, header: t(`consoleWithdrawals.${id}`) })))
+const columns = computed(() =>
+  ['sender', 'order', 'received', 'status'].map((id) => ({ id, header: t(`consoleWithdrawals.${id}`) })),
+)
 
 const completing = shallowRef<Row | null>(null)
 const { run, pending, userErrors, fault } = useAction(CompleteWithdrawalMutation)
@@ -63,11 +69,20 @@ async function complete() {
   >
     <template #sender="{ row }">
       <span class="block font-medium text-highlighted">{{ row.name }}</span>
-      <RouterLink :to="{ name: 'console-find', query: { q: row.email } }" class="inline-block py-1 text-primary hover:underline">{{ row.email }}</RouterLink>
+      <RouterLink
+        :to="{ name: 'console-find', query: { q: row.email } }"
+        class="inline-block py-1 text-primary hover:underline"
+      >
+        {{ row.email }}
+      </RouterLink>
       <span v-if="!row.emailed" class="block text-warning">{{ $t('consoleWithdrawals.notEmailed') }}</span>
     </template>
     <template #order="{ row }">
-      <RouterLink v-if="row.orderId" :to="{ name: 'console-order', params: { id: row.orderId } }" class="font-medium text-primary hover:underline">
+      <RouterLink
+        v-if="row.orderId"
+        :to="{ name: 'console-order', params: { id: row.orderId } }"
+        class="font-medium text-primary hover:underline"
+      >
         {{ row.orderNumber }}
       </RouterLink>
       <template v-else>
@@ -78,7 +93,11 @@ async function complete() {
     <template #received="{ row }">{{ dateTime(row.receivedAt) }}</template>
     <template #status="{ row }">
       <template v-if="row.doneAt">{{ $t('consoleWithdrawals.doneAt', { at: dateTime(row.doneAt) }) }}</template>
-      <UButton v-else-if="row.returnId && row.orderId" :to="{ name: 'console-order', params: { id: row.orderId } }" size="sm">
+      <UButton
+        v-else-if="row.returnId && row.orderId"
+        :to="{ name: 'console-order', params: { id: row.orderId } }"
+        size="sm"
+      >
         {{ $t('consoleWithdrawals.toReturn') }}
       </UButton>
       <UButton v-else-if="can('ORDERS_WRITE')" color="neutral" variant="outline" size="sm" @click="completing = row">

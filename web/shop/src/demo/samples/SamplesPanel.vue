@@ -33,7 +33,9 @@ watch(running, (action) => emit('running', action !== null))
           {{ $t(`demo.samples.${action}`) }}
         </UButton>
       </div>
-      <p aria-live="polite" class="mt-3 min-h-5 text-sm font-medium text-highlighted">{{ finished ? $t(`demo.samples.done.${finished}`) : '' }}</p>
+      <p aria-live="polite" class="mt-3 min-h-5 text-sm font-medium text-highlighted">
+        {{ finished ? $t(`demo.samples.done.${finished}`) : '' }}
+      </p>
       <p v-if="fault" role="alert" class="border-l-2 border-error py-1 pl-4 text-sm text-error">
         {{ $t('demo.samples.fault', { reason: fault }) }}
       </p>

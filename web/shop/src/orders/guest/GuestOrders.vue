@@ -30,9 +30,13 @@ async function send() {
     <p role="status" class="wrap-anywhere text-muted">
       {{ $t(isSent ? 'orders.guest.sent' : 'orders.guest.offerText', { email: guest.emailToConfirm }) }}
     </p>
-    <p v-if="fault && hasCode(fault, 'RATE_LIMITED')" role="alert" class="text-sm text-error">{{ $t('orders.guest.tooMany') }}</p>
+    <p v-if="fault && hasCode(fault, 'RATE_LIMITED')" role="alert" class="text-sm text-error">
+      {{ $t('orders.guest.tooMany') }}
+    </p>
     <ActionErrors v-else :errors="userErrors" :fault="fault" domain="orders" />
-    <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="send">{{ $t('orders.guest.send') }}</UButton>
+    <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="send">
+      {{ $t('orders.guest.send') }}
+    </UButton>
   </section>
   <section v-else-if="guest.orders.length > 0 || guest.error" class="space-y-4">
     <h2 class="text-heading font-semibold text-highlighted">{{ $t('orders.guest.title') }}</h2>
@@ -40,7 +44,12 @@ async function send() {
       <li v-for="order in guest.orders" :key="order.id" class="relative flex items-center gap-5 py-4">
         <div class="min-w-0 flex-1">
           <RouterLink
-            :to="{ name: 'linked-order', params: { id: order.id }, query: { from: 'guest-orders' }, hash: `#token=${order.token}` }"
+            :to="{
+              name: 'linked-order',
+              params: { id: order.id },
+              query: { from: 'guest-orders' },
+              hash: `#token=${order.token}`,
+            }"
             class="font-medium text-highlighted after:absolute after:inset-0 hover:underline"
           >
             {{ order.number }}
@@ -52,7 +61,13 @@ async function send() {
       </li>
     </ul>
     <FaultNotice v-if="guest.error" :fault="guest.error" @retry="guest.retry" />
-    <UButton v-else-if="guest.hasOlder" color="neutral" variant="outline" :loading="guest.fetching" @click="guest.showOlder">
+    <UButton
+      v-else-if="guest.hasOlder"
+      color="neutral"
+      variant="outline"
+      :loading="guest.fetching"
+      @click="guest.showOlder"
+    >
       {{ $t('orders.guest.older') }}
     </UButton>
   </section>

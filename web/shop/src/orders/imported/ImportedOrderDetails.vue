@@ -14,12 +14,17 @@ const { date } = useFormat()
 const status = computed(() => {
   const { isCancelled, paymentStatus, fulfillmentStatus } = props.order
   if (isCancelled) return t('orders.status.CANCELLED')
-  return t(`orders.imported.status.${paymentStatus === 'PAID' && fulfillmentStatus !== 'UNFULFILLED' ? fulfillmentStatus : paymentStatus}`)
+  return t(
+    `orders.imported.status.${paymentStatus === 'PAID' && fulfillmentStatus !== 'UNFULFILLED' ? fulfillmentStatus : paymentStatus}`,
+  )
 })
 const amounts = computed(() => {
   const { discountTotal, shippingTotal, taxTotal, taxIncluded, total, refundedTotal } = props.order
   return [
-    { label: t('orders.imported.discount'), value: { ...discountTotal, amount: `-${discountTotal.amount}`.replace('--', '') } },
+    {
+      label: t('orders.imported.discount'),
+      value: { ...discountTotal, amount: `-${discountTotal.amount}`.replace('--', '') },
+    },
     { label: t('orders.imported.shipping'), value: shippingTotal },
     { label: t(taxIncluded ? 'orders.imported.includedTax' : 'orders.imported.tax'), value: taxTotal },
     { label: t('orders.imported.total'), value: total, isTotal: true },
@@ -51,7 +56,12 @@ const addresses = computed(() => [
           </li>
         </ul>
         <dl class="mt-3 space-y-1 border-t border-default pt-3">
-          <div v-for="row in amounts" :key="row.label" class="flex justify-between gap-5" :class="row.isTotal ? 'font-semibold text-highlighted' : 'text-muted'">
+          <div
+            v-for="row in amounts"
+            :key="row.label"
+            class="flex justify-between gap-5"
+            :class="row.isTotal ? 'font-semibold text-highlighted' : 'text-muted'"
+          >
             <dt>{{ row.label }}</dt>
             <dd><MoneyText :value="row.value" /></dd>
           </div>

@@ -14,7 +14,13 @@ defineProps<{ imported: ReturnType<typeof useImportedOrders> }>()
       <li v-for="order in imported.orders" :key="order.id"><ImportedOrderDetails :order="order" /></li>
     </ul>
     <FaultNotice v-if="imported.error" :fault="imported.error" @retry="imported.retry" />
-    <UButton v-else-if="imported.hasOlder" color="neutral" variant="outline" :loading="imported.fetching" @click="imported.showOlder">
+    <UButton
+      v-else-if="imported.hasOlder"
+      color="neutral"
+      variant="outline"
+      :loading="imported.fetching"
+      @click="imported.showOlder"
+    >
       {{ $t('orders.guest.older') }}
     </UButton>
   </section>

@@ -27,7 +27,10 @@ const dialog = ref<'ship' | 'labels' | 'tags' | null>(null)
 const orders = shallowRef<readonly OrderToShip[]>([])
 
 async function selectMatching() {
-  const matching = await collect(pagesOf(async (after) => (await read(MatchingOrdersQuery, { ...props.filter, after })).orders), MAX_SELECTED)
+  const matching = await collect(
+    pagesOf(async (after) => (await read(MatchingOrdersQuery, { ...props.filter, after })).orders),
+    MAX_SELECTED,
+  )
   if (matching) chosen.value = matching.map(({ id }) => id)
 }
 
@@ -47,17 +50,29 @@ async function open(name: 'ship' | 'labels') {
   >
     <div class="flex flex-wrap items-center gap-x-3">
       <p role="status" class="text-sm font-medium text-highlighted">
-        {{ pending ? $t('console.export.progress', { n: count }) : $t(`consoleOrders.bulk.${chosen.length < MAX_SELECTED ? 'selected' : 'limit'}`, { n: chosen.length }) }}
+        {{
+          pending
+            ? $t('console.export.progress', { n: count })
+            : $t(`consoleOrders.bulk.${chosen.length < MAX_SELECTED ? 'selected' : 'limit'}`, { n: chosen.length })
+        }}
       </p>
-      <UButton v-if="hasPages" variant="link" size="sm" class="px-0" @click="selectMatching">{{ $t('consoleOrders.bulk.all', { max: MAX_SELECTED }) }}</UButton>
+      <UButton v-if="hasPages" variant="link" size="sm" class="px-0" @click="selectMatching">
+        {{ $t('consoleOrders.bulk.all', { max: MAX_SELECTED }) }}
+      </UButton>
       <UButton variant="link" size="sm" class="px-0" @click="chosen = []">{{ $t('consoleOrders.bulk.clear') }}</UButton>
     </div>
     <div class="-m-1 flex gap-2 overflow-x-auto p-1 *:shrink-0">
-      <UButton v-if="can('ORDERS_WRITE')" size="sm" @click="open('ship')">{{ $t('consoleOrders.acts.ship.action') }}</UButton>
+      <UButton v-if="can('ORDERS_WRITE')" size="sm" @click="open('ship')">
+        {{ $t('consoleOrders.acts.ship.action') }}
+      </UButton>
       <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print' }">{{ $t('consoleOrders.print.slips') }}</UButton>
-      <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print', query: { list: 'pick' } }">{{ $t('consoleOrders.print.pick') }}</UButton>
+      <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print', query: { list: 'pick' } }">
+        {{ $t('consoleOrders.print.pick') }}
+      </UButton>
       <UButton v-bind="BUTTON" @click="open('labels')">{{ $t('consoleOrders.labels.action') }}</UButton>
-      <UButton v-if="can('ORDERS_WRITE')" v-bind="BUTTON" @click="dialog = 'tags'">{{ $t('consoleOrders.tags.edit') }}</UButton>
+      <UButton v-if="can('ORDERS_WRITE')" v-bind="BUTTON" @click="dialog = 'tags'">
+        {{ $t('consoleOrders.tags.edit') }}
+      </UButton>
     </div>
     <ActionErrors domain="console" :errors="[]" :fault="fault" class="w-full" />
     <ShipmentsDialog v-if="dialog === 'ship'" :orders="orders" @done="emit('shipped')" @close="dialog = null" />

@@ -25,14 +25,37 @@ const labelled = computed(() => props.orders.filter((order) => !whyNoLabel(order
 const remarks = computed(() =>
   props.orders.flatMap((order): ReportRow[] => {
     const obstacle = whyNoLabel(order)
-    if (obstacle) return [{ ...order, text: t('consoleOrders.bulk.leftOut', { what: t(`consoleOrders.bulk.status.${obstacle}`) }), tone: 'bad' }]
+    if (obstacle)
+      return [
+        {
+          ...order,
+          text: t('consoleOrders.bulk.leftOut', { what: t(`consoleOrders.bulk.status.${obstacle}`) }),
+          tone: 'bad',
+        },
+      ]
     const warnings = [whyNotShipped(order, shop.value), weightGrams(order) === null && 'NO_WEIGHT'].filter(Boolean)
-    return warnings.length > 0 ? [{ ...order, text: warnings.map((name) => t(`consoleOrders.bulk.status.${name}`)).join(' · '), tone: 'warning' }] : []
+    return warnings.length > 0
+      ? [
+          {
+            ...order,
+            text: warnings.map((name) => t(`consoleOrders.bulk.status.${name}`)).join(' · '),
+            tone: 'warning',
+          },
+        ]
+      : []
   }),
 )
 
 function download() {
-  save('labels.csv', 'text/csv', writeCarrierCsv(LABEL_COLUMNS, labelled.value.map((order) => labelRow(order, region.value)), region.value))
+  save(
+    'labels.csv',
+    'text/csv',
+    writeCarrierCsv(
+      LABEL_COLUMNS,
+      labelled.value.map((order) => labelRow(order, region.value)),
+      region.value,
+    ),
+  )
   noteLabelled(...labelled.value)
   emit('close')
 }

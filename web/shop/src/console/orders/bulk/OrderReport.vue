@@ -20,10 +20,19 @@ const sorted = computed(() => [...props.rows].sort((a, b) => Number(b.tone === '
 </script>
 
 <template>
-  <ul v-if="rows.length > 0" tabindex="0" class="max-h-72 divide-y divide-(--ui-border-muted) overflow-y-auto border-y border-default text-sm">
+  <ul
+    v-if="rows.length > 0"
+    tabindex="0"
+    class="max-h-72 divide-y divide-(--ui-border-muted) overflow-y-auto border-y border-default text-sm"
+  >
     <li v-for="row in sorted" :key="row.line ?? row.number" class="flex flex-wrap gap-x-3 py-2 wrap-anywhere">
       <span v-if="row.line" class="text-muted">{{ $t('consoleOrders.import.line', { n: row.line }) }}</span>
-      <RouterLink v-if="row.id" :to="{ name: 'console-order', params: { id: row.id } }" target="_blank" class="font-medium text-primary hover:underline">
+      <RouterLink
+        v-if="row.id"
+        :to="{ name: 'console-order', params: { id: row.id } }"
+        target="_blank"
+        class="font-medium text-primary hover:underline"
+      >
         {{ row.number }}
       </RouterLink>
       <span v-else class="font-medium">{{ row.number }}</span>

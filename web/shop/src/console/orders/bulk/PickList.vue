@@ -9,8 +9,12 @@ const catalogLanguage = useCatalogLanguage()
 </script>
 
 <template>
-  <article class="light max-w-3xl bg-default p-4 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0">
-    <h2 class="text-heading font-semibold text-highlighted">{{ $t('consoleOrders.print.pickTitle', orders.length) }}</h2>
+  <article
+    class="light max-w-3xl bg-default p-4 text-default ring ring-default sm:p-10 print:max-w-none print:p-0 print:ring-0"
+  >
+    <h2 class="text-heading font-semibold text-highlighted">
+      {{ $t('consoleOrders.print.pickTitle', orders.length) }}
+    </h2>
     <table class="mt-6 w-full text-left text-sm">
       <thead class="border-b border-inverted">
         <tr>
@@ -26,7 +30,9 @@ const catalogLanguage = useCatalogLanguage()
           <td class="py-2.5 wrap-anywhere">
             <p :lang="catalogLanguage">{{ line.name }}</p>
             <MetadataList :entries="line.metadata" />
-            <p class="flex flex-wrap gap-x-2 text-xs text-muted"><span v-for="number in line.orders" :key="number">{{ number }}</span></p>
+            <p class="flex flex-wrap gap-x-2 text-xs text-muted">
+              <span v-for="number in line.orders" :key="number">{{ number }}</span>
+            </p>
           </td>
         </tr>
       </tbody>

@@ -30,7 +30,8 @@ usePageTitle(() => title.value)
 
 const selected = selectedIds()
 const orders = shallowRef<SlipOrder[]>([])
-const load = async () => (orders.value = (await collect(ordersOf(selected, (ids) => read(PackingSlipsQuery, { ids })))) ?? [])
+const load = async () =>
+  (orders.value = (await collect(ordersOf(selected, (ids) => read(PackingSlipsQuery, { ids })))) ?? [])
 void load()
 
 const isPrinted = (order: SlipOrder) => isShippable(order) && order.items.some(isToPack)
@@ -45,7 +46,9 @@ useEventListener('beforeprint', () => isPickList.value || notePrinted(...printed
 <template>
   <PageHead :title="title" :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }" class="print:hidden">
     <UCheckbox v-if="!isPickList" v-model="isPriced" :label="$t('consoleOrders.slip.prices')" class="mr-3" />
-    <UButton icon="i-lucide-printer" :disabled="printed.length === 0" @click="print">{{ $t('consoleOrders.slip.print') }}</UButton>
+    <UButton icon="i-lucide-printer" :disabled="printed.length === 0" @click="print">
+      {{ $t('consoleOrders.slip.print') }}
+    </UButton>
   </PageHead>
   <div role="status" class="max-w-3xl text-sm text-muted *:mb-6 print:hidden">
     <p v-if="pending">{{ $t('console.export.progress', { n: count }) }}</p>
@@ -55,6 +58,12 @@ useEventListener('beforeprint', () => isPickList.value || notePrinted(...printed
   <FaultNotice v-if="fault" :fault="fault" @retry="load" />
   <PickList v-else-if="isPickList && printed.length > 0" :orders="printed" />
   <div v-else class="space-y-6 print:space-y-0">
-    <PackingSlip v-for="order in printed" :key="order.id" :order="order" :is-priced="isPriced" class="not-first:break-before-page" />
+    <PackingSlip
+      v-for="order in printed"
+      :key="order.id"
+      :order="order"
+      :is-priced="isPriced"
+      class="not-first:break-before-page"
+    />
   </div>
 </template>

@@ -14,8 +14,12 @@ const { shop } = useShop()
 
 const carrier = ref('')
 const numbers = ref<Record<string, string>>({})
-const trackable = computed(() => props.orders.filter((order) => !whyNotShipped(order, shop.value) && !order.shippingMethod?.pickup))
-const lacksCarrier = computed(() => carrier.value.trim() === '' && Object.values(numbers.value).some((number) => number.trim() !== ''))
+const trackable = computed(() =>
+  props.orders.filter((order) => !whyNotShipped(order, shop.value) && !order.shippingMethod?.pickup),
+)
+const lacksCarrier = computed(
+  () => carrier.value.trim() === '' && Object.values(numbers.value).some((number) => number.trim() !== ''),
+)
 
 const rows = computed(() =>
   props.orders.map((order) => {
@@ -31,7 +35,13 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <ShippingRun :title="$t('consoleOrders.acts.ship.title')" :rows="rows" :disabled="lacksCarrier" @done="emit('done')" @close="emit('close')">
+  <ShippingRun
+    :title="$t('consoleOrders.acts.ship.title')"
+    :rows="rows"
+    :disabled="lacksCarrier"
+    @done="emit('done')"
+    @close="emit('close')"
+  >
     <template v-if="trackable.length > 0">
       <UFormField
         :label="$t('consoleOrders.tracking.carrier')"
@@ -42,7 +52,10 @@ const rows = computed(() =>
       </UFormField>
       <ul class="max-h-64 space-y-2 overflow-y-auto text-sm">
         <li v-for="{ id, number, shippingAddress } in trackable" :key="id" class="grid grid-cols-2 items-center gap-4">
-          <span class="truncate"><span class="mr-2 font-medium">{{ number }}</span> {{ shippingAddress?.fullName }}</span>
+          <span class="truncate">
+            <span class="mr-2 font-medium">{{ number }}</span>
+            {{ shippingAddress?.fullName }}
+          </span>
           <UInput
             v-model="numbers[id]"
             :aria-label="$t('consoleOrders.shipments.number', { id: number })"

@@ -7,7 +7,11 @@ import { useShipments } from './useShipments'
 import type { Shipment } from './useShipments'
 
 /** A dialog that ships the rows that have a `shipment`. Progress and results then replace the form in its slot. */
-const props = defineProps<{ title: string; rows: readonly (ReportRow & { shipment: Shipment | null })[]; disabled?: boolean }>()
+const props = defineProps<{
+  title: string
+  rows: readonly (ReportRow & { shipment: Shipment | null })[]
+  disabled?: boolean
+}>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { run, results, shippedCount, pending, userErrors, fault } = useShipments()
 
@@ -38,14 +42,22 @@ async function ship() {
         <div v-show="!hasStarted" class="space-y-5"><slot /></div>
         <div role="status" class="font-medium text-highlighted empty:m-0">
           <p v-if="hasStarted">{{ $t('consoleOrders.shipments.report', { n: shippedCount, total: rows.length }) }}</p>
-          <p v-else-if="rows.length > 0">{{ $t('consoleOrders.shipments.ready', { n: shipments.length, total: rows.length }) }}</p>
+          <p v-else-if="rows.length > 0">
+            {{ $t('consoleOrders.shipments.ready', { n: shipments.length, total: rows.length }) }}
+          </p>
         </div>
         <UProgress v-if="pending" :model-value="results.size" :max="shipments.length" />
         <OrderReport :rows="report.filter((row) => hasStarted || row.line || !row.shipment)" />
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
         <div class="flex flex-wrap justify-end gap-2">
-          <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton :loading="pending" :disabled="disabled || shipments.length === 0" @click="isDone ? emit('close') : ship()">
+          <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">
+            {{ $t('console.cancel') }}
+          </UButton>
+          <UButton
+            :loading="pending"
+            :disabled="disabled || shipments.length === 0"
+            @click="isDone ? emit('close') : ship()"
+          >
             {{ isDone ? $t('console.done') : $t('consoleOrders.shipments.action', shipments.length - results.size) }}
           </UButton>
         </div>

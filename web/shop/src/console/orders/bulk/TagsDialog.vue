@@ -41,6 +41,8 @@ async function save() {
   >
     <TagsField v-model="add" :label="$t('consoleOrders.tags.add')" />
     <TagsField v-model="remove" :label="$t('consoleOrders.tags.remove')" />
-    <p role="status" class="text-sm">{{ doneCount > 0 ? $t('consoleOrders.tags.progress', { n: doneCount, total: ids.length }) : '' }}</p>
+    <p role="status" class="text-sm">
+      {{ doneCount > 0 ? $t('consoleOrders.tags.progress', { n: doneCount, total: ids.length }) : '' }}
+    </p>
   </ActionDialog>
 </template>

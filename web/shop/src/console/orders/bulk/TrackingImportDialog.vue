@@ -32,27 +32,49 @@ const rows = computed(() =>
     tone: status === 'READY' || status === 'ALREADY_SHIPPED' ? ('quiet' as const) : ('bad' as const),
     shipment:
       status === 'READY' && id && tracking
-        ? { id, addressStamp: null, tracking: { carrier: tracking.carrier, number: tracking.number, url: tracking.url } }
+        ? {
+            id,
+            addressStamp: null,
+            tracking: { carrier: tracking.carrier, number: tracking.number, url: tracking.url },
+          }
         : null,
   })),
 )
 </script>
 
 <template>
-  <ShippingRun :title="$t('consoleOrders.import.action')" :rows="rows" :disabled="isChecking" @done="emit('done')" @close="emit('close')">
+  <ShippingRun
+    :title="$t('consoleOrders.import.action')"
+    :rows="rows"
+    :disabled="isChecking"
+    @done="emit('done')"
+    @close="emit('close')"
+  >
     <UFormField :label="$t('consoleOrders.tracking.carrier')" :help="$t('consoleOrders.import.carrier')">
       <UInput v-model="carrier" maxlength="100" class="w-full" />
     </UFormField>
     <div class="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
-      <input ref="picker" type="file" accept=".csv,.tsv,.txt,.xlsx" hidden :aria-label="$t('consoleOrders.import.choose')" @change="pick" />
-      <UButton color="neutral" variant="outline" icon="i-lucide-upload" @click="picker?.click()">{{ $t('consoleOrders.import.choose') }}</UButton>
+      <input
+        ref="picker"
+        type="file"
+        accept=".csv,.tsv,.txt,.xlsx"
+        hidden
+        :aria-label="$t('consoleOrders.import.choose')"
+        @change="pick"
+      />
+      <UButton color="neutral" variant="outline" icon="i-lucide-upload" @click="picker?.click()">
+        {{ $t('consoleOrders.import.choose') }}
+      </UButton>
       <span class="wrap-anywhere">{{ isChecking ? $t('console.loading') : fileName }}</span>
       <p class="w-full text-muted">{{ $t('consoleOrders.import.help') }}</p>
     </div>
-    <p v-if="isUnreadable" role="alert" class="text-sm text-error">{{ $t('consoleOrders.import.unreadable', { max: MAX_FILE_KB }) }}</p>
+    <p v-if="isUnreadable" role="alert" class="text-sm text-error">
+      {{ $t('consoleOrders.import.unreadable', { max: MAX_FILE_KB }) }}
+    </p>
     <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
     <p v-for="{ message } in preview?.userErrors" :key="message" role="alert" class="text-sm text-error">
-      {{ $t('console.errors.INVALID_TRACKING_FILE') }} <span lang="en">{{ message }}</span>
+      {{ $t('console.errors.INVALID_TRACKING_FILE') }}
+      <span lang="en">{{ message }}</span>
     </p>
   </ShippingRun>
 </template>

@@ -11,7 +11,9 @@ const { t } = useI18n()
 const text = computed(() =>
   AREAS.flatMap((area) => {
     const level = levelOf(props.permissions, area)
-    return level === 'NONE' ? [] : t(`console.permissions.summary.${level}`, { area: t(`console.permissions.areas.${area}`) })
+    return level === 'NONE'
+      ? []
+      : t(`console.permissions.summary.${level}`, { area: t(`console.permissions.areas.${area}`) })
   }).join(', '),
 )
 </script>

@@ -19,10 +19,16 @@ function isOffered(area: Area, level: Level): boolean {
 <template>
   <div class="divide-y divide-(--ui-border-muted)">
     <div v-for="area in AREAS" :key="area" role="radiogroup" :aria-labelledby="`${id}-${area}`" class="py-2.5">
-      <p :id="`${id}-${area}`" class="text-sm font-medium text-highlighted">{{ $t(`console.permissions.areas.${area}`) }}</p>
+      <p :id="`${id}-${area}`" class="text-sm font-medium text-highlighted">
+        {{ $t(`console.permissions.areas.${area}`) }}
+      </p>
       <p class="text-xs text-muted">{{ $t(`console.permissions.hints.${area}`) }}</p>
       <div class="mt-1 flex flex-wrap gap-x-5">
-        <label v-for="level in LEVELS" :key="level" class="flex items-center gap-2 py-1 text-sm has-disabled:text-muted">
+        <label
+          v-for="level in LEVELS"
+          :key="level"
+          class="flex items-center gap-2 py-1 text-sm has-disabled:text-muted"
+        >
           <input
             type="radio"
             class="size-4 accent-primary"

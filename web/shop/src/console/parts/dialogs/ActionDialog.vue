@@ -21,10 +21,21 @@ const open = defineModel<boolean>('open', { required: true })
 </script>
 
 <template>
-  <UModal v-model:open="open" :title="title" :description="text" :ui="{ header: 'shrink-0', description: 'mt-2 text-toned', content: wide ? 'max-w-2xl' : 'max-w-md' }">
-    <template #title><slot name="title">{{ title }}</slot></template>
+  <UModal
+    v-model:open="open"
+    :title="title"
+    :description="text"
+    :ui="{ header: 'shrink-0', description: 'mt-2 text-toned', content: wide ? 'max-w-2xl' : 'max-w-md' }"
+  >
+    <template #title>
+      <slot name="title">{{ title }}</slot>
+    </template>
     <template #body>
-      <ActionForm v-bind="{ confirm, destructive, disabled, pending, errors, fault }" @confirm="emit('confirm')" @cancel="open = false">
+      <ActionForm
+        v-bind="{ confirm, destructive, disabled, pending, errors, fault }"
+        @confirm="emit('confirm')"
+        @cancel="open = false"
+      >
         <slot />
       </ActionForm>
     </template>

@@ -4,7 +4,14 @@ import type { UserError } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 
 /** The form of a dialog, with its errors and buttons. */
-defineProps<{ confirm: string; destructive?: boolean; disabled?: boolean; pending: boolean; errors: readonly UserError[]; fault?: CombinedError }>()
+defineProps<{
+  confirm: string
+  destructive?: boolean
+  disabled?: boolean
+  pending: boolean
+  errors: readonly UserError[]
+  fault?: CombinedError
+}>()
 const emit = defineEmits<{ confirm: []; cancel: [] }>()
 </script>
 

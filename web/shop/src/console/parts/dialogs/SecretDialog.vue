@@ -11,13 +11,26 @@ const { copy, copied } = useClipboard({ legacy: true })
 </script>
 
 <template>
-  <UModal open :title="title" :description="secret ? text : lost" :dismissible="false" :close="false" :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }">
+  <UModal
+    open
+    :title="title"
+    :description="secret ? text : lost"
+    :dismissible="false"
+    :close="false"
+    :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }"
+  >
     <template #body>
       <div class="space-y-5">
         <template v-if="secret">
           <div class="flex flex-wrap items-center gap-3 rounded-md bg-muted p-4">
             <code class="min-w-0 flex-1 basis-64 text-sm break-all text-highlighted select-all">{{ secret }}</code>
-            <UButton color="neutral" variant="outline" size="sm" :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'" @click="copy(secret)">
+            <UButton
+              color="neutral"
+              variant="outline"
+              size="sm"
+              :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'"
+              @click="copy(secret)"
+            >
               {{ copied ? $t('console.copied') : $t('console.copySecret') }}
             </UButton>
           </div>

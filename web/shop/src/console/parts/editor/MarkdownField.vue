@@ -25,7 +25,15 @@ watchThrottled(text, render, { throttle: 500, immediate: true, flush: 'post' })
 
 <template>
   <UFormField :name="name" :label="label">
-    <RichEditor v-if="rendered" ref="editor" v-model="text" format="markdown" :sanitised="rendered.markdown === text ? rendered.html : undefined" :label="label" :readonly="!can('SETTINGS_WRITE')" />
+    <RichEditor
+      v-if="rendered"
+      ref="editor"
+      v-model="text"
+      format="markdown"
+      :sanitised="rendered.markdown === text ? rendered.html : undefined"
+      :label="label"
+      :readonly="!can('SETTINGS_WRITE')"
+    />
     <USkeleton v-else class="h-50" aria-hidden="true" />
   </UFormField>
 </template>

@@ -10,7 +10,12 @@ import { useEditing } from './useEditing'
  * The visual editor, with a source view. It renders only `sanitised`, the safe HTML of the present text if that is known,
  * and from there takes only plain text and its own markup. Nothing is rewritten until the first edit.
  */
-const props = defineProps<{ format: 'plain' | 'html' | 'markdown'; sanitised?: string; label: string; readonly: boolean }>()
+const props = defineProps<{
+  format: 'plain' | 'html' | 'markdown'
+  sanitised?: string
+  label: string
+  readonly: boolean
+}>()
 const emit = defineEmits<{ addFormatting: [] }>()
 const text = defineModel<string>({ required: true })
 
@@ -43,7 +48,10 @@ function read() {
   const content = element()
   if (!content) return
   // Browsers leave an empty paragraph behind when everything is deleted.
-  const html = content.textContent?.trim() || content.querySelector('img, table, hr') ? content.innerHTML.replace(/<p><br><\/p>$/, '') : ''
+  const html =
+    content.textContent?.trim() || content.querySelector('img, table, hr')
+      ? content.innerHTML.replace(/<p><br><\/p>$/, '')
+      : ''
   text.value = shown.value = props.format === 'markdown' ? toMarkdown(html, text.value) : html
 }
 
@@ -61,7 +69,8 @@ function changeTable(edit: (typeof TABLE_EDITS)[number]) {
 function prepare() {
   document.execCommand('defaultParagraphSeparator', false, 'p')
   // The caret needs a place after a last table or video.
-  if (element()?.lastElementChild?.matches('table, [title=Video], :has([title=Video])')) element()?.insertAdjacentHTML('beforeend', '<p><br></p>')
+  if (element()?.lastElementChild?.matches('table, [title=Video], :has([title=Video])'))
+    element()?.insertAdjacentHTML('beforeend', '<p><br></p>')
 }
 
 defineExpose({ element, isShown, showsSource })
@@ -69,7 +78,11 @@ defineExpose({ element, isShown, showsSource })
 
 <template>
   <div ref="frame" class="rounded-md border border-accented">
-    <div v-if="!readonly" class="flex flex-wrap items-center gap-x-0.5 rounded-t-md border-b border-default bg-muted px-1" @mousedown.prevent>
+    <div
+      v-if="!readonly"
+      class="flex flex-wrap items-center gap-x-0.5 rounded-t-md border-b border-default bg-muted px-1"
+      @mousedown.prevent
+    >
       <IconButton
         v-for="{ name, icon, run } in isPlain ? insertions : [...formats, ...insertions]"
         :key="name"
@@ -79,7 +92,15 @@ defineExpose({ element, isShown, showsSource })
         @click="apply(run)"
       />
       <p v-if="uploading > 0" role="status" class="text-muted">{{ $t('consoleSettings.uploading') }}</p>
-      <UButton v-if="!isPlain" color="neutral" variant="ghost" size="sm" class="ml-auto" :disabled="!isShown" @click="wantsSource = !showsSource">
+      <UButton
+        v-if="!isPlain"
+        color="neutral"
+        variant="ghost"
+        size="sm"
+        class="ml-auto"
+        :disabled="!isShown"
+        @click="wantsSource = !showsSource"
+      >
         {{ $t(`consoleProducts.editor.${showsSource ? 'preview' : format === 'html' ? 'source' : 'markdown'}`) }}
       </UButton>
     </div>
@@ -100,9 +121,33 @@ defineExpose({ element, isShown, showsSource })
       @paste.prevent="paste"
       @drop.prevent
     />
-    <UTextarea v-if="showsSource" v-model="text" :rows="isPlain ? 5 : 12" :maxrows="16" autoresize :readonly="readonly" :spellcheck="isPlain" class="w-full p-1" :class="{ 'font-mono': !isPlain }" @focus="wantsSource = !isPlain" />
-    <div v-else-if="cell?.isConnected && !readonly" class="rounded-b-md border-t border-default bg-muted p-1" @mousedown.prevent>
-      <UButton v-for="edit in TABLE_EDITS" :key="edit" color="neutral" variant="ghost" size="sm" @click="changeTable(edit)">{{ $t(`consoleProducts.editor.${edit}`) }}</UButton>
+    <UTextarea
+      v-if="showsSource"
+      v-model="text"
+      :rows="isPlain ? 5 : 12"
+      :maxrows="16"
+      autoresize
+      :readonly="readonly"
+      :spellcheck="isPlain"
+      class="w-full p-1"
+      :class="{ 'font-mono': !isPlain }"
+      @focus="wantsSource = !isPlain"
+    />
+    <div
+      v-else-if="cell?.isConnected && !readonly"
+      class="rounded-b-md border-t border-default bg-muted p-1"
+      @mousedown.prevent
+    >
+      <UButton
+        v-for="edit in TABLE_EDITS"
+        :key="edit"
+        color="neutral"
+        variant="ghost"
+        size="sm"
+        @click="changeTable(edit)"
+      >
+        {{ $t(`consoleProducts.editor.${edit}`) }}
+      </UButton>
     </div>
     <p v-for="failure in failures" :key="failure" role="alert" class="px-3 py-2 text-error">{{ failure }}</p>
   </div>

@@ -18,15 +18,31 @@ const { collect, cancel, count, fault, pending } = useLongRead()
 
 async function start() {
   const nodes = await collect(pagesOf(props.pageAt))
-  if (nodes) save(props.fileName, 'text/csv', writeCsv(props.columns, nodes.flatMap((node) => props.rowsOf(node)), region.value))
+  if (nodes)
+    save(
+      props.fileName,
+      'text/csv',
+      writeCsv(
+        props.columns,
+        nodes.flatMap((node) => props.rowsOf(node)),
+        region.value,
+      ),
+    )
 }
 </script>
 
 <template>
   <div class="flex flex-wrap items-center">
     <ActionErrors domain="console" :errors="[]" :fault="fault" class="mr-2" />
-    <p role="status" class="text-sm text-muted" :class="{ 'mr-2': pending }">{{ pending ? $t('console.export.progress', { n: number(count) }) : '' }}</p>
-    <UButton color="neutral" variant="ghost" :icon="pending ? 'i-lucide-x' : 'i-lucide-download'" @click="pending ? cancel() : start()">
+    <p role="status" class="text-sm text-muted" :class="{ 'mr-2': pending }">
+      {{ pending ? $t('console.export.progress', { n: number(count) }) : '' }}
+    </p>
+    <UButton
+      color="neutral"
+      variant="ghost"
+      :icon="pending ? 'i-lucide-x' : 'i-lucide-download'"
+      @click="pending ? cancel() : start()"
+    >
       {{ $t(pending ? 'console.export.cancel' : 'console.export.action') }}
     </UButton>
   </div>

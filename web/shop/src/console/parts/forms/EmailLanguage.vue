@@ -18,5 +18,11 @@ const languages = computed(() => {
 </script>
 
 <template>
-  <SelectField v-if="shop.languages.length > 1" v-model="language" :label="$t('consoleDrafts.language')" :options="languages" large />
+  <SelectField
+    v-if="shop.languages.length > 1"
+    v-model="language"
+    :label="$t('consoleDrafts.language')"
+    :options="languages"
+    large
+  />
 </template>

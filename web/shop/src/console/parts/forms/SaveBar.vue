@@ -11,7 +11,9 @@ defineEmits<{ discard: [] }>()
       {{ $t('consoleProducts.discard') }}
     </UButton>
     <p class="text-sm text-muted" role="status">
-      {{ changeCount > 0 ? (unsavedText ?? $t('consoleProducts.unsaved', changeCount)) : $t('consoleProducts.allSaved') }}
+      {{
+        changeCount > 0 ? (unsavedText ?? $t('consoleProducts.unsaved', changeCount)) : $t('consoleProducts.allSaved')
+      }}
     </p>
   </div>
 </template>

@@ -85,8 +85,19 @@ function pick(item?: Item) {
       @keydown.enter="enter"
       @keydown.esc="dismiss"
     />
-    <div v-show="isOpen" class="absolute inset-x-0 top-10 z-20 rounded-md bg-default shadow-lg ring ring-accented" @mousedown.prevent>
-      <ul v-show="options.length > 0" :id="id" role="listbox" tabindex="-1" :aria-label="label" class="max-h-80 overflow-y-auto p-1">
+    <div
+      v-show="isOpen"
+      class="absolute inset-x-0 top-10 z-20 rounded-md bg-default shadow-lg ring ring-accented"
+      @mousedown.prevent
+    >
+      <ul
+        v-show="options.length > 0"
+        :id="id"
+        role="listbox"
+        tabindex="-1"
+        :aria-label="label"
+        class="max-h-80 overflow-y-auto p-1"
+      >
         <li
           v-for="(item, index) in options"
           :id="`${id}-${index}`"

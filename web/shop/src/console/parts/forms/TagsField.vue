@@ -6,6 +6,13 @@ const tags = defineModel<string[]>({ required: true })
 
 <template>
   <UFormField name="tags" :label="label ?? $t('console.tags.label')" :help="$t('console.tags.help')">
-    <UInputTags v-model="tags" :max-length="maxLength ?? 40" add-on-blur add-on-paste class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+    <UInputTags
+      v-model="tags"
+      :max-length="maxLength ?? 40"
+      add-on-blur
+      add-on-paste
+      class="w-full"
+      :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }"
+    />
   </UFormField>
 </template>

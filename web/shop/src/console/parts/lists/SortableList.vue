@@ -5,7 +5,10 @@ import IconButton from './IconButton.vue'
 
 /** A list that is reordered by dragging or with buttons. The default slot is an item's row, and `below` follows it. */
 const props = defineProps<{ label: string; nameOf: (item: Item) => string; removable?: boolean; readonly?: boolean }>()
-defineSlots<{ default: (scope: { item: Item; index: number }) => unknown; below?: (scope: { item: Item; index: number }) => unknown }>()
+defineSlots<{
+  default: (scope: { item: Item; index: number }) => unknown
+  below?: (scope: { item: Item; index: number }) => unknown
+}>()
 const items = defineModel<Item[]>({ required: true })
 const { t } = useI18n()
 
@@ -53,14 +56,44 @@ function dragOver(event: DragEvent, index: number) {
         @dragover="dragOver($event, index)"
         @drop="dragged !== null && move(dragged, index)"
       >
-        <div class="flex items-center py-1" :draggable="!readonly" @dragstart="dragged = readonly ? null : index" @dragend="dragged = target = null">
-          <UIcon v-if="!readonly" name="i-lucide-grip-vertical" class="mr-1 size-4 shrink-0 cursor-grab text-dimmed max-sm:hidden" />
+        <div
+          class="flex items-center py-1"
+          :draggable="!readonly"
+          @dragstart="dragged = readonly ? null : index"
+          @dragend="dragged = target = null"
+        >
+          <UIcon
+            v-if="!readonly"
+            name="i-lucide-grip-vertical"
+            class="mr-1 size-4 shrink-0 cursor-grab text-dimmed max-sm:hidden"
+          />
           <slot :item="item" :index="index" />
           <template v-if="!readonly">
-            <IconButton v-if="!removable" icon="i-lucide-arrow-up-to-line" :label="$t('console.list.top', { name: nameOf(item) })" :aria-disabled="index === 0" @click="move(index, 0)" />
-            <IconButton icon="i-lucide-arrow-up" :label="$t('console.list.up', { name: nameOf(item) })" :aria-disabled="index === 0" @click="move(index, index - 1)" />
-            <IconButton icon="i-lucide-arrow-down" :label="$t('console.list.down', { name: nameOf(item) })" :aria-disabled="index === items.length - 1" @click="move(index, index + 1)" />
-            <IconButton v-if="removable" icon="i-lucide-trash-2" :label="$t('console.list.remove', { name: nameOf(item) })" @click="remove(item, index)" />
+            <IconButton
+              v-if="!removable"
+              icon="i-lucide-arrow-up-to-line"
+              :label="$t('console.list.top', { name: nameOf(item) })"
+              :aria-disabled="index === 0"
+              @click="move(index, 0)"
+            />
+            <IconButton
+              icon="i-lucide-arrow-up"
+              :label="$t('console.list.up', { name: nameOf(item) })"
+              :aria-disabled="index === 0"
+              @click="move(index, index - 1)"
+            />
+            <IconButton
+              icon="i-lucide-arrow-down"
+              :label="$t('console.list.down', { name: nameOf(item) })"
+              :aria-disabled="index === items.length - 1"
+              @click="move(index, index + 1)"
+            />
+            <IconButton
+              v-if="removable"
+              icon="i-lucide-trash-2"
+              :label="$t('console.list.remove', { name: nameOf(item) })"
+              @click="remove(item, index)"
+            />
           </template>
         </div>
         <slot name="below" :item="item" :index="index" />

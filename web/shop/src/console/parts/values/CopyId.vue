@@ -11,7 +11,9 @@ const ENDING = 8
 
 <template>
   <span class="inline-flex items-center gap-1 align-middle">
-    <code class="text-[0.8125rem]" :class="{ 'break-all': whole }" :title="id">{{ whole ? id : props.id.slice(-ENDING) }}</code>
+    <code class="text-[0.8125rem]" :class="{ 'break-all': whole }" :title="id">
+      {{ whole ? id : props.id.slice(-ENDING) }}
+    </code>
     <UButton
       color="neutral"
       variant="ghost"

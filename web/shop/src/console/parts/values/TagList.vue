@@ -4,6 +4,8 @@ defineProps<{ tags: readonly string[] | null }>()
 
 <template>
   <ul v-if="tags?.length" class="flex flex-wrap gap-1">
-    <li v-for="tag in tags" :key="tag" class="max-w-full truncate rounded bg-elevated px-1.5 py-0.5 text-xs text-toned">{{ tag }}</li>
+    <li v-for="tag in tags" :key="tag" class="max-w-full truncate rounded bg-elevated px-1.5 py-0.5 text-xs text-toned">
+      {{ tag }}
+    </li>
   </ul>
 </template>

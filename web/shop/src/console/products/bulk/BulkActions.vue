@@ -17,8 +17,12 @@ const route = useRoute()
 const isAll = ref(false)
 const ids = computed(() => props.targets.map(({ id }) => id).join(','))
 watch(ids, () => (isAll.value = false))
-const summary = computed(() => t('consoleProducts.bulk.selected', { n: (isAll.value && props.total) || props.targets.length }))
-const gridQuery = computed(() => (isAll.value ? { ...route.query, after: undefined, sort: undefined } : { ids: ids.value }))
+const summary = computed(() =>
+  t('consoleProducts.bulk.selected', { n: (isAll.value && props.total) || props.targets.length }),
+)
+const gridQuery = computed(() =>
+  isAll.value ? { ...route.query, after: undefined, sort: undefined } : { ids: ids.value },
+)
 
 /** The open dialog keeps the selection that it was opened with. */
 const dialog = shallowRef<{ action: BulkAction | 'price'; selection: Selection } | null>(null)
@@ -45,11 +49,30 @@ function finish() {
       <p class="text-sm font-medium text-highlighted" aria-hidden="true">{{ summary }}</p>
       <UCheckbox v-if="total" v-model="isAll" :label="$t('consoleProducts.bulk.selectMatching', { n: total })" />
     </div>
-    <UButton :to="{ name: 'console-inventory', query: gridQuery }" color="neutral" variant="outline" size="sm">{{ $t('consoleProducts.grid.action') }}</UButton>
-    <UButton v-for="action in ['price', ...BULK_ACTIONS] as const" :key="action" color="neutral" variant="outline" size="sm" @click="open(action)">
+    <UButton :to="{ name: 'console-inventory', query: gridQuery }" color="neutral" variant="outline" size="sm">
+      {{ $t('consoleProducts.grid.action') }}
+    </UButton>
+    <UButton
+      v-for="action in ['price', ...BULK_ACTIONS] as const"
+      :key="action"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="open(action)"
+    >
       {{ $t(`consoleProducts.bulk.${action}.action`) }}
     </UButton>
   </div>
-  <BulkDialog v-if="dialog && dialog.action !== 'price'" :action="dialog.action" :selection="dialog.selection" @done="finish" @close="dialog = null" />
-  <PriceJobDialog :selection="dialog?.action === 'price' ? dialog.selection : null" @done="finish" @close="dialog = null" />
+  <BulkDialog
+    v-if="dialog && dialog.action !== 'price'"
+    :action="dialog.action"
+    :selection="dialog.selection"
+    @done="finish"
+    @close="dialog = null"
+  />
+  <PriceJobDialog
+    :selection="dialog?.action === 'price' ? dialog.selection : null"
+    @done="finish"
+    @close="dialog = null"
+  />
 </template>

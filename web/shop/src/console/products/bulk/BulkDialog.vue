@@ -26,7 +26,11 @@ const { categories } = useCategoryTree()
 const [update, deletion] = [useAction(UpdateProductsMutation), useAction(DeleteProductGroupMutation)]
 const { pending, userErrors, fault } = props.action === 'delete' ? deletion : update
 const { targetsOf, readCount } = useSelection()
-const { state: targets, isReady, isLoading } = useAsyncState(targetsOf(props.selection), [], {
+const {
+  state: targets,
+  isReady,
+  isLoading,
+} = useAsyncState(targetsOf(props.selection), [], {
   onError: (error) => (fault.value = error as CombinedError),
 })
 
@@ -54,7 +58,11 @@ async function apply() {
   if (props.action === 'delete') return deleteAll()
   let changed = 0
   doneCount.value = 0
-  for (const input of toBulkInputs(props.action, { categoryId: categoryId.value, tags: tags.value.map((tag) => tag.trim()).filter(Boolean) }, targets.value)) {
+  for (const input of toBulkInputs(
+    props.action,
+    { categoryId: categoryId.value, tags: tags.value.map((tag) => tag.trim()).filter(Boolean) },
+    targets.value,
+  )) {
     const payload = await update.run(input)
     if (!payload) return
     changed += payload.changedCount ?? 0
@@ -75,7 +83,9 @@ function close() {
 <template>
   <ActionDialog
     open
-    :title="isReady ? $t(`consoleProducts.bulk.${action}.title`, targets.length) : $t(`consoleProducts.bulk.${action}.action`)"
+    :title="
+      isReady ? $t(`consoleProducts.bulk.${action}.title`, targets.length) : $t(`consoleProducts.bulk.${action}.action`)
+    "
     :text="$t(`consoleProducts.bulk.${action}.text`)"
     :confirm="$t(`consoleProducts.bulk.${action}.action`)"
     :disabled="!isReady || (needsCategory && !categoryId)"
@@ -86,12 +96,32 @@ function close() {
     @update:open="close"
     @confirm="apply"
   >
-    <CategorySelect v-if="needsCategory" v-model="categoryId" :categories="categories" :label="$t('consoleProducts.category')" :none="$t('consoleProducts.categories.select')" />
-    <TagsField v-if="action === 'addTags' || action === 'removeTags'" v-model="tags" :max-length="255" :help="$t('consoleProducts.help.tags')" />
+    <CategorySelect
+      v-if="needsCategory"
+      v-model="categoryId"
+      :categories="categories"
+      :label="$t('consoleProducts.category')"
+      :none="$t('consoleProducts.categories.select')"
+    />
+    <TagsField
+      v-if="action === 'addTags' || action === 'removeTags'"
+      v-model="tags"
+      :max-length="255"
+      :help="$t('consoleProducts.help.tags')"
+    />
     <p role="status" class="text-sm text-toned">
       <template v-if="isLoading">{{ $t('consoleProducts.bulk.reading', { n: number(readCount) }) }}</template>
-      <template v-else-if="doneCount > 0">{{ $t(action === 'delete' ? 'consoleProducts.bulk.delete.progress' : 'consoleProducts.bulk.progress', { done: number(doneCount), total: number(targets.length) }) }}</template>
-      <template v-else-if="isReady">{{ $t('consoleProducts.bulk.affects', { n: number(variantCount) }, variantCount) }}</template>
+      <template v-else-if="doneCount > 0">
+        {{
+          $t(action === 'delete' ? 'consoleProducts.bulk.delete.progress' : 'consoleProducts.bulk.progress', {
+            done: number(doneCount),
+            total: number(targets.length),
+          })
+        }}
+      </template>
+      <template v-else-if="isReady">
+        {{ $t('consoleProducts.bulk.affects', { n: number(variantCount) }, variantCount) }}
+      </template>
     </p>
   </ActionDialog>
 </template>

@@ -53,7 +53,11 @@ useEventListener('beforeunload', (event) => edited.value.length > 0 && event.pre
 </script>
 
 <template>
-  <PageHead :title="$t('consoleProducts.grid.title')" :text="$t('consoleProducts.grid.text')" :up="{ to: { name: 'console-products' }, text: $t('console.products') }" />
+  <PageHead
+    :title="$t('consoleProducts.grid.title')"
+    :text="$t('consoleProducts.grid.text')"
+    :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
+  />
   <ProductFilters v-if="!filters.ids" />
   <FaultNotice v-if="error" :fault="error" @retry="load" />
   <LoadingLines v-else-if="fetching" :count="8" />
@@ -66,18 +70,37 @@ useEventListener('beforeunload', (event) => edited.value.length > 0 && event.pre
       @keydown.down.prevent="move($event, 1)"
       @keydown.up.prevent="move($event, -1)"
     >
-      <li aria-hidden="true" class="sticky top-0 z-10 col-span-full grid grid-cols-subgrid border-b border-default bg-default py-2 text-xs font-medium text-muted">
+      <li
+        aria-hidden="true"
+        class="sticky top-0 z-10 col-span-full grid grid-cols-subgrid border-b border-default bg-default py-2 text-xs font-medium text-muted"
+      >
         <span class="max-sm:hidden">{{ $t('consoleProducts.product') }}</span>
-        <span v-for="column in COLUMNS" :key="column" class="pr-2 text-right">{{ $t(`consoleProducts.grid.${column}`) }}</span>
+        <span v-for="column in COLUMNS" :key="column" class="pr-2 text-right">
+          {{ $t(`consoleProducts.grid.${column}`) }}
+        </span>
       </li>
-      <GridRow v-for="row in rows" :key="row.variant.id" :row="row" :shows-problems="showsProblems" :readonly="pending" @edit="(column, text) => (row.cells[column] = text)" />
+      <GridRow
+        v-for="row in rows"
+        :key="row.variant.id"
+        :row="row"
+        :shows-problems="showsProblems"
+        :readonly="pending"
+        @edit="(column, text) => (row.cells[column] = text)"
+      />
     </ul>
-    <div class="space-y-3 bg-default py-3" :class="{ 'sticky bottom-0 z-10 border-t border-default': edited.length > 0 }">
+    <div
+      class="space-y-3 bg-default py-3"
+      :class="{ 'sticky bottom-0 z-10 border-t border-default': edited.length > 0 }"
+    >
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
       <div class="flex flex-wrap items-center gap-3">
         <UButton :loading="pending" :disabled="edited.length === 0" @click="submit">{{ $t('console.save') }}</UButton>
-        <UButton v-if="edited.length > 0" color="neutral" variant="ghost" :disabled="pending" @click="load">{{ $t('consoleProducts.discard') }}</UButton>
-        <p class="text-sm text-muted" role="status">{{ edited.length > 0 ? $t('consoleProducts.grid.unsaved', edited.length) : $t('consoleProducts.allSaved') }}</p>
+        <UButton v-if="edited.length > 0" color="neutral" variant="ghost" :disabled="pending" @click="load">
+          {{ $t('consoleProducts.discard') }}
+        </UButton>
+        <p class="text-sm text-muted" role="status">
+          {{ edited.length > 0 ? $t('consoleProducts.grid.unsaved', edited.length) : $t('consoleProducts.allSaved') }}
+        </p>
       </div>
     </div>
   </template>

@@ -21,9 +21,12 @@ const changed = computed(() => changedColumns(props.row))
 const problem = computed(() => props.showsProblems && changed.value.length > 0 && rowProblem(props.row))
 const message = computed(() => {
   if (problem.value) return translate([problem.value])[0]?.message
-  return props.row.error && changed.value.length > 0 ? `${t('consoleProducts.grid.notSaved')} ${textOf(props.row.error)}` : undefined
+  return props.row.error && changed.value.length > 0
+    ? `${t('consoleProducts.grid.notSaved')} ${textOf(props.row.error)}`
+    : undefined
 })
-const isInvalid = (column: Column) => (problem.value ? problem.value.name === column : Boolean(message.value) && changed.value.includes(column))
+const isInvalid = (column: Column) =>
+  problem.value ? problem.value.name === column : Boolean(message.value) && changed.value.includes(column)
 </script>
 
 <template>
@@ -33,9 +36,13 @@ const isInvalid = (column: Column) => (problem.value ? problem.value.name === co
       <p class="text-xs text-muted">{{ row.variant.sku }}</p>
     </div>
     <div v-for="column in COLUMNS" :key="column" class="text-right">
-      <p v-if="column === 'stock' && row.variant.stockPolicy === 'UNTRACKED'" class="p-2 text-muted">{{ $t('consoleProducts.stock.untracked') }}</p>
+      <p v-if="column === 'stock' && row.variant.stockPolicy === 'UNTRACKED'" class="p-2 text-muted">
+        {{ $t('consoleProducts.stock.untracked') }}
+      </p>
       <div v-else class="relative">
-        <span v-if="column !== 'stock'" aria-hidden="true" class="pointer-events-none absolute top-2 left-2 text-muted">{{ currencySymbol(row.variant.price.currencyCode) }}</span>
+        <span v-if="column !== 'stock'" aria-hidden="true" class="pointer-events-none absolute top-2 left-2 text-muted">
+          {{ currencySymbol(row.variant.price.currencyCode) }}
+        </span>
         <input
           :value="row.cells[column]"
           :name="column"

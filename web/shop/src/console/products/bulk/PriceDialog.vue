@@ -23,12 +23,18 @@ const { number } = useFormat()
 const translate = useProductRules()
 const { variantsOf, readCount } = useSelection()
 const fault = ref<CombinedError>()
-const { state: variants, isReady, isLoading, execute } = useAsyncState(() => variantsOf(props.selection), [], {
+const {
+  state: variants,
+  isReady,
+  isLoading,
+  execute,
+} = useAsyncState(() => variantsOf(props.selection), [], {
   onError: (error) => (fault.value = error as CombinedError),
 })
 
 const form = ref<Repricing>({ mode: 'decrease', amount: '', rounding: 'none' })
-const optionsOf = (key: string, values: readonly string[]) => values.map((value) => ({ value, text: t(`consoleProducts.bulk.${key}.${value}`) }))
+const optionsOf = (key: string, values: readonly string[]) =>
+  values.map((value) => ({ value, text: t(`consoleProducts.bulk.${key}.${value}`) }))
 const currencies = computed(() => [...new Set(variants.value.map(({ price }) => price.currencyCode))])
 const problem = computed(() => repricingProblem(form.value, currencies.value))
 const changes = computed(() => (problem.value ? [] : priceChanges(variants.value, form.value)))
@@ -46,10 +52,19 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
     @update:open="emit('close')"
     @confirm="emit('confirm', changes)"
   >
-    <SelectField :model-value="form.mode" :label="$t('consoleProducts.bulk.mode')" :options="optionsOf('modes', PRICE_MODES)" @update:model-value="form.mode = $event as Repricing['mode']" />
+    <SelectField
+      :model-value="form.mode"
+      :label="$t('consoleProducts.bulk.mode')"
+      :options="optionsOf('modes', PRICE_MODES)"
+      @update:model-value="form.mode = $event as Repricing['mode']"
+    />
     <div class="grid grid-cols-2 gap-3">
       <UFormField
-        :label="form.mode === 'set' ? $t('consoleProducts.bulk.newPrice', { currency: currencies[0] ?? '…' }) : $t('consoleProducts.bulk.percent')"
+        :label="
+          form.mode === 'set'
+            ? $t('consoleProducts.bulk.newPrice', { currency: currencies[0] ?? '…' })
+            : $t('consoleProducts.bulk.percent')
+        "
         :error="form.amount && problem ? translate([problem])[0]?.message : undefined"
       >
         <UInput v-model="form.amount" inputmode="decimal" class="w-full" autocomplete="off" />
@@ -64,8 +79,12 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
     </div>
     <p role="status" class="text-sm text-toned">
       <template v-if="isLoading">{{ $t('consoleProducts.bulk.reading', { n: number(readCount) }) }}</template>
-      <template v-else-if="isReady && problem">{{ $t('consoleProducts.bulk.affects', { n: number(variants.length) }, variants.length) }}</template>
-      <template v-else-if="isReady">{{ $t('consoleProducts.preview.count', { n: number(changes.length), total: number(variants.length) }) }}</template>
+      <template v-else-if="isReady && problem">
+        {{ $t('consoleProducts.bulk.affects', { n: number(variants.length) }, variants.length) }}
+      </template>
+      <template v-else-if="isReady">
+        {{ $t('consoleProducts.preview.count', { n: number(changes.length), total: number(variants.length) }) }}
+      </template>
     </p>
     <FaultNotice v-if="fault && !isReady && !isLoading" :fault="fault" @retry="execute()" />
     <PricePreview v-if="changes.length > 0" :changes="changes" />

@@ -41,18 +41,28 @@ const proceed = () => ({ running: pause, paused: resume, done: close })[state.va
     <template #body>
       <UProgress :model-value="job.total - left" :max="job.total" />
       <p role="status">
-        {{ $t('consoleProducts.job.progress', { done: number(job.total - left - job.skipped.length), total: number(job.total) }) }}
+        {{
+          $t('consoleProducts.job.progress', {
+            done: number(job.total - left - job.skipped.length),
+            total: number(job.total),
+          })
+        }}
       </p>
       <template v-if="job.skipped.length > 0">
         <p class="font-medium text-error">{{ $t('consoleProducts.job.skipped', job.skipped.length) }}</p>
         <ul tabindex="0" class="max-h-48 space-y-1 overflow-y-auto [overflow-wrap:anywhere]">
-          <li v-for="{ sku, error } in job.skipped" :key="sku"><b class="font-medium">{{ sku }}</b> {{ textOf(error) }}</li>
+          <li v-for="{ sku, error } in job.skipped" :key="sku">
+            <b class="font-medium">{{ sku }}</b>
+            {{ textOf(error) }}
+          </li>
         </ul>
       </template>
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
       <div class="flex flex-row-reverse flex-wrap gap-2">
         <UButton @click="proceed">{{ $t(`consoleProducts.job.${state}.action`) }}</UButton>
-        <UButton v-if="state === 'paused'" color="neutral" variant="ghost" @click="close">{{ $t('consoleProducts.job.discard') }}</UButton>
+        <UButton v-if="state === 'paused'" color="neutral" variant="ghost" @click="close">
+          {{ $t('consoleProducts.job.discard') }}
+        </UButton>
       </div>
     </template>
   </UModal>

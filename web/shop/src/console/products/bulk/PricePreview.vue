@@ -13,7 +13,12 @@ const endedSales = computed(() => props.changes.filter(({ endsSale }) => endsSal
 </script>
 
 <template>
-  <div role="region" tabindex="0" :aria-label="$t('consoleProducts.preview.title')" class="max-h-56 overflow-y-auto rounded-md border border-default px-3">
+  <div
+    role="region"
+    tabindex="0"
+    :aria-label="$t('consoleProducts.preview.title')"
+    class="max-h-56 overflow-y-auto rounded-md border border-default px-3"
+  >
     <table class="w-full text-right text-sm">
       <thead class="sticky top-0 bg-default text-xs text-muted">
         <tr class="*:py-2 *:font-medium">
@@ -30,7 +35,9 @@ const endedSales = computed(() => props.changes.filter(({ endsSale }) => endsSal
         </tr>
       </tbody>
     </table>
-    <UButton v-if="changes.length > shown" variant="link" block @click="shown += STEP">{{ $t('consoleProducts.preview.more') }}</UButton>
+    <UButton v-if="changes.length > shown" variant="link" block @click="shown += STEP">
+      {{ $t('consoleProducts.preview.more') }}
+    </UButton>
   </div>
   <p v-if="endedSales > 0" class="text-sm text-toned">{{ $t('consoleProducts.preview.endsSale', endedSales) }}</p>
 </template>

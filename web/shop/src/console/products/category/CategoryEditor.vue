@@ -26,7 +26,12 @@ const { form, saved, changeCount, errors, pending, fault, save, discard } = useC
 const LISTS = ['tags', 'brands'] as const
 const MAX_DESCRIPTION = { plain: 2_000, html: 20_000 }
 
-const parents = computed(() => possibleParents(categories.value, categories.value.find(({ id }) => id === props.category.id)))
+const parents = computed(() =>
+  possibleParents(
+    categories.value,
+    categories.value.find(({ id }) => id === props.category.id),
+  ),
+)
 const saveCount = ref(0)
 
 function rules() {
@@ -49,20 +54,52 @@ useLeaveWarning(() => changeCount.value > 0)
 </script>
 
 <template>
-  <FieldForm :state="stateOf(form)" domain="console" :errors="errors.atFields" :rules="rules" class="**:scroll-mb-20" @submit="submit">
+  <FieldForm
+    :state="stateOf(form)"
+    domain="console"
+    :errors="errors.atFields"
+    :rules="rules"
+    class="**:scroll-mb-20"
+    @submit="submit"
+  >
     <div class="grid gap-x-12 gap-y-6 xl:grid-cols-[minmax(0,1fr)_20rem] xl:grid-rows-[auto_1fr]">
       <div class="min-w-0 space-y-5">
         <TextField v-model="form.name" name="name" :label="$t('consoleProducts.categories.name')" maxlength="100" />
         <DescriptionField v-model="form.description" :saved="saved.description" />
       </div>
       <div class="min-w-0 space-y-5 xl:row-span-2">
-        <ImageField v-model="form.imageUrl" name="imageUrl" :label="$t('consoleStorefront.fields.image')" :help="$t('consoleProducts.categoryPage.imageHelp')" />
-        <CategorySelect v-model="form.parentId" :categories="parents" :label="$t('consoleProducts.categories.parent')" :none="$t('consoleProducts.categories.noParent')" />
-        <TextField v-model="form.slug" name="slug" :label="$t('consoleProducts.fields.slug')" :help="$t('consoleProducts.help.slug')" maxlength="255" autocapitalize="off" spellcheck="false" />
+        <ImageField
+          v-model="form.imageUrl"
+          name="imageUrl"
+          :label="$t('consoleStorefront.fields.image')"
+          :help="$t('consoleProducts.categoryPage.imageHelp')"
+        />
+        <CategorySelect
+          v-model="form.parentId"
+          :categories="parents"
+          :label="$t('consoleProducts.categories.parent')"
+          :none="$t('consoleProducts.categories.noParent')"
+        />
+        <TextField
+          v-model="form.slug"
+          name="slug"
+          :label="$t('consoleProducts.fields.slug')"
+          :help="$t('consoleProducts.help.slug')"
+          maxlength="255"
+          autocapitalize="off"
+          spellcheck="false"
+        />
         <FormSection :title="$t('consoleProducts.categoryPage.rules')">
           <p class="text-sm text-muted">{{ $t('consoleProducts.categoryPage.rulesHelp') }}</p>
           <UFormField v-for="list in LISTS" :key="list" :label="$t(`consoleProducts.categoryPage.${list}`)">
-            <UInputTags v-model="form.rules[list]" :max-length="255" add-on-blur add-on-paste class="w-full" :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }" />
+            <UInputTags
+              v-model="form.rules[list]"
+              :max-length="255"
+              add-on-blur
+              add-on-paste
+              class="w-full"
+              :ui="{ input: 'focus:shadow-[0_2px_0_var(--ui-primary)]' }"
+            />
           </UFormField>
           <label class="flex items-center gap-2 text-sm">
             <input v-model="form.rules.onSale" type="checkbox" class="size-4 shrink-0 accent-primary" />

@@ -15,13 +15,29 @@ usePageTitle(() => category.value?.name)
 </script>
 
 <template>
-  <PageHead :title="category?.name ?? $t('consoleProducts.categoryPage.title')" :lang="category ? catalogLanguage : undefined" :up="{ to: { name: 'console-categories' }, text: $t('console.categories') }">
+  <PageHead
+    :title="category?.name ?? $t('consoleProducts.categoryPage.title')"
+    :lang="category ? catalogLanguage : undefined"
+    :up="{ to: { name: 'console-categories' }, text: $t('console.categories') }"
+  >
     <template v-if="category" #default>
-      <UButton :to="`/collections/${category.slug}`" target="_blank" color="neutral" variant="ghost" icon="i-lucide-external-link">{{ $t('consoleProducts.inShop') }}</UButton>
-      <UButton :to="{ name: 'console-products', query: { category: id } }" color="neutral" variant="outline">{{ $t('consoleProducts.categories.toProducts') }}</UButton>
+      <UButton
+        :to="`/collections/${category.slug}`"
+        target="_blank"
+        color="neutral"
+        variant="ghost"
+        icon="i-lucide-external-link"
+      >
+        {{ $t('consoleProducts.inShop') }}
+      </UButton>
+      <UButton :to="{ name: 'console-products', query: { category: id } }" color="neutral" variant="outline">
+        {{ $t('consoleProducts.categories.toProducts') }}
+      </UButton>
     </template>
   </PageHead>
-  <ReadOnlyUnless v-if="category" permission="CATALOGUE_WRITE"><CategoryEditor :key="category.id" :category="category" /></ReadOnlyUnless>
+  <ReadOnlyUnless v-if="category" permission="CATALOGUE_WRITE">
+    <CategoryEditor :key="category.id" :category="category" />
+  </ReadOnlyUnless>
   <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
   <LoadingLines v-else-if="fetching" :count="8" />
   <p v-else class="border-t border-default py-10 text-muted">{{ $t('console.errors.CATEGORY_NOT_FOUND') }}</p>

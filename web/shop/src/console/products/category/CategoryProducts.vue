@@ -35,7 +35,8 @@ const shown = computed({
     return [...members.value].sort((a, b) => (ranks.get(a.id) ?? MAX_ORDERED) - (ranks.get(b.id) ?? MAX_ORDERED))
   },
   // Products that are not loaded keep their order, after the others.
-  set: (moved) => (order.value.ids = [...new Set([...moved.map(({ id }) => id), ...order.value.ids])].slice(0, MAX_ORDERED)),
+  set: (moved) =>
+    (order.value.ids = [...new Set([...moved.map(({ id }) => id), ...order.value.ids])].slice(0, MAX_ORDERED)),
 })
 </script>
 
@@ -43,16 +44,35 @@ const shown = computed({
   <section class="min-w-0 space-y-3 border-t border-default pt-5">
     <SectionHead :title="$t('console.products')" :count="total ?? undefined" />
     <p class="text-sm text-muted">{{ $t('consoleProducts.categoryPage.addHelp') }}</p>
-    <SelectField v-model="order.sort" :label="$t('consoleProducts.categoryPage.sort')" :options="sorts" class="max-w-64" />
-    <SortableList v-slot="{ item }" v-model="shown" :label="$t('console.products')" :name-of="({ name }) => name" :readonly="isReadOnly || order.sort !== 'MANUAL'">
+    <SelectField
+      v-model="order.sort"
+      :label="$t('consoleProducts.categoryPage.sort')"
+      :options="sorts"
+      class="max-w-64"
+    />
+    <SortableList
+      v-slot="{ item }"
+      v-model="shown"
+      :label="$t('console.products')"
+      :name-of="({ name }) => name"
+      :readonly="isReadOnly || order.sort !== 'MANUAL'"
+    >
       <ProductImage :src="item.imageUrl" class="size-10 shrink-0 rounded" />
-      <span :lang="catalogLanguage" class="mx-3 min-w-0 flex-1 font-medium wrap-anywhere text-highlighted">{{ item.name }}</span>
+      <span :lang="catalogLanguage" class="mx-3 min-w-0 flex-1 font-medium wrap-anywhere text-highlighted">
+        {{ item.name }}
+      </span>
       <StatusTag v-if="statusOf(item) === 'draft'" status="draft" class="mr-3" />
       <MoneyText v-if="item.minPrice" :value="item.minPrice" class="mr-3 text-muted max-sm:hidden" />
     </SortableList>
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="fetching && shown.length === 0" :count="5" />
-    <UButton v-else-if="pageInfo?.hasNextPage && shown.length < MAX_ORDERED" color="neutral" variant="outline" size="sm" @click="fetching || more()">
+    <UButton
+      v-else-if="pageInfo?.hasNextPage && shown.length < MAX_ORDERED"
+      color="neutral"
+      variant="outline"
+      size="sm"
+      @click="fetching || more()"
+    >
       {{ $t('consoleProducts.preview.more') }}
     </UButton>
   </section>

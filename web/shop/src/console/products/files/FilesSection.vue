@@ -19,7 +19,11 @@ const props = defineProps<{ id: string; requiresShipping: boolean }>()
 const emit = defineEmits<{ changed: []; uploading: [isUploading: boolean] }>()
 const { can } = useSession()
 const { region, dateTime } = useFormat()
-const { data, error, executeQuery } = useQuery({ query: ProductFilesQuery, variables: { id: props.id }, requestPolicy: 'cache-and-network' })
+const { data, error, executeQuery } = useQuery({
+  query: ProductFilesQuery,
+  variables: { id: props.id },
+  requestPolicy: 'cache-and-network',
+})
 const { upload, stop, progress, failures, userErrors, fault } = useFileUpload(props.id, reload)
 const { download, pending: downloading, failure: downloadFailure } = useDownload()
 const removal = useAction(DeleteProductFileMutation)
@@ -57,27 +61,58 @@ async function remove(id: string) {
 <template>
   <section class="min-w-0 space-y-3 text-sm">
     <SectionHead :title="$t('consoleProducts.files.title')" class="text-base">
-      <UButton v-if="can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" @click="progress ? stop() : additions?.click()">
+      <UButton
+        v-if="can('CATALOGUE_WRITE')"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        @click="progress ? stop() : additions?.click()"
+      >
         {{ $t(progress ? 'consoleProducts.files.stop' : 'consoleProducts.files.add') }}
       </UButton>
     </SectionHead>
-    <input ref="additions" type="file" hidden multiple :aria-label="$t('consoleProducts.files.add')" @change="onChosen($event)" />
+    <input
+      ref="additions"
+      type="file"
+      hidden
+      multiple
+      :aria-label="$t('consoleProducts.files.add')"
+      @change="onChosen($event)"
+    />
     <input ref="replacement" type="file" hidden @change="onChosen($event, replacedId)" />
     <p class="text-muted">{{ $t('consoleProducts.files.help') }}</p>
     <FaultNotice v-if="error" :fault="error" @retry="reload" />
     <template v-if="data?.productFiles.length">
       <ul class="divide-y divide-(--ui-border-muted) border-y border-default">
-        <li v-for="{ id: fileId, name, url, sizeBytes, updatedAt } in data.productFiles" :key="fileId" class="flex flex-wrap items-center gap-1 py-2">
+        <li
+          v-for="{ id: fileId, name, url, sizeBytes, updatedAt } in data.productFiles"
+          :key="fileId"
+          class="flex flex-wrap items-center gap-1 py-2"
+        >
           <div class="min-w-40 flex-1">
             <p class="font-medium wrap-anywhere text-highlighted">{{ name }}</p>
             <p class="text-muted">{{ fileSize(sizeBytes, region) }} · {{ dateTime(updatedAt) }}</p>
           </div>
-          <UButton color="neutral" variant="ghost" icon="i-lucide-download" :loading="downloading === url" :aria-label="$t('consoleProducts.files.download', { name })" @click="void download(url, name)" />
+          <UButton
+            color="neutral"
+            variant="ghost"
+            icon="i-lucide-download"
+            :loading="downloading === url"
+            :aria-label="$t('consoleProducts.files.download', { name })"
+            @click="void download(url, name)"
+          />
           <template v-if="can('CATALOGUE_WRITE') && !progress">
             <UButton color="neutral" variant="ghost" @click="chooseReplacement(fileId)">
-              {{ $t('consoleProducts.files.replace') }} <span class="sr-only">{{ name }}</span>
+              {{ $t('consoleProducts.files.replace') }}
+              <span class="sr-only">{{ name }}</span>
             </UButton>
-            <UButton color="neutral" variant="ghost" icon="i-lucide-trash-2" :aria-label="$t('consoleProducts.files.delete', { name })" @click="deleting = { id: fileId, name }" />
+            <UButton
+              color="neutral"
+              variant="ghost"
+              icon="i-lucide-trash-2"
+              :aria-label="$t('consoleProducts.files.delete', { name })"
+              @click="deleting = { id: fileId, name }"
+            />
           </template>
         </li>
       </ul>
@@ -85,10 +120,14 @@ async function remove(id: string) {
       <p v-if="requiresShipping" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
     </template>
     <div v-if="progress" class="space-y-1">
-      <p class="wrap-anywhere">{{ progress.name }} · {{ fileSize(progress.sent, region) }} / {{ fileSize(progress.size, region) }}</p>
+      <p class="wrap-anywhere">
+        {{ progress.name }} · {{ fileSize(progress.sent, region) }} / {{ fileSize(progress.size, region) }}
+      </p>
       <UProgress :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" />
     </div>
-    <p v-for="{ name, reason } in failures" :key="name" role="alert" class="wrap-anywhere text-error">{{ $t(`consoleProducts.files.failures.${reason}`, { name }) }}</p>
+    <p v-for="{ name, reason } in failures" :key="name" role="alert" class="wrap-anywhere text-error">
+      {{ $t(`consoleProducts.files.failures.${reason}`, { name }) }}
+    </p>
     <p v-if="downloadFailure" role="alert" class="text-error">{{ $t('consoleProducts.files.downloadFailed') }}</p>
     <ActionErrors domain="consoleProducts.files" :errors="userErrors" :fault="fault" />
     <ActionDialog

@@ -15,7 +15,11 @@ const props = defineProps<{ id: string; currency: string }>()
 const emit = defineEmits<{ saved: [] }>()
 const { t } = useI18n()
 const { can } = useSession()
-const { data, error, executeQuery } = useQuery({ query: InputsQuery, variables: computed(() => ({ id: props.id })), requestPolicy: 'network-only' })
+const { data, error, executeQuery } = useQuery({
+  query: InputsQuery,
+  variables: computed(() => ({ id: props.id })),
+  requestPolicy: 'network-only',
+})
 const group = computed(() => data.value?.product?.group)
 const edited = ref<readonly Partial<Input>[]>()
 
@@ -31,23 +35,48 @@ const giftInputs = computed(() =>
 <template>
   <section class="border-t border-default pt-5">
     <SectionHead :title="$t('consoleProducts.inputs.title')">
-      <UButton v-if="group && can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" @click="edited = group.inputs.length > 0 ? group.inputs : [{}]">
+      <UButton
+        v-if="group && can('CATALOGUE_WRITE')"
+        color="neutral"
+        variant="outline"
+        size="sm"
+        @click="edited = group.inputs.length > 0 ? group.inputs : [{}]"
+      >
         {{ $t(`consoleProducts.inputs.${group.inputs.length > 0 ? 'edit' : 'add'}`) }}
       </UButton>
     </SectionHead>
     <FaultNotice v-if="error" :fault="error" @retry="executeQuery()" />
     <template v-if="group">
       <p v-if="group.inputs.length === 0" class="text-sm text-muted">{{ $t('consoleProducts.inputs.none') }}</p>
-      <p v-for="input in group.inputs" :key="input.key" class="flex flex-wrap gap-x-3 py-0.5 text-sm wrap-anywhere text-muted">
+      <p
+        v-for="input in group.inputs"
+        :key="input.key"
+        class="flex flex-wrap gap-x-3 py-0.5 text-sm wrap-anywhere text-muted"
+      >
         <span class="font-medium text-highlighted">{{ input.label }}</span>
         <span>{{ $t(`consoleProducts.inputs.types.${input.type}`) }}</span>
         <span v-if="input.required">{{ $t('consoleProducts.inputs.required') }}</span>
+        <!-- prettier-ignore -->
         <span v-if="input.surcharge">+<MoneyText :value="input.surcharge" /></span>
       </p>
-      <UButton v-if="giftInputs.length > 0 && can('CATALOGUE_WRITE')" color="neutral" variant="outline" class="mt-3" @click="edited = [...group.inputs, ...giftInputs]">
+      <UButton
+        v-if="giftInputs.length > 0 && can('CATALOGUE_WRITE')"
+        color="neutral"
+        variant="outline"
+        class="mt-3"
+        @click="edited = [...group.inputs, ...giftInputs]"
+      >
         {{ $t('consoleProducts.inputs.addGift') }}
       </UButton>
-      <InputsDialog v-if="edited" :group-id="group.id" :inputs="edited" :currency="currency" :free="data?.product?.giftCard" @saved="emit('saved')" @close="edited = undefined" />
+      <InputsDialog
+        v-if="edited"
+        :group-id="group.id"
+        :inputs="edited"
+        :currency="currency"
+        :free="data?.product?.giftCard"
+        @saved="emit('saved')"
+        @close="edited = undefined"
+      />
     </template>
   </section>
 </template>
