@@ -1,4 +1,4 @@
-//! Wiring: the only place that assembles services, clients, databases and the message transport.
+//! Wiring: reads the settings, and gives each service its database, message transport and clients.
 
 mod accounts;
 pub mod connections;
@@ -7,9 +7,11 @@ mod error;
 mod images;
 mod imports;
 mod names;
+mod open;
 mod operators;
 mod owner;
 mod problems;
+mod providers;
 mod revocations;
 mod schemas;
 mod secrets;

@@ -11,6 +11,7 @@ mod history;
 mod outbox;
 pub mod problems;
 mod sampling;
+mod start;
 mod trace;
 mod types;
 
@@ -24,6 +25,7 @@ pub use history::MAX_DELIVERIES;
 use messaging::Transport;
 pub use sampling::sample;
 use service::Error;
+pub use start::{Host, Started};
 pub use trace::trace;
 pub use types::*;
 

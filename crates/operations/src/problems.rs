@@ -3,7 +3,7 @@
 //! Each service runs its [`Checks`] on request. Each gateway's [`Monitor`] polls them, keeps the result in
 //! [`ShopHealth`], and passes it to the [`Alerts`] of the users service, which tell the merchant once.
 //!
-//! To add a problem, add a [`Kind`] with its texts, and a [`Source`] in `cli/commands/src/wire/problems.rs`.
+//! To add a problem, add a [`Kind`] with its texts, and a [`Source`] in the service's `start`.
 
 mod alerts;
 mod checks;

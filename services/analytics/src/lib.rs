@@ -22,6 +22,7 @@ use database::migrate::{MigrateError, Migrations};
 use events::topology::QUEUES;
 use include_dir::{Dir, include_dir};
 use messaging::{Consumer, Handler};
+use operations::{Host, Started};
 pub use rebuild::{Next, RebuildError, Rebuilt};
 use service::Api;
 use shop_settings::CurrentShop;
@@ -32,6 +33,13 @@ pub const SERVICE: &str = "analytics";
 /// Database schema name. The service has its own database.
 pub const SCHEMA: &str = "public";
 static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
+
+/// Builds the service, and starts its workers. `others` also handle its events, as in [`consumers()`].
+pub fn start(host: &Host, config: AnalyticsConfig, others: Vec<Arc<dyn Handler>>) -> Started {
+    let analytics = Analytics::new(host.database.clone(), config);
+    host.tasks.spawn("time zone of reports", follow_time_zone(analytics.clone(), host.jobs.clone()));
+    Started { api: api(analytics.clone()), consumers: consumers(&analytics, others), problems: Vec::new() }
+}
 
 /// Returns the service's operations.
 pub fn api(analytics: Arc<Analytics>) -> Api {

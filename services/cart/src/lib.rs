@@ -17,6 +17,7 @@ pub mod catalogue;
 pub mod lifecycle;
 #[doc(hidden)]
 pub mod pricing;
+mod start;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -50,6 +51,7 @@ use shop_settings::CurrentShop;
 pub use crate::carts::Carts;
 pub use crate::carts::consumers::consumers;
 pub use crate::carts::jobs::background;
+pub use crate::start::start;
 
 /// Name of the service: its role, queues and URL.
 pub const SERVICE: &str = "cart";

@@ -12,16 +12,15 @@ pub mod customers;
 mod emails;
 pub mod lifecycle;
 mod record;
+mod start;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-pub use accounting::reconciliation::reconcile;
 pub use background::background;
 use cart_client::CartApi;
 use cart_client::taxes::TaxesApi;
 use checkout::guards::buyers::Buyers;
-pub use checkout::guards::buyers::report_buyers;
 use checkout::guards::cards::CardProvider;
 use checkout::placement::Placements;
 pub use consumers::consumers;
@@ -43,6 +42,7 @@ use payments_client::hosted::HostedPaymentsApi;
 use service::idempotency::StoredResponses;
 use service::{Api, NetworkLimit, Quota};
 use shop_settings::CurrentShop;
+pub use start::{Clients, start};
 
 /// Service name.
 pub const SERVICE: &str = "orders";

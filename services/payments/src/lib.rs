@@ -32,6 +32,7 @@ mod recorder;
 mod repository;
 mod rounding;
 mod stalled;
+mod start;
 mod stripe;
 mod test_provider;
 mod webhooks;
@@ -64,6 +65,7 @@ pub use provider::{
 };
 use service::Api;
 use service::jobs::Jobs;
+pub use start::{Clients, start};
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
 pub use test_provider::TestProvider;
 use tokio::sync::{Mutex, mpsc};

@@ -36,6 +36,7 @@ mod repository;
 mod reviews;
 mod search;
 mod seed;
+mod start;
 mod sync;
 mod translations;
 mod view;
@@ -47,7 +48,6 @@ use std::time::Duration;
 use cache::Backend;
 use cached::Cached;
 pub use consumers::consumers;
-pub use customer_groups::remove_closed_accounts;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use events::ProductId;
@@ -75,6 +75,7 @@ pub use seed::{SeedReport, seed};
 use service::Api;
 use service::jobs::Jobs;
 use shop_settings::CurrentShop;
+pub use start::start;
 
 /// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";

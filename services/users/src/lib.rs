@@ -25,6 +25,7 @@ mod revocations;
 mod sessions;
 pub mod setup;
 mod staff;
+mod start;
 mod totp;
 mod verification;
 
@@ -44,6 +45,7 @@ use secrets::{Column, Vault};
 use service::idempotency::StoredResponses;
 use service::jobs::{HOUR, Jobs};
 use service::{Api, TokenKeys};
+pub use start::{Managed, start};
 pub use totp::reset_totp;
 use users_client::UsersApi;
 use users_client::address_book::AddressBookApi;

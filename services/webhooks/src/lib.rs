@@ -21,6 +21,8 @@ use std::sync::Arc;
 use database::{Database, Transaction};
 use events::Envelope;
 use messaging::{Handler, HandlerError};
+use operations::problems::{Kind, Source};
+use operations::{Host, Started};
 use orders_client::batch::OrderBatchApi;
 use products_client::ProductsApi;
 pub use repository::endpoints::vault;
@@ -30,10 +32,19 @@ use service::TokenKeys;
 use service::guarded_client::{GuardedClient, Hosts};
 use tokio::sync::Notify;
 use users_client::UsersApi;
+use webhooks_client::WebhooksApi;
 pub use worker::work;
 
 /// The service whose process and database the webhooks use.
 const SERVICE: &str = webhooks_client::WebhooksClient::SERVICE;
+
+/// Starts the worker, and adds the webhooks' operations and problem to those of `analytics`.
+pub fn start(host: &Host, webhooks: Arc<Webhooks>, mut analytics: Started) -> Started {
+    host.tasks.spawn("webhooks", work(webhooks.clone(), host.jobs.clone()));
+    let failing = Source::new(Kind::WebhooksFailing, webhooks.clone(), |all| async move { all.failing().await });
+    analytics.problems.push(failing);
+    Started { api: analytics.api.with::<dyn WebhooksApi>(webhooks), ..analytics }
+}
 
 /// Settings of webhooks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::error::Error;
-use super::serve::open_database;
+use super::open::open_database;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 

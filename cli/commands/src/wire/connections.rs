@@ -5,16 +5,16 @@ use std::time::Duration;
 
 use database::Database;
 use mail::{MailConfig, Mailer};
+use operations::Host;
 use payments::{PayPalConfig, StripeConfig};
-use service::jobs::Jobs;
-use service::{Caller, Found, Shutdown, TokenKeys};
-use users::connections::bucket::BucketConnection;
-use users::connections::{Connections, Follower, Saved};
+use service::{Caller, Found, TokenKeys};
+use users::connections::{Follower, Saved};
 use users_client::UsersClient;
 use users_client::connections::{ConsoleConnections, EmailConnectionApi};
 
-use super::serve::open_database;
-use super::{Error, Settings};
+use super::error::Error;
+use super::open::open_database;
+use super::settings::Settings;
 use crate::service_name::ServiceName;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -76,15 +76,12 @@ impl MailSource {
     }
 }
 
-/// Gives `mailer` the saved mail server, now and after each change until `tasks` stop. `queue` is the database of the
-/// service that sends through it.
+/// Gives `mailer` the saved mail server, now and after each change. `sender` is the service that sends through it.
 pub(super) async fn follow_mail(
     settings: &Settings,
     mailer: &Arc<Mailer>,
     source: MailSource,
-    queue: &Database,
-    tasks: &Shutdown,
-    jobs: &Jobs,
+    sender: &Host,
 ) -> Result<Arc<Follower>, Error> {
     let console = settings.mail_console()?;
     let follower = Follower::new(console.clone(), mailer.clone());
@@ -92,11 +89,11 @@ pub(super) async fn follow_mail(
         return Ok(follower);
     }
     // A shop that has been sending emails must lose none while the users service is down.
-    if follower.refresh(source.read()).await.is_err() && has_emails(queue).await? {
+    if follower.refresh(source.read()).await.is_err() && has_emails(&sender.database).await? {
         mailer.suspend();
     }
-    let (polled, jobs) = (follower.clone(), jobs.clone());
-    tasks.spawn("mail settings", async move {
+    let (polled, jobs) = (follower.clone(), sender.jobs.clone());
+    sender.tasks.spawn("mail settings", async move {
         let job = jobs.every(POLL_INTERVAL, "read mail settings").delayed().interruptible();
         job.run(|| async { polled.refresh(source.read()).await.map(drop) }).await;
     });
@@ -105,18 +102,4 @@ pub(super) async fn follow_mail(
 
 async fn has_emails(queue: &Database) -> Result<bool, service::Error> {
     Ok(mail::is_used(&queue.read().await?).await?)
-}
-
-/// Keeps [`Settings::saved_bucket`] current until `tasks` stop.
-pub(super) async fn follow_bucket(
-    settings: &Settings,
-    connections: Arc<Connections>,
-    database: &Database,
-    tasks: &Shutdown,
-    jobs: &Jobs,
-) -> Result<Arc<BucketConnection>, Error> {
-    let (console, current) = (settings.bucket_console()?, settings.saved_bucket.clone());
-    let bucket = BucketConnection::new(connections, database.clone(), console, current).await?;
-    tasks.spawn("backup settings", bucket.clone().follow(jobs.clone()));
-    Ok(bucket)
 }

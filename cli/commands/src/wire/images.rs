@@ -4,7 +4,7 @@ use database::Database;
 use products::image_store::{ImageStore, StoreError};
 
 use super::error::Error;
-use super::serve::open_database;
+use super::open::open_database;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 

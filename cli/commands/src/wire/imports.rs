@@ -16,9 +16,9 @@ use users_client::UsersClient;
 use users_client::imports::UserImportsApi;
 
 use super::error::Error;
-use super::serve::{catalogue, open_database};
+use super::open::{catalogue, few, open_database};
+use super::schemas;
 use super::settings::Settings;
-use super::{operators, schemas};
 use crate::service_name::ServiceName;
 
 /// Runs `command` beside an import worker. The worker of a running shop may take the job instead.
@@ -78,7 +78,7 @@ async fn client(
     if settings.url(service).is_some() || settings.database_url(service).is_err() {
         return Ok(Client::Http(HttpClient::new(service.as_str(), &settings.url_or_default(service)?)?));
     }
-    let database = Database::connect(&super::login(settings, service).await?, &operators::few())?;
+    let database = Database::connect(&super::login(settings, service).await?, &few())?;
     schemas::check(&database, service).await?;
     Ok(build(database).client())
 }

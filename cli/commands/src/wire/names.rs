@@ -384,3 +384,17 @@ fn candidates(usual: &str, own: String) -> Vec<String> {
     let numbered: Vec<String> = (2..CANDIDATES).map(|number| format!("{own}_{number}")).collect();
     [vec![usual.to_owned(), own], numbered].concat()
 }
+
+/// Returns the URL to migrate with: the owner's login on the owner's server, else the service's own.
+pub(super) async fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
+    let own = database_url(settings, service).await?;
+    let Ok(owner) = settings.owner_url() else { return Ok(own) };
+    if same_database(&own, owner) {
+        return Ok(owner.to_owned());
+    }
+    let config = database::parse_url(&own).map_err(Error::Connect)?;
+    Ok(match config.get_dbname() {
+        Some(name) if same_server(&own, owner) => with_database_name(owner, name),
+        _ => own,
+    })
+}

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::migrate::Migrations;
-use database::{Database, PoolLimits, startup};
+use database::{Database, startup};
 use messaging::{Brokers, Wakes};
 use operations::Operations;
 use orders_client::OrdersApi;
@@ -11,8 +11,8 @@ use users_client::UsersApi;
 
 use super::error::Error;
 use super::names;
+use super::open::{few, open_database, transport};
 use super::schemas::tables;
-use super::serve::{open_database, transport};
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 
@@ -57,11 +57,6 @@ pub async fn reports(settings: &Settings) -> Result<Arc<analytics::Analytics>, E
 pub async fn accounts(settings: &Settings) -> Result<Arc<dyn UsersApi>, Error> {
     let database = open(settings, ServiceName::Users).await?;
     Ok(users::Users::new(database, settings.keys()?, settings.tunables.users.clone()))
-}
-
-/// Pool limits for a command: at most two connections, none kept warm.
-pub(super) fn few() -> PoolLimits {
-    PoolLimits { max: 2, warm: 0, ..PoolLimits::default() }
 }
 
 /// Opens a database, checking only the tables that admin commands use: they must work when the service's own are

@@ -15,7 +15,7 @@ use tokio_postgres::error::SqlState;
 use super::error::Error;
 use super::names;
 use super::owner::{connect, ensure_database};
-use super::settings::{Messages, Settings, same_database, same_server, variable, with_database_name};
+use super::settings::{Messages, Settings, same_server, variable};
 use crate::service_name::ServiceName;
 
 /// Time between two reports of a long migration.
@@ -223,7 +223,7 @@ pub async fn databases(settings: &Settings) -> Result<Vec<ShopDatabase>, Error> 
 async fn deploys(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<ShopDatabase>, Error> {
     let mut deploys: Vec<ShopDatabase> = Vec::new();
     for name in Settings::with_database().filter(|name| service.is_none_or(|wanted| wanted == *name)) {
-        let url = migration_url(settings, name).await?;
+        let url = names::migration_url(settings, name).await?;
         let migrations = migrations(name)?.in_schema(&names::login(settings, name).await?.schema);
         add(&mut deploys, ShopDatabase { url, schemas: vec![migrations], queues: false });
     }
@@ -243,20 +243,6 @@ fn add(deploys: &mut Vec<ShopDatabase>, more: ShopDatabase) {
         }
         None => deploys.push(more),
     }
-}
-
-/// Returns the URL to migrate with: the owner's login on the owner's server, else the service's own.
-pub(super) async fn migration_url(settings: &Settings, service: ServiceName) -> Result<String, Error> {
-    let own = names::database_url(settings, service).await?;
-    let Ok(owner) = settings.owner_url() else { return Ok(own) };
-    if same_database(&own, owner) {
-        return Ok(owner.to_owned());
-    }
-    let config = database::parse_url(&own).map_err(Error::Connect)?;
-    Ok(match config.get_dbname() {
-        Some(name) if same_server(&own, owner) => with_database_name(owner, name),
-        _ => own,
-    })
 }
 
 /// Enables login for the service roles that URLs name (`postgres://prost_orders:…`), and sets the URL's password unless

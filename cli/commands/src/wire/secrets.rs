@@ -5,7 +5,7 @@ use secrets::{Keyring, Vault};
 use users_client::connections::ConsoleConnections;
 
 use super::error::Error;
-use super::operators::few;
+use super::open::few;
 use super::settings::Settings;
 use super::webhook_owners::shop_of_process;
 use super::{names, schemas};

@@ -3,7 +3,7 @@
 use super::accounts::open_users;
 use super::demo::shown_logins;
 use super::error::Error;
-use super::serve::{catalogue, open_database};
+use super::open::{catalogue, open_database};
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 

@@ -4,6 +4,7 @@ mod backups;
 mod collector;
 mod connections;
 mod names;
+mod problems;
 mod tunables;
 mod urls;
 
@@ -26,6 +27,7 @@ use users_client::connections::{BACKEND_URL, ConsoleConnections, SHOP_URL, Varia
 
 use self::collector::Collector;
 pub use self::connections::QUEUE_POOL;
+pub use self::problems::ProblemsConfig;
 use self::tunables::Tunables;
 use super::error::Error;
 use crate::service_name::ServiceName;

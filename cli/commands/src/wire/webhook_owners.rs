@@ -5,9 +5,8 @@ use tokio_postgres::Client;
 use uuid::Uuid;
 
 use super::error::Error;
-use super::names;
+use super::names::{self, migration_url};
 use super::owner::connect;
-use super::schemas::migration_url;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 

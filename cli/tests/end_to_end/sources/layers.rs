@@ -46,7 +46,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(&clients, "shop-settings");
     allow("mail", "events database service shop-settings");
 
-    allow(SERVICES, "events traces database messaging service shop-settings");
+    allow(SERVICES, "events traces database messaging service operations shop-settings");
     for service in SERVICES.split(' ') {
         allow(service, &format!("{service}-client"));
     }

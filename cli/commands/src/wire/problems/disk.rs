@@ -8,7 +8,7 @@ use std::time::Duration;
 use operations::problems::{Kind, Source};
 use service::{ConfigError, Error};
 
-use super::ProblemsConfig;
+use crate::wire::settings::ProblemsConfig;
 
 /// Age at which a temporary file no longer belongs to a running backup.
 const ABANDONED: Duration = Duration::from_secs(3600);

@@ -18,7 +18,7 @@ use shop_settings::{CurrentShop, Shop};
 use users::UsersConfig;
 use webhooks::WebhooksConfig;
 
-use crate::wire::problems::ProblemsConfig;
+use super::problems::ProblemsConfig;
 
 /// Upper bound of ten years, in seconds. Larger values are mistakes and could overflow time arithmetic.
 const LONGEST_S: u64 = 315_360_000;

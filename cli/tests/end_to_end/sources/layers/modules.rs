@@ -86,6 +86,7 @@ fn groups_depend_one_way_and_have_no_cycle() {
     let orders = [("customers", "after_sale"), ("accounting", "after_sale"), ("after_sale", "checkout")];
     for (folder, prefix, directions) in [
         ("cli/commands/src", "crate::", &[("arguments", "up")][..]),
+        ("cli/commands/src/wire", "crate::wire::", &[("serve", "open"), ("open", "schemas"), ("schemas", "settings")]),
         ("services/orders/src", "crate::", &orders),
         ("services/cart/src", "crate::", &[("carts", "pricing"), ("pricing", "catalogue")]),
         ("services/cart/src/pricing", "crate::pricing::", &[("rules", "discounts")]),

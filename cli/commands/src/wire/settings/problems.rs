@@ -39,7 +39,8 @@ impl ProblemsConfig {
         Ok(config)
     }
 
-    pub(super) fn url(&self) -> Result<Option<Url>, ConfigError> {
+    /// Parses `ALERT_URL`.
+    pub fn url(&self) -> Result<Option<Url>, ConfigError> {
         let Some(url) = &self.alert_url else { return Ok(None) };
         match Url::parse(url.reveal()) {
             Ok(url) if matches!(url.scheme(), "http" | "https") => Ok(Some(url)),

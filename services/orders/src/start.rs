@@ -1,0 +1,130 @@
+//! Starts the service.
+
+use std::sync::Arc;
+
+use cart_client::CartClient;
+use mail::Mailer;
+use operations::problems::{Kind, Source};
+use operations::{Host, Started};
+use orders_client::OrderLinksApi;
+use orders_client::customers::CustomersApi;
+use orders_client::downloads::DownloadsApi;
+use orders_client::drafts::DraftOrdersApi;
+use orders_client::edits::OrderEditsApi;
+use orders_client::forms::FormsApi;
+use orders_client::gift_cards::OrderGiftCardsApi;
+use orders_client::history::OrderHistoryApi;
+use orders_client::imported::{ImportedApi, OrderImportApi};
+use orders_client::invoices::InvoicesApi;
+use orders_client::margins::MarginsApi;
+use orders_client::refunds::RefundsApi;
+use orders_client::reminders::RemindersApi;
+use orders_client::returns::ReturnsApi;
+use orders_client::reviews::OrderReviewsApi;
+use orders_client::summaries::OrderSummariesApi;
+use orders_client::tracking_files::TrackingFilesApi;
+use orders_client::withdrawals::WithdrawalsApi;
+use payments_client::PaymentsClient;
+use products_client::ProductsClient;
+use users_client::UsersClient;
+
+use crate::accounting::distance_sales::DistanceSales;
+use crate::accounting::invoices::{self, Invoices, LogoCopier};
+use crate::accounting::margins::Margins;
+use crate::accounting::reconciliation::reconcile;
+use crate::after_sale::apps::Apps;
+use crate::after_sale::delivery_reports;
+use crate::after_sale::downloads::Downloads;
+use crate::after_sale::edits::{self, Edits};
+use crate::after_sale::fulfillments::tracking_files::TrackingFiles;
+use crate::after_sale::gift_cards::Ledger;
+use crate::after_sale::links::Links;
+use crate::after_sale::refunds::{self, Refunds};
+use crate::after_sale::returns::Returns;
+use crate::after_sale::withdrawals::Withdrawals;
+use crate::checkout::guards::buyers::report_buyers;
+use crate::checkout::monitoring::problems::{stalled, stuck};
+use crate::customers::drafts::Drafts;
+use crate::customers::imported::Importer;
+use crate::customers::reminders::{self, Reminders};
+use crate::customers::{self, Customers};
+use crate::{Orders, OrdersConfig, api, background, consumers, deliver_emails};
+
+/// The services that orders calls.
+pub struct Clients {
+    /// Accounts and guests.
+    pub users: Arc<UsersClient>,
+    /// Stock, costs, files and reviews.
+    pub products: Arc<ProductsClient>,
+    /// Carts, prices and pages.
+    pub cart: Arc<CartClient>,
+    /// Payments, refunds and gift cards.
+    pub payments: Arc<PaymentsClient>,
+}
+
+/// Builds the service, and starts its workers.
+pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<Mailer>) -> Started {
+    let Host { database, transport, keys, jobs, tasks } = host;
+    let Clients { users, products, cart, payments } = clients;
+    let orders = Orders::with_payments(
+        database.clone(),
+        cart.clone(),
+        cart.clone(),
+        Some(payments.clone()),
+        Some(Ledger::new(payments.clone(), keys.clone())),
+        Some(Apps { cart: cart.clone(), users: users.clone(), keys: keys.clone() }),
+        config,
+    );
+    let links = Links::new(orders.clone(), users.clone(), keys.clone());
+    let customers = Customers::new(links.clone(), users.clone(), payments.clone(), products.clone());
+    let reminders = Reminders::new(customers.clone(), products.clone());
+    let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
+    let refunds = Refunds::new(orders.clone(), payments.clone(), keys.clone());
+
+    tasks.spawn("orders", background(orders.clone(), transport.clone(), jobs.clone()));
+    tasks.spawn("buyers", report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
+    tasks.spawn("customers", customers::follow_changes(customers.clone(), jobs.clone()));
+    tasks.spawn("reminders", reminders::queue_due(reminders.clone(), jobs.clone()));
+    tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
+    tasks.spawn("refund sync", refunds::sync_with_payments(refunds.clone(), jobs.clone()));
+    tasks.spawn("reconciliation", reconcile(orders.clone(), payments.clone(), keys.clone(), jobs.clone()));
+    let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
+    tasks.spawn("delivery reports", reports);
+    tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), LogoCopier::new(products.clone()), jobs.clone()));
+    let (files, pages) = (products.clone(), cart.clone());
+    let emails =
+        deliver_emails(reminders.clone(), payments.clone(), products.clone(), files, pages, mailer, jobs.clone());
+    tasks.spawn("email delivery of orders", emails);
+
+    let api = api(orders.clone())
+        .with::<dyn RemindersApi>(reminders)
+        .with::<dyn CustomersApi>(customers.clone())
+        .with::<dyn OrderReviewsApi>(customers.clone())
+        .with::<dyn ImportedApi>(customers.clone())
+        .with::<dyn OrderImportApi>(Importer::new(database.clone(), users.clone()))
+        .with::<dyn OrderSummariesApi>(customers.clone())
+        .with::<dyn DraftOrdersApi>(Drafts::new(customers, cart.clone()))
+        .with::<dyn OrderEditsApi>(edits)
+        .with::<dyn MarginsApi>(Arc::new(Margins { orders: orders.clone(), costs: products.clone() }))
+        .with::<dyn OrderHistoryApi>(links.clone())
+        .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone(), payments.clone()))
+        .with::<dyn OrderLinksApi>(links.clone())
+        .with::<dyn DownloadsApi>(Downloads::new(links.clone(), products.clone()))
+        .with::<dyn OrderGiftCardsApi>(links.clone())
+        .with::<dyn InvoicesApi>(Invoices::new(links.clone()))
+        .with::<dyn RefundsApi>(refunds)
+        .with::<dyn ReturnsApi>(Returns::new(links.clone(), payments.clone()))
+        .with::<dyn FormsApi>(links.clone())
+        .with::<dyn WithdrawalsApi>(Withdrawals::new(links));
+    Started { api, consumers: consumers(&orders), problems: problems(orders) }
+}
+
+fn problems(orders: Arc<Orders>) -> Vec<Source> {
+    let (database, sales) = (orders.database.clone(), DistanceSales::new(orders));
+    vec![
+        Source::new(Kind::OrdersStuck, database.clone(), stuck),
+        Source::new(Kind::CheckoutsFailing, database, stalled),
+        Source::new(Kind::VatThresholdPassed, sales.clone(), DistanceSales::passed),
+        Source::new(Kind::VatThresholdNear, sales, DistanceSales::near),
+    ]
+}

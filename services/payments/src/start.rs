@@ -1,0 +1,48 @@
+//! Starts the service.
+
+use std::sync::Arc;
+
+use apps::api::{AppReplicaClient, AppsApi};
+use operations::problems::{Kind, Source};
+use operations::{Host, Started};
+use service::{Error, Token};
+use users_client::UsersClient;
+
+use crate::problems::{action_needed, missing_method, refused_key, stalled_charges};
+use crate::{AppRegistry, Console, Payments, PaymentsConfig, Providers, api, background, consumers};
+
+/// The services that payments calls.
+pub struct Clients {
+    /// Confirms an admin's password before a provider is connected.
+    pub users: Arc<UsersClient>,
+    /// Keeps a replica of the registry of apps.
+    pub cart: Arc<AppReplicaClient>,
+}
+
+/// Builds the service, and starts its workers. `console` adds the providers that are connected there.
+pub async fn start(
+    host: &Host,
+    config: PaymentsConfig,
+    providers: Providers,
+    console: Console,
+    clients: Clients,
+) -> Result<Started, Error> {
+    let Host { database, keys, jobs, tasks, .. } = host;
+    let config = PaymentsConfig { gift_card_secret: Token::new(hex::encode(keys.derive("gift card codes"))), ..config };
+    let payments = Payments::with_console(database.clone(), providers, config, console, clients.users).await?;
+    let registry = AppRegistry::new(payments.clone(), clients.cart, keys.clone());
+
+    tasks.spawn("payments", background(payments.clone(), jobs.clone()));
+    tasks.spawn("apps", registry.clone().run(jobs.clone()));
+
+    let db = || database.clone();
+    let problems = vec![
+        Source::new(Kind::AppsFailing, db(), apps::call_log::problem),
+        Source::new(Kind::PaymentActionNeeded, db(), |db| async move { Ok(action_needed(&db).await?) }),
+        Source::new(Kind::PaymentKeyRefused, db(), |db| async move { Ok(refused_key(&db).await?) }),
+        Source::new(Kind::CheckoutsFailing, db(), |db| async move { Ok(stalled_charges(&db).await?) }),
+        Source::new(Kind::NoPaymentMethod, payments.clone(), |payments| async move { Ok(missing_method(&payments)) }),
+        Source::new(Kind::AppsFailing, registry.clone(), AppRegistry::problem),
+    ];
+    Ok(Started { api: api(payments.clone()).with::<dyn AppsApi>(registry), consumers: consumers(&payments), problems })
+}
