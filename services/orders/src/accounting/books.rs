@@ -1,5 +1,9 @@
 //! The books: the implementation of [`BooksApi`]. They count the same sales and refunds as the tax report.
 //! See ADR 55 in `docs/adr`.
+//!
+//! This module only reads. The SQL function `record_sales` books a sale, when the saga's `SAVE` statement adds
+//! `OrderConfirmed` to the timeline. Its current body is in `services/orders/schema.sql`, and a migration replaces it.
+//! A card's payment method is an id from its provider, so the function books every method that it does not list as `card`.
 
 pub(crate) mod model;
 pub(crate) mod repository;

@@ -42,6 +42,10 @@ database::statements! {
         ORDER BY s.expires_at LIMIT $1 FOR NO KEY UPDATE OF s, o SKIP LOCKED");
     POSTPONE = "UPDATE saga_states SET expires_at = now() + $2::float8 * interval '1 second' WHERE order_id = ANY ($1)";
     /// Saves the new saga and order states, and their timeline entries.
+    ///
+    /// Triggers on `timeline` do more (see `schema.sql`). For `OrderConfirmed`, `sales_are_recorded` books the sale: its
+    /// function calls `record_sales`, which inserts the row of `sales`. For a refund or a changed balance,
+    /// `refunds_are_checked` and `balances_are_checked` queue a comparison with the payments service.
     SAVE = "WITH moved AS (
             SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::text[],
                                  $8::bigint[], $9::text[], $10::text[], $11::text[], $18::boolean[])
@@ -52,7 +56,7 @@ database::statements! {
             SET status = m.saga_status, ending = m.ending, compensation_log = string_to_array(m.owed, ','),
                 asked = m.asked, updated_at = now(), expires_at = now() + m.patience_s * interval '1 second'
             FROM moved m WHERE s.order_id = m.order_id),
-        told AS (
+        entries AS (
             INSERT INTO timeline (order_id, event_id, event, service, detail, at)
             SELECT * FROM unnest($12::uuid[], $13::uuid[], $14::text[], $15::text[], $16::text[], $17::timestamptz[])
             ON CONFLICT DO NOTHING)

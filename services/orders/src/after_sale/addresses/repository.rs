@@ -11,7 +11,7 @@ database::statements! {
             UPDATE saga_states SET payload = jsonb_set(payload, '{shipping_address}', $2)
                 || jsonb_strip_nulls(jsonb_build_object('billing_address', $4::jsonb))
             WHERE order_id = $1 RETURNING payload #> '{vat,owed_to}'),
-        told AS (
+        entry AS (
             INSERT INTO timeline (order_id, event_id, event, service, at)
             VALUES ($1, $3, 'AddressCorrected', 'orders', now()))
         UPDATE orders SET shipping_address = $2, billing_address = coalesce($4::jsonb, billing_address),
