@@ -194,8 +194,8 @@ pub fn page() -> String {
         .replace("$FIELDS", &field_codes(&sources))
         .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &NOT_GRAPHQL_ERRORS))
         .replace("$FAILURES\n", &described_rows(&FAILURE_SOURCES, FAILURES, &SAGA_NAMES))
-        .replace("$IMPORT_FILES\n", &variant_rows("services/shop-import/files/src/error.rs"))
-        .replace("$IMPORT_LINES\n", &variant_rows("services/shop-import/files/src/issue.rs"))
+        .replace("$IMPORT_FILES\n", &variant_rows("services/products/import/files/src/error.rs"))
+        .replace("$IMPORT_LINES\n", &variant_rows("services/products/import/files/src/issue.rs"))
 }
 
 /// Finds the status, code and message of each API error that a file creates. The message is `None` if it is computed.
