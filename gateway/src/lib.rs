@@ -125,7 +125,7 @@ pub struct Gateway {
     pages: Arc<PageCache>,
     book_downloads: Arc<Semaphore>,
     file_downloads: ConcurrencyLimiter,
-    places: ConcurrencyLimiter,
+    websockets: ConcurrencyLimiter,
     shutdown: Shutdown,
 }
 
@@ -147,7 +147,7 @@ impl Gateway {
             live: LiveOrders::new(tap, config.tap_linger, shutdown.clone()),
             book_downloads: Arc::new(Semaphore::new(routes::books::MAX_DOWNLOADS)),
             file_downloads: ConcurrencyLimiter::new(routes::files::MAX_DOWNLOADS),
-            places: ConcurrencyLimiter::new(config.websocket.max_connections),
+            websockets: ConcurrencyLimiter::new(config.websocket.max_connections),
             config,
             shutdown,
         })

@@ -141,7 +141,7 @@ pub async fn upgrade(gateway: Arc<Gateway>, parts: &mut Parts) -> axum::response
         Ok(upgrade) => upgrade,
         Err(rejection) => return Error::bad_request("invalid_handshake", rejection.body_text()).into_response(),
     };
-    let Some(place) = gateway.places.take(caller.address) else {
+    let Some(permit) = gateway.websockets.take(caller.address) else {
         return Error::unavailable("too many WebSockets are open, in total or from this address").into_response();
     };
     let limit = parts.extensions.get::<AddressLimit>().cloned();
@@ -157,7 +157,7 @@ pub async fn upgrade(gateway: Arc<Gateway>, parts: &mut Parts) -> axum::response
         let run = async move {
             let _open = Open::count();
             Connection::new(gateway, caller, limit).run(socket).await;
-            drop(place);
+            drop(permit);
         };
         tasks.spawn("websocket", run.instrument(span));
         async {}

@@ -91,7 +91,7 @@ impl World {
                 actions.push(Action::CheckOut(number));
             }
             if let (CartStatus::CheckingOut, Some(order)) = (cart.status, cart.order)
-                && !self.told.contains(&order)
+                && !self.acknowledged.contains(&order)
             {
                 actions.push(Action::Place(order));
             }
@@ -256,7 +256,7 @@ impl World {
             }
             Action::Place(order) => {
                 self.sagas[usize::from(*order)].get_or_insert(State::Pending);
-                self.told.insert(*order);
+                self.acknowledged.insert(*order);
             }
             Action::Relay(service, message) => {
                 self.publish(*message);

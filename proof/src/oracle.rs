@@ -153,7 +153,7 @@ fn unfinished(world: &World) -> Option<Violation> {
     {
         return Some("a checkout never became an order");
     }
-    if world.told.iter().any(|order| world.sagas[usize::from(*order)].is_none()) {
+    if world.acknowledged.iter().any(|order| world.sagas[usize::from(*order)].is_none()) {
         return Some("an acknowledged order was lost");
     }
     (0..world.sagas.len()).find_map(|order| unfinished_order(world, order))

@@ -43,7 +43,7 @@ pub struct World {
     /// The tasks that payment workers have claimed, by worker.
     pub workers: Vec<Option<Task>>,
     /// The orders that were acknowledged to their shoppers.
-    pub told: BTreeSet<u8>,
+    pub acknowledged: BTreeSet<u8>,
     /// All events that were ever committed.
     pub recorded: BTreeSet<Message>,
     /// How often each consumer committed the effect of each event, capped at 2.
@@ -231,7 +231,7 @@ impl World {
             parked: BTreeSet::new(),
             relays: std::array::from_fn(|_| vec![None; replicas.relays]),
             workers: vec![None; replicas.workers],
-            told: BTreeSet::new(),
+            acknowledged: BTreeSet::new(),
             recorded: BTreeSet::new(),
             applied: BTreeMap::new(),
             left,

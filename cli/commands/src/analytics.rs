@@ -36,12 +36,12 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         let analytics = wire::reports(settings).await?;
         let stop = operator::stop_on_signal()?;
         let mut events = 0;
-        let told = |state: Rebuild| {
+        let report = |state: Rebuild| {
             events = state.events_read;
             progress.step(format!("{} of {} events read", state.events_read, state.events.max(state.events_read)));
             if stop.is_cancelled() { Next::Stop } else { Next::Go }
         };
-        let rebuilt = analytics.rebuild(actor, told).await.map_err(wire::Error::from)?;
+        let rebuilt = analytics.rebuild(actor, report).await.map_err(wire::Error::from)?;
         terminal::finish(progress);
         if json {
             terminal::print_json(&json!({ "events": events, "rebuilt": rebuilt == Rebuilt::Shown }))?;

@@ -156,10 +156,10 @@ async fn queues(all: &[Arc<Operations>], json: bool) -> Result<()> {
     if json {
         return terminal::print_json(&json!({ "queues": queues }));
     }
-    let told = |count: Option<i64>| count.map_or_else(|| "?".to_owned(), |count| count.to_string());
+    let or_unknown = |count: Option<i64>| count.map_or_else(|| "?".to_owned(), |count| count.to_string());
     let row = |queue: &Queue| {
         let (ready, dead) = (queue.ready.to_string(), queue.dead_letters.to_string());
-        [queue.name.clone(), ready, told(queue.in_flight), told(queue.delayed), dead]
+        [queue.name.clone(), ready, or_unknown(queue.in_flight), or_unknown(queue.delayed), dead]
     };
     let table = terminal::headed(["QUEUE", "READY", "IN FLIGHT", "DELAYED", "DEAD"], queues.iter().map(row));
     let untold = queues.iter().any(|queue| queue.in_flight.is_none() || queue.delayed.is_none());

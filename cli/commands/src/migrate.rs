@@ -60,7 +60,7 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     if options.json {
         return terminal::print_json(&steps.iter().map(as_json).collect::<Vec<_>>());
     }
-    let told = match options.direction {
+    let summary = match options.direction {
         Direction::Up => {
             let notes: Vec<String> = given_up.iter().map(|note| format!("Note: {note}.\n")).collect();
             format!("{} applied.\n{}", counted(steps.len()), notes.concat())
@@ -69,10 +69,10 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
         Direction::Status => String::new(),
     };
     if steps.is_empty() {
-        return terminal::print(&told);
+        return terminal::print(&summary);
     }
     let head = ["SCHEMA", "VERSION", "NAME", "APPLIED (UTC)", "TOOK"];
-    terminal::print(&format!("{}{told}", terminal::headed(head, steps.iter().map(row))))
+    terminal::print(&format!("{}{summary}", terminal::headed(head, steps.iter().map(row))))
 }
 
 /// Returns the migrations, and after `up` the isolation that the shop does without.

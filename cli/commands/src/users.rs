@@ -59,9 +59,9 @@ pub async fn run(folder: DataFolder, options: Options) -> Result<()> {
     if let Action::EndSessions(confirmation) = &options.action {
         confirmation.require("Log out all staff, customers and guests?")?;
     }
-    let told =
+    let message =
         session::run(&folder, Needs::Databases, async |settings, _| apply(settings, &options.action).await).await?;
-    terminal::print(&told)
+    terminal::print(&message)
 }
 
 /// Runs the action and returns the text to print.

@@ -402,7 +402,7 @@ impl Loaders {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<CategoryId>| {
             let found = products.facets_by_categories(&caller, &ids).await?;
-            Ok(found.into_iter().map(|told| (told.category_id, Arc::new(told.facets))).collect())
+            Ok(found.into_iter().map(|entry| (entry.category_id, Arc::new(entry.facets))).collect())
         };
         let found = self.batches().category_facets.load(id, fetch).await?;
         found.ok_or_else(|| Error::internal("no facets were returned for the category"))

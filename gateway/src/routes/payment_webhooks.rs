@@ -31,7 +31,7 @@ pub async fn stripe(
     Binary(event): Binary,
 ) -> Result<StatusCode, Error> {
     let signature = headers.get(STRIPE_SIGNATURE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    gateway.clients.payments.hear_stripe(&caller, signature, event).await?;
+    gateway.clients.payments.receive_stripe_event(&caller, signature, event).await?;
     Ok(StatusCode::OK)
 }
 
@@ -42,6 +42,6 @@ pub async fn paypal(
     headers: HeaderMap,
     Binary(event): Binary,
 ) -> Result<StatusCode, Error> {
-    gateway.clients.payments.hear_paypal(&caller, &signature(&headers), event).await?;
+    gateway.clients.payments.receive_paypal_event(&caller, &signature(&headers), event).await?;
     Ok(StatusCode::OK)
 }

@@ -95,7 +95,7 @@ impl PaymentsApi for Shop {
         *self.refunded.lock().unwrap() = Some(CreateRefund { reason, ..CreateRefund::default() });
         Ok(Shop::payment(self, OrderId::new()).refunds.remove(0))
     }
-    async fn hear_stripe(&self, _: &Caller, _: &str, _: Bytes) -> Result<(), Error> {
+    async fn receive_stripe_event(&self, _: &Caller, _: &str, _: Bytes) -> Result<(), Error> {
         outside()
     }
 }

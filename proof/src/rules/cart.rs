@@ -44,7 +44,7 @@ pub(crate) fn handle(world: &mut World, message: Message) -> Vec<Kind> {
         order_id: cart.order.map(|order| OrderId(id(order))),
         version: 0,
     };
-    let told = if message.kind == Kind::OrderConfirmed {
+    let outcome = if message.kind == Kind::OrderConfirmed {
         standing.confirm(order_id);
         Vec::new()
     } else {
@@ -53,7 +53,7 @@ pub(crate) fn handle(world: &mut World, message: Message) -> Vec<Kind> {
     };
     cart.status = standing.status;
     cart.order = standing.order_id.and(cart.order);
-    told
+    outcome
 }
 
 fn stored(number: u8, row: CartRow) -> StoredCart {

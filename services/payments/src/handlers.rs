@@ -129,7 +129,7 @@ impl PaymentsApi for Payments {
         .await
     }
 
-    async fn hear_stripe(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
+    async fn receive_stripe_event(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
         self.hear("stripe", signature, &event).await
     }
 }

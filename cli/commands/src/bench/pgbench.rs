@@ -31,9 +31,9 @@ impl Pgbench {
 
     /// Runs pgbench for 5 s and returns its transactions per second.
     pub async fn rate(&self) -> Result<f64> {
-        let told = self.run("-N -M prepared -c 32 -j 2 -T 5 -s 20").await?;
-        let tps = told.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());
-        tps.ok_or_else(|| failed(&told))
+        let output = self.run("-N -M prepared -c 32 -j 2 -T 5 -s 20").await?;
+        let tps = output.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());
+        tps.ok_or_else(|| failed(&output))
     }
 
     async fn run(&self, arguments: &str) -> Result<String> {

@@ -90,14 +90,14 @@ impl Report {
         }
         text += "\n\n| scenario | goal | per second | ratio to baseline | p50 ms | p99 ms | errors | CPU ms each: shop / database / \
                  broker / load | MB: shop / database / broker / load |\n|---|---|---|---|---|---|---|---|---|\n";
-        let mut told: Vec<Load> = Vec::new();
+        let mut loads: Vec<Load> = Vec::new();
         for load in self.runs.iter().map(|run| run.load) {
-            if !told.contains(&load) {
-                told.push(load);
+            if !loads.contains(&load) {
+                loads.push(load);
                 text += &self.row(load);
             }
         }
-        for load in told {
+        for load in loads {
             text += &self.cpu_by_service(load);
         }
         if !self.profile.is_empty() {

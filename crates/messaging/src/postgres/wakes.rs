@@ -96,7 +96,7 @@ impl Wakes {
         // Run both concurrently: the response to a NOTIFY only arrives while notifications are being read.
         tokio::select! {
             () = hear => {}
-            told = self.notify_other_processes(&client) => return told,
+            result = self.notify_other_processes(&client) => return result,
         }
         reader.await.unwrap_or(Ok(()))
     }

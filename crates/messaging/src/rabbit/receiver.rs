@@ -248,7 +248,7 @@ impl Inner {
 
     async fn acknowledge(&self) -> Result<(), TransportError> {
         match timeout(LIMIT, self.send_pending()).await {
-            Ok(told) => told,
+            Ok(result) => result,
             Err(_) => Err(TransportError::Rabbit(format!("no acknowledgement within {} s", LIMIT.as_secs()))),
         }
     }
@@ -259,8 +259,8 @@ impl Inner {
         let oldest = up_to.map(|tag| (tag, BasicAckOptions { multiple: true }));
         let others = single.into_iter().map(|tag| (tag, BasicAckOptions::default()));
         // Send all at once, so that cancelling the caller drops none of them.
-        let told = oldest.into_iter().chain(others).map(|(tag, options)| self.channel.basic_ack(tag, options));
-        try_join_all(told).await?;
+        let acks = oldest.into_iter().chain(others).map(|(tag, options)| self.channel.basic_ack(tag, options));
+        try_join_all(acks).await?;
         Ok(())
     }
 

@@ -100,8 +100,8 @@ async fn run(what: &'static str, tool: &'static str, command: &mut Command) -> R
     if output.status.success() {
         return Ok(text(&output.stdout));
     }
-    let told = if output.stderr.is_empty() { &output.stdout } else { &output.stderr };
-    Err(failed(error_line(&text(told), output.status)))
+    let complaint = if output.stderr.is_empty() { &output.stdout } else { &output.stderr };
+    Err(failed(error_line(&text(complaint), output.status)))
 }
 
 /// Picks one error line from a tool's output: package managers repeat errors for each file and retry.
@@ -110,8 +110,8 @@ fn error_line(printed: &str, status: std::process::ExitStatus) -> String {
     let complains = |line: &&str| line.to_lowercase().contains("err") || line.starts_with("E: ");
     let lines = || printed.lines().map(str::trim).filter(|line| !line.is_empty());
     let chosen = |line: &str| line.chars().take(LONGEST).collect::<String>();
-    let told = lines().find(complains).or_else(|| lines().next_back()).map(chosen);
-    told.unwrap_or_else(|| format!("it failed with {status}"))
+    let complaint = lines().find(complains).or_else(|| lines().next_back()).map(chosen);
+    complaint.unwrap_or_else(|| format!("it failed with {status}"))
 }
 
 /// Extracts the reasons why an installation method failed.

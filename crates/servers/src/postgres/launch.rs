@@ -205,9 +205,9 @@ impl PostgresServer {
         loop {
             match tokio_postgres::connect(&url, NoTls).await {
                 Ok((client, connection)) => {
-                    let told = async move { client.batch_execute(LOG_NO_ROWS).await };
-                    let (told, closed) = tokio::join!(told, connection);
-                    return told.and(closed).map_err(|e| self.failed(&describe(&e)));
+                    let configured = async move { client.batch_execute(LOG_NO_ROWS).await };
+                    let (configured, closed) = tokio::join!(configured, connection);
+                    return configured.and(closed).map_err(|e| self.failed(&describe(&e)));
                 }
                 Err(error) => match error.code() {
                     None | Some(&SqlState::CANNOT_CONNECT_NOW) => {}

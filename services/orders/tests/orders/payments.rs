@@ -224,7 +224,7 @@ impl PaymentsApi for FakePayments {
         Err(never_called())
     }
 
-    async fn hear_stripe(&self, _: &Caller, _: &str, _: Bytes) -> Result<(), Error> {
+    async fn receive_stripe_event(&self, _: &Caller, _: &str, _: Bytes) -> Result<(), Error> {
         Err(never_called())
     }
 }

@@ -101,7 +101,7 @@ pub trait PaymentsApi: Send + Sync {
         responses((status = 200, description = "Event accepted")),
         errors(400 = "The signature is invalid or more than five minutes old",
         404 = "STRIPE_WEBHOOK_SECRET is not set"))]
-    async fn hear_stripe(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
+    async fn receive_stripe_event(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
 }
 
 /// Status of a payment.
@@ -380,7 +380,7 @@ struct OfOrder {
 async fn receive_event(payments: &dyn PaymentsApi, caller: Caller, request: Incoming) -> Result<Response, Error> {
     let signature = request.headers().get(STRIPE_SIGNATURE).and_then(|value| value.to_str().ok());
     let signature = signature.unwrap_or_default().to_owned();
-    payments.hear_stripe(&caller, &signature, request.bytes().await?).await.map(IntoResponse::into_response)
+    payments.receive_stripe_event(&caller, &signature, request.bytes().await?).await.map(IntoResponse::into_response)
 }
 
 async fn forward_event(request: Request<'_>, signature: &str, event: Bytes) -> Result<(), Error> {

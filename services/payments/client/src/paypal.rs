@@ -36,7 +36,7 @@ pub trait PayPalApi: Send + Sync {
         send = forward_event, request_body(content = Object, description = "The PayPal event, exactly as it was signed"),
         responses((status = 200, description = "Event accepted")),
         errors(400 = "The signature is missing, or PayPal rejects it", 404 = "PAYPAL_WEBHOOK_ID is not set"))]
-    async fn hear_paypal(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
+    async fn receive_paypal_event(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
 }
 
 /// PayPal's settings, without secrets.
@@ -55,7 +55,7 @@ pub fn signature(headers: &HeaderMap) -> String {
 
 async fn receive_event(payments: &dyn PayPalApi, caller: Caller, request: Incoming) -> Result<Response, Error> {
     let signature = signature(request.headers());
-    payments.hear_paypal(&caller, &signature, request.bytes().await?).await.map(IntoResponse::into_response)
+    payments.receive_paypal_event(&caller, &signature, request.bytes().await?).await.map(IntoResponse::into_response)
 }
 
 async fn forward_event(request: Request<'_>, signature: &str, event: Bytes) -> Result<(), Error> {

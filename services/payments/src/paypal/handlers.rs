@@ -16,7 +16,7 @@ impl PayPalApi for Payments {
         checked.map_err(|cause| Error::conflict("paypal_connection_failed", format!("the PayPal test failed: {cause}")))
     }
 
-    async fn hear_paypal(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
+    async fn receive_paypal_event(&self, _: &Caller, signature: &str, event: Bytes) -> Result<(), Error> {
         self.hear(NAME, signature, &event).await
     }
 }

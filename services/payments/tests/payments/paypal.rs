@@ -237,7 +237,7 @@ async fn webhooks_drive_a_payment_and_its_refunds_and_all_traffic_fits_the_offic
         shop.service.test_paypal_connection(&admin()).await.unwrap_err().message.contains("PAYEE_ACCOUNT_RESTRICTED")
     );
     for signature in ["", "a\nb\nc\nd\ne"] {
-        let refused = shop.service.hear_paypal(&admin(), signature, "{}".into()).await.unwrap_err();
+        let refused = shop.service.receive_paypal_event(&admin(), signature, "{}".into()).await.unwrap_err();
         assert!(refused.message.contains("signature"), "{refused:?}");
     }
 

@@ -148,12 +148,12 @@ async fn a_new_email_address_is_announced_to_the_previous_one_and_a_given_passwo
 
     world.users.update_profile(&own, id, to("countess", Some(PASSWORD))).await.unwrap();
     world.users.update_profile(&admin, id, to("lovelace", Some("admin-password"))).await.unwrap();
-    let mut told = Vec::new();
+    let mut addressees = Vec::new();
     for email in world.emails().await {
         assert_eq!(email.template, "email_changed");
-        told.push(world.users.addressee(&email).await.unwrap().unwrap().email);
+        addressees.push(world.users.addressee(&email).await.unwrap().unwrap().email);
     }
-    assert_eq!(told, ["countess@example.com", "ADA@example.com"]);
+    assert_eq!(addressees, ["countess@example.com", "ADA@example.com"]);
 }
 
 #[tokio::test]

@@ -39,11 +39,11 @@ impl ClosedLoopClient for Reader {
     async fn turn(&mut self) -> Result<(), Failure> {
         self.next = (self.next + 1) % self.known.len();
         let Known { question, response } = &self.known[self.next];
-        let told = self.line.post(question.clone()).await?;
-        if told.starts_with(response) {
+        let reply = self.line.post(question.clone()).await?;
+        if reply.starts_with(response) {
             Ok(())
         } else {
-            Err(format!("unexpected response: {}", String::from_utf8_lossy(&told)))
+            Err(format!("unexpected response: {}", String::from_utf8_lossy(&reply)))
         }
     }
 }
@@ -72,12 +72,12 @@ pub async fn catalog(shop: &Shop, reader: Option<&Buyer>, clients: u32, length: 
     let known: Arc<[Known]> = Arc::from([Known { question: question.clone(), response: response.clone() }]);
 
     let fixed = StaticServer::serve(&page).await.map_err(setup_failed)?;
-    let told =
+    let reply =
         Connection::open(fixed.url(), None).await.map_err(setup_failed)?.post(question).await.map_err(setup_failed)?;
-    if told != response {
+    if reply != response {
         return Err(setup_failed(format!(
             "the static response differs from the shop's: {}",
-            String::from_utf8_lossy(&told)
+            String::from_utf8_lossy(&reply)
         )));
     }
     let compared = loops::closed(shop, readers(fixed.url(), reader, clients, &known).await?, length / 2).await;
@@ -156,15 +156,15 @@ struct Collector {
 impl ClosedLoopClient for Collector {
     async fn turn(&mut self) -> Result<(), Failure> {
         let ware = self.market.next_product();
-        let told = self.line.ask(ADD, &json!({"i": {"productId": ware.id, "quantity": 1}})).await?;
-        let cart = &told["addToCart"]["cart"];
+        let reply = self.line.ask(ADD, &json!({"i": {"productId": ware.id, "quantity": 1}})).await?;
+        let cart = &reply["addToCart"]["cart"];
         let price = Value::from(ware.price.as_str());
         let is_right = cart["id"].is_string()
             && cart["itemCount"] == 1
             && cart["total"]["amount"] == price
             && cart["items"][0]["quantity"] == 1
             && cart["items"][0]["unitPrice"]["amount"] == price;
-        if is_right { Ok(()) } else { Err(told.to_string()) }
+        if is_right { Ok(()) } else { Err(reply.to_string()) }
     }
 }
 
@@ -187,9 +187,9 @@ impl ClosedLoopClient for Visitor {
     async fn turn(&mut self) -> Result<(), Failure> {
         let buyer = self.market.next_buyer();
         let input = json!({"i": {"email": buyer.email, "password": self.market.password}});
-        let told = self.line.ask(LOGIN, &input).await?;
+        let reply = self.line.ask(LOGIN, &input).await?;
         let is_right =
-            told["loginUser"]["user"]["email"] == buyer.email.as_str() && told["loginUser"]["token"].is_string();
-        if is_right { Ok(()) } else { Err(told.to_string()) }
+            reply["loginUser"]["user"]["email"] == buyer.email.as_str() && reply["loginUser"]["token"].is_string();
+        if is_right { Ok(()) } else { Err(reply.to_string()) }
     }
 }

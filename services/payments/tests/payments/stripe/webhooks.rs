@@ -139,7 +139,7 @@ async fn webhooks_are_rejected_without_a_configured_secret() {
     assert_eq!((status.as_u16(), &outcome["error"]), (404, &"webhooks_not_configured".into()));
     // Sends the webhook as the gateway forwards it.
     let http = PaymentsClient::http(url.strip_suffix("/webhooks/stripe").unwrap()).unwrap();
-    let refused = http.hear_stripe(&admin(), "t=1,v1=00", "{}".into()).await.unwrap_err();
+    let refused = http.receive_stripe_event(&admin(), "t=1,v1=00", "{}".into()).await.unwrap_err();
     assert_eq!(refused.code, "webhooks_not_configured");
     shutdown.cancel();
     shop.close().await;
