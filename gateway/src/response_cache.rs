@@ -2,7 +2,7 @@
 //!
 //! A response is cached only if it depends on the catalogue alone, is the same for all anonymous callers, and has no
 //! errors. The key is the market, the language and the exact request body. An entry is valid while the catalogue's
-//! version equals the one read before the query ran, and the stock that the query read is unchanged: see ADR 24.
+//! version equals the one read before the query ran, and the stock that the query read is unchanged: see ADR 15.
 
 use std::borrow::Cow;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The terms on which an order was priced, kept so that an edit can price further units. See ADR 73.
+//! The terms on which an order was priced, kept so that an edit can price further units. See ADR 45.
 
 use garde::Validate;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! The terms on which a variant is bought, and the inputs that shoppers fill in. See ADR 78.
+//! The terms on which a variant is bought, and the inputs that shoppers fill in. See ADR 75.
 
 use std::collections::BTreeMap;
 use std::error::Error;

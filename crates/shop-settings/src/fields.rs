@@ -1,4 +1,4 @@
-//! Custom fields: definitions that give metadata keys a type and a label. See ADR 78 in `docs/adr`.
+//! Custom fields: definitions that give metadata keys a type and a label. See ADR 75 in `docs/adr`.
 
 use events::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
 use openapi::ToSchema;

@@ -1,5 +1,5 @@
 //! Translations of the merchant's texts. A service describes its objects as [`Translation`]s and has a table
-//! `translations`; this crate checks, stores and rates the translated texts. See ADR 62 in `docs/adr`.
+//! `translations`; this crate checks, stores and rates the translated texts. See ADR 58 in `docs/adr`.
 
 mod model;
 pub mod repository;

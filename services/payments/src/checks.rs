@@ -1,7 +1,7 @@
 //! Payment checks: read a payment's refunds and disputes from the provider, and record what is missing here.
 //!
 //! A webhook or a finished refund schedules a check, which then repeats at growing intervals for a month. Recording is
-//! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 36.
+//! idempotent and never moves a status backwards, so checks need no lease and may overlap. See ADR 26.
 //!
 //! A hosted payment is checked once when it is paid, because a refund or dispute can overtake that result.
 //! The check of an expired hosted payment instead reads its page, for a day or while that stays open, in case the

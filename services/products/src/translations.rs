@@ -1,4 +1,4 @@
-//! Handlers for translations of products, categories and options. See ADR 62 in `docs/adr`.
+//! Handlers for translations of products, categories and options. See ADR 58 in `docs/adr`.
 
 mod model;
 mod reads;

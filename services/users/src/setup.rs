@@ -1,7 +1,7 @@
 //! Shop setup: the link that creates the first admin, the end of the demo logins, and the test email.
 //!
 //! A *demo login* is an account with a demo email address and its public password. With another password it is an
-//! ordinary account. See ADR 40 in `docs/adr`.
+//! ordinary account. The live mode is described in ADR 39.
 
 mod handlers;
 pub(crate) mod repository;

@@ -1,4 +1,4 @@
-//! Staff: roles, members and invitations. See `docs/merchants/permissions.md` and ADR 51 in `docs/adr`.
+//! Staff: roles, members and invitations. See `docs/merchants/permissions.md` and ADR 34 in `docs/adr`.
 //!
 //! Every change holds one advisory lock, so the permissions that it checks cannot change before it commits.
 

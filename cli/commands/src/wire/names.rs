@@ -3,7 +3,7 @@
 //! An analytics database names its shop in its comment. A dump does not include that comment, so a shop that is restored
 //! under another name does not write to the original's reports.
 //!
-//! An owner who may not create databases or roles does without them. See `docs/adr/0050-one-database.md`.
+//! An owner who may not create databases or roles does without them. See `docs/adr/0020-a-login-per-service.md`.
 
 use database::Login;
 use database::migrate::{self, DEFAULT_PREFIX, MigrateError, Migrations, NO_ROLES, Roles};

@@ -1,4 +1,4 @@
-//! Online migrations: index builds and backfills that leave their tables open for writes (ADR 70).
+//! Online migrations: index builds and backfills that leave their tables open for writes (ADR 3).
 //!
 //! The first line of the UP script names the method. The script itself is plain SQL, so a new schema and a restore run
 //! it in a transaction like any other. An interrupted run is not recorded, and the next deploy repeats it.

@@ -4,7 +4,7 @@
 //! comment on its `schema_migrations` tables, which every login can read and which a dump includes.
 //!
 //! If the owner may not create roles, the database records [`NO_ROLES`] and the services keep the rights of their login.
-//! See `docs/adr/0050-one-database.md`.
+//! See `docs/adr/0020-a-login-per-service.md`.
 
 use std::sync::LazyLock;
 

@@ -1,4 +1,4 @@
-//! No migration after release 0.2.0 may scan or rewrite a table while it holds locks (ADR 70).
+//! No migration after release 0.2.0 may scan or rewrite a table while it holds locks (ADR 3).
 
 use std::fs;
 use std::path::{Path, PathBuf};

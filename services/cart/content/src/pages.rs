@@ -1,4 +1,4 @@
-//! Content pages: the implementation of [`PagesApi`]. See ADR 43 in `docs/adr`.
+//! Content pages: the implementation of [`PagesApi`]. See ADR 58 in `docs/adr`.
 
 pub(super) mod markdown;
 mod model;

@@ -1,4 +1,4 @@
-//! Translations of the shop's content: the implementation of [`ContentTranslationsApi`]. See ADR 62 in `docs/adr`.
+//! Translations of the shop's content: the implementation of [`ContentTranslationsApi`]. See ADR 58 in `docs/adr`.
 
 pub(super) mod model;
 mod names;

@@ -1,4 +1,4 @@
-//! Withdrawals: the implementation of [`WithdrawalsApi`]. See ADR 43 in `docs/adr`.
+//! Withdrawals: the implementation of [`WithdrawalsApi`]. See `docs/merchants/after-sale.md#withdrawals`.
 
 mod model;
 pub(crate) mod repository;

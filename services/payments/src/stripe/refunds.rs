@@ -1,7 +1,7 @@
 //! Stripe refunds: sending the shop's own, and listing all refunds and disputes of a payment.
 //!
 //! A refund moves money in one request, and Stripe may complete a request later that it answered with a 500. So a refund
-//! keeps its idempotency key until an admin resends it. See ADR 36.
+//! keeps its idempotency key until an admin resends it. See ADR 26.
 
 use events::{Currency, PaymentId};
 use serde::Deserialize;

@@ -1,5 +1,5 @@
 //! The one way from a cart to its price. Quotes, checkouts, drafts and edits all take it, so a new pricing rule is added
-//! here. See ADR 73.
+//! here. See ADR 45.
 
 mod app_terms;
 
