@@ -42,10 +42,8 @@ const isFree = ({ kind, amount }: Row) => (kind === 'shipping' || kind === 'pick
         :class="{ 'text-base font-medium text-highlighted': row.kind === 'total' }"
       >
         <span :lang="row.kind === 'discount' && row.name ? catalogLanguage : undefined">{{ labelOf(row) }}</span>
-        <template v-if="detailOf(row)">
-          {{ ' ' }}
-          <span>({{ detailOf(row) }})</span>
-        </template>
+        <!-- prettier-ignore -->
+        <template v-if="detailOf(row)">{{ ' ' }}<span>({{ detailOf(row) }})</span></template>
       </dt>
       <dd class="shrink-0" :class="{ 'text-heading font-semibold text-highlighted': row.kind === 'total' }">
         <template v-if="!busy && isFree(row)">{{ $t('checkout.free') }}</template>
