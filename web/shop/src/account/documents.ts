@@ -19,11 +19,7 @@ export const LoginMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -38,11 +34,7 @@ export const RegisterMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -57,11 +49,7 @@ export const GuestMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -76,11 +64,7 @@ export const KeepAccountMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -95,11 +79,7 @@ export const ResetPasswordMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -109,11 +89,7 @@ export const ResetPasswordMutation = graphql(
 export const RequestResetMutation = graphql(`
   mutation RequestPasswordReset($input: RequestPasswordResetInput!) {
     requestPasswordReset(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -132,11 +108,7 @@ export const RefreshMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -158,11 +130,7 @@ export const UpdateProfileMutation = graphql(
         user {
           ...AccountFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -177,11 +145,7 @@ export const ChangePasswordMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -192,11 +156,7 @@ export const DeleteAccountMutation = graphql(`
   mutation DeleteAccount($input: DeleteAccountInput!) {
     deleteAccount(input: $input) {
       done
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

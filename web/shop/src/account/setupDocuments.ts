@@ -10,11 +10,7 @@ export const CreateFirstAdminMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

@@ -4,7 +4,7 @@ export const PostsQuery = graphql(`
   query Posts($blog: String, $first: Int!, $after: String) {
     posts(blog: $blog, first: $first, after: $after) {
       edges { node { id blog slug title summary imageUrl published publishedAt } }
-      pageInfo { hasNextPage endCursor }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)

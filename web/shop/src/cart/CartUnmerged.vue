@@ -28,9 +28,7 @@ const ClearCartMutation = graphql(`
   mutation ClearCart($input: ClearCartInput!) {
     clearCart(input: $input) {
       userErrors {
-        code
-        field
-        message
+        ...UserErrorFields
       }
     }
   }

@@ -7,10 +7,7 @@ export const CartFields = graphql(`
     itemCount
     countryCode
     hasListPrices
-    total {
-      amount
-      currencyCode
-    }
+    total { ...MoneyFields }
     items {
       id
       name
@@ -20,20 +17,11 @@ export const CartFields = graphql(`
         value
         label
         text
-        surcharge {
-          amount
-          currencyCode
-        }
+        surcharge { ...MoneyFields }
       }
       inputsValid
-      unitPrice {
-        amount
-        currencyCode
-      }
-      lineTotal {
-        amount
-        currencyCode
-      }
+      unitPrice { ...MoneyFields }
+      lineTotal { ...MoneyFields }
       product {
         id
         imageUrl
@@ -49,14 +37,8 @@ export const CartFields = graphql(`
         stockQuantity
         stockPolicy
         inStock
-        compareAtPrice {
-          amount
-          currencyCode
-        }
-        price {
-          amount
-          currencyCode
-        }
+        compareAtPrice { ...MoneyFields }
+        price { ...MoneyFields }
       }
     }
   }
@@ -67,10 +49,7 @@ export const AppliedDiscountFields = graphql(`
     name
     code
     target
-    amount {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
   }
 `)
 
@@ -81,10 +60,7 @@ export const CartCodeFields = graphql(`
     blocksCheckout
     problemCode
     problem
-    minSubtotal {
-      amount
-      currencyCode
-    }
+    minSubtotal { ...MoneyFields }
     minQuantity
     countryCodes
     unpaidOrderId
@@ -93,14 +69,8 @@ export const CartCodeFields = graphql(`
 
 export const BelowMinimumFields = graphql(`
   fragment BelowMinimumFields on BelowMinimum @_unmask {
-    minimum {
-      amount
-      currencyCode
-    }
-    missing {
-      amount
-      currencyCode
-    }
+    minimum { ...MoneyFields }
+    missing { ...MoneyFields }
   }
 `)
 
@@ -111,7 +81,7 @@ const CartPriceFields = graphql(
       id
       requiresShipping
       belowMinimum { ...BelowMinimumFields }
-      subtotal { amount currencyCode }
+      subtotal { ...MoneyFields }
       discounts { ...AppliedDiscountFields }
       discountCodes { ...CartCodeFields }
     }
@@ -150,11 +120,7 @@ export const AddToCartMutation = graphql(
         priced: cart {
           ...CartPriceFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -168,11 +134,7 @@ export const MergeCartMutation = graphql(
         cart {
           ...CartFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -186,11 +148,7 @@ export const UpdateCartItemMutation = graphql(
         cart {
           ...CartFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -204,11 +162,7 @@ export const RemoveFromCartMutation = graphql(
         cart {
           ...CartFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

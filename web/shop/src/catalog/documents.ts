@@ -4,27 +4,12 @@ import { graphql } from '@/graphql/tada'
 export const ProductCardFields = graphql(`
   fragment ProductCardFields on Product @_unmask {
     id
-    price {
-      amount
-      currencyCode
-    }
-    compareAtPrice {
-      amount
-      currencyCode
-    }
-    lowestPriorPrice {
-      amount
-      currencyCode
-    }
-    netPrice {
-      amount
-      currencyCode
-    }
+    price { ...MoneyFields }
+    compareAtPrice { ...MoneyFields }
+    lowestPriorPrice { ...MoneyFields }
+    netPrice { ...MoneyFields }
     unitPrice {
-      price {
-        amount
-        currencyCode
-      }
+      price { ...MoneyFields }
       unit
     }
     stockQuantity
@@ -42,14 +27,8 @@ export const ProductCardFields = graphql(`
       variantCount
       inStock
       rating { average count }
-      minPrice {
-        amount
-        currencyCode
-      }
-      maxPrice {
-        amount
-        currencyCode
-      }
+      minPrice { ...MoneyFields }
+      maxPrice { ...MoneyFields }
     }
   }
 `)
@@ -100,10 +79,7 @@ export const ProductsQuery = graphql(
             ...ProductCardFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
         totalCount
         totalCountIsExact
         facets {
@@ -185,10 +161,7 @@ export const ProductQuery = graphql(`
         max
         choices
         choiceLabels
-        surcharge {
-          amount
-          currencyCode
-        }
+        surcharge { ...MoneyFields }
       }
       swatches {
         value
@@ -222,27 +195,12 @@ export const ProductQuery = graphql(`
           name
           value
         }
-        price {
-          amount
-          currencyCode
-        }
-        compareAtPrice {
-          amount
-          currencyCode
-        }
-        netPrice {
-          amount
-          currencyCode
-        }
-        lowestPriorPrice {
-          amount
-          currencyCode
-        }
+        price { ...MoneyFields }
+        compareAtPrice { ...MoneyFields }
+        netPrice { ...MoneyFields }
+        lowestPriorPrice { ...MoneyFields }
         unitPrice {
-          price {
-            amount
-            currencyCode
-          }
+          price { ...MoneyFields }
           unit
         }
         category {

@@ -14,11 +14,8 @@ const OffersQuery = graphql(`
     productOffers(groupId: $groupId, countryCode: $countryCode) {
       productId
       backorderDate
-      shipping { countryCode minDays maxDays price { amount currencyCode } freeFrom { amount currencyCode } }
-      priceWithAddedTax {
-        amount
-        currencyCode
-      }
+      shipping { countryCode minDays maxDays price { ...MoneyFields } freeFrom { ...MoneyFields } }
+      priceWithAddedTax { ...MoneyFields }
     }
   }
 `)

@@ -10,10 +10,7 @@ const PriceTermsQuery = graphql(`
   query PriceTerms {
     destinations(converted: true) {
       countryCode
-      shipping {
-        amount
-        currencyCode
-      }
+      shipping { ...MoneyFields }
       chargesTax
       hasSurcharges
       taxIncluded

@@ -56,10 +56,7 @@ export const TaxLineFields = graphql(`
     name
     percent
     reverseCharge
-    amount {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
   }
 `)
 
@@ -76,14 +73,8 @@ export const ChosenShippingFields = graphql(`
 export const DestinationFields = graphql(`
   fragment DestinationFields on Destination @_unmask {
     countryCode
-    shipping {
-      amount
-      currencyCode
-    }
-    freeFrom {
-      amount
-      currencyCode
-    }
+    shipping { ...MoneyFields }
+    freeFrom { ...MoneyFields }
     taxPercent
     chargesTax
     hasSurcharges
@@ -123,49 +114,22 @@ export const ChargesQuery = graphql(
           description
           minDays
           maxDays
-          price {
-            amount
-            currencyCode
-          }
-          freeFrom {
-            amount
-            currencyCode
-          }
+          price { ...MoneyFields }
+          freeFrom { ...MoneyFields }
           available
           unavailableReason
         }
         charges(address: $address, billingAddress: $billingAddress, shippingMethodId: $shippingMethodId) {
-          itemsTotal @include(if: $withNetItems) {
-            amount
-            currencyCode
-          }
+          itemsTotal @include(if: $withNetItems) { ...MoneyFields }
           lines @include(if: $withNetItems) {
             itemId
-            itemsTotal {
-              amount
-              currencyCode
-            }
+            itemsTotal { ...MoneyFields }
           }
-          shippingTotal {
-            amount
-            currencyCode
-          }
-          taxTotal {
-            amount
-            currencyCode
-          }
-          includedTax {
-            amount
-            currencyCode
-          }
-          total {
-            amount
-            currencyCode
-          }
-          shippingDiscount {
-            amount
-            currencyCode
-          }
+          shippingTotal { ...MoneyFields }
+          taxTotal { ...MoneyFields }
+          includedTax { ...MoneyFields }
+          total { ...MoneyFields }
+          shippingDiscount { ...MoneyFields }
           discounts {
             ...AppliedDiscountFields
           }
@@ -189,18 +153,11 @@ export const ApplyDiscountCodeMutation = graphql(`
   mutation ApplyDiscountCode($input: ApplyDiscountCodeInput!) {
     applyDiscountCode(input: $input) {
       refusal {
-        minSubtotal {
-          amount
-          currencyCode
-        }
+        minSubtotal { ...MoneyFields }
         minQuantity
         unpaidOrderId
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -208,11 +165,7 @@ export const ApplyDiscountCodeMutation = graphql(`
 export const RemoveDiscountCodeMutation = graphql(`
   mutation RemoveDiscountCode($input: RemoveDiscountCodeInput!) {
     removeDiscountCode(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -228,16 +181,9 @@ export const CheckGiftCardMutation = graphql(`
             amount
           }
         }
-        balance {
-          amount
-          currencyCode
-        }
+        balance { ...MoneyFields }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -249,11 +195,7 @@ export const CheckoutMutation = graphql(`
         id
         status
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -292,8 +234,8 @@ export const CheckoutOptionsQuery = graphql(
         id
         cashOnDelivery {
           countryCodes
-          maxTotalIn(currencyCode: $currencyCode) { amount currencyCode }
-          maxTotal { amount currencyCode }
+          maxTotalIn(currencyCode: $currencyCode) { ...MoneyFields }
+          maxTotal { ...MoneyFields }
         }
       }
     }
@@ -310,11 +252,7 @@ export const ReturnToCartMutation = graphql(`
         awaitingPayment
         paymentProcessing
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -331,10 +269,7 @@ export const UnpaidOrdersQuery = graphql(`
             awaitingPayment
             paymentMethodKind
             paymentProcessing
-            balanceDue {
-              amount
-              currencyCode
-            }
+            balanceDue { ...MoneyFields }
           }
         }
       }
@@ -364,11 +299,7 @@ export const SetCartVatIdMutation = graphql(`
           verified
         }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -3,11 +3,7 @@ import { graphql } from '@/graphql/tada'
 export const SaveCheckoutFieldsMutation = graphql(`
   mutation SaveCheckoutFields($input: UpdateCartMetadataInput!) {
     updateCartMetadata(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

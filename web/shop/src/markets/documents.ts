@@ -3,11 +3,7 @@ import { graphql } from '@/graphql/tada'
 export const SetCartMarketMutation = graphql(`
   mutation SetCartMarket($input: SetCartMarketInput!) {
     setCartMarket(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -16,10 +12,7 @@ export const NetTierQuery = graphql(`
   query NetTier($id: ID!, $quantity: Int!) {
     product(id: $id) {
       id
-      netPrice(quantity: $quantity) {
-        amount
-        currencyCode
-      }
+      netPrice(quantity: $quantity) { ...MoneyFields }
     }
   }
 `)

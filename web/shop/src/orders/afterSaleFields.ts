@@ -18,10 +18,7 @@ export const ParcelFields = graphql(`
     number
     createdAt
     cancelledAt
-    amountToCollect {
-      amount
-      currencyCode
-    }
+    amountToCollect { ...MoneyFields }
     items {
       itemId
       name
@@ -43,23 +40,11 @@ export const OrderRefundFields = graphql(`
     editId
     exchange
     storeCredit
-    paidOut {
-      amount
-      currencyCode
-    }
-    offset {
-      amount
-      currencyCode
-    }
+    paidOut { ...MoneyFields }
+    offset { ...MoneyFields }
     createdAt
-    amount {
-      amount
-      currencyCode
-    }
-    shipping {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
+    shipping { ...MoneyFields }
     items {
       itemId
       name
@@ -93,10 +78,7 @@ export const OrderInvoicesFields = graphql(`
     number
     issuedOn
     pdfUrl
-    total {
-      amount
-      currencyCode
-    }
+    total { ...MoneyFields }
   }
 `)
 
@@ -115,10 +97,7 @@ export const OrderEditsFields = graphql(`
       name
       quantity
     }
-    difference {
-      amount
-      currencyCode
-    }
+    difference { ...MoneyFields }
   }
 `)
 
@@ -128,13 +107,7 @@ export const OrderGiftCardsFields = graphql(`
     source
     lastCharacters
     disabled
-    amount {
-      amount
-      currencyCode
-    }
-    balance {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
+    balance { ...MoneyFields }
   }
 `)

@@ -9,10 +9,7 @@ const CurrentItemFields = graphql(`
       id
     }
     quantity
-    lineTotal {
-      amount
-      currencyCode
-    }
+    lineTotal { ...MoneyFields }
   }
 `)
 
@@ -32,54 +29,18 @@ export const CurrentOrderFields = graphql(
         ...TaxLineFields
       }
       exchanged
-      itemsTotal {
-        amount
-        currencyCode
-      }
-      shippingTotal {
-        amount
-        currencyCode
-      }
-      shippingDiscount {
-        amount
-        currencyCode
-      }
-      adjustment {
-        amount
-        currencyCode
-      }
-      taxTotal {
-        amount
-        currencyCode
-      }
-      includedTax {
-        amount
-        currencyCode
-      }
-      total {
-        amount
-        currencyCode
-      }
-      paid {
-        amount
-        currencyCode
-      }
-      refunded {
-        amount
-        currencyCode
-      }
-      refundPending {
-        amount
-        currencyCode
-      }
-      due {
-        amount
-        currencyCode
-      }
-      amountToCollect {
-        amount
-        currencyCode
-      }
+      itemsTotal { ...MoneyFields }
+      shippingTotal { ...MoneyFields }
+      shippingDiscount { ...MoneyFields }
+      adjustment { ...MoneyFields }
+      taxTotal { ...MoneyFields }
+      includedTax { ...MoneyFields }
+      total { ...MoneyFields }
+      paid { ...MoneyFields }
+      refunded { ...MoneyFields }
+      refundPending { ...MoneyFields }
+      due { ...MoneyFields }
+      amountToCollect { ...MoneyFields }
     }
   `,
   [CurrentItemFields, AppliedDiscountFields, TaxLineFields],
@@ -92,10 +53,7 @@ export const OrderBreakdownFields = graphql(
         ...CurrentOrderFields
       }
       requiresShipping
-      shippingTotal {
-        amount
-        currencyCode
-      }
+      shippingTotal { ...MoneyFields }
       shippingMethod {
         ...ChosenShippingFields
       }

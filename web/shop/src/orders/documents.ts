@@ -19,24 +19,15 @@ const OrderPaymentsFields = graphql(`
     methodName
     methodUsed
     processing
-    amount {
-      amount
-      currencyCode
-    }
-    captured {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
+    captured { ...MoneyFields }
     refunds {
       id
       status
       overpayment
       storeCredit
       createdAt
-      amount {
-        amount
-        currencyCode
-      }
+      amount { ...MoneyFields }
     }
   }
 `)
@@ -51,20 +42,14 @@ export const OrderProgressFields = graphql(
       paymentMethod
       paymentMethodKind
       paymentProcessing
-      balanceDue {
-        amount
-        currencyCode
-      }
+      balanceDue { ...MoneyFields }
       awaitingPayment
       paymentDueAt
       bankTransfer {
         instructions
         reference
         dueAt
-        amount {
-          amount
-          currencyCode
-        }
+        amount { ...MoneyFields }
       }
       failureCode
       failureReason
@@ -91,14 +76,8 @@ export const OrderItemFields = graphql(`
     name
     quantity
     editId
-    unitPrice {
-      amount
-      currencyCode
-    }
-    compareAtPrice {
-      amount
-      currencyCode
-    }
+    unitPrice { ...MoneyFields }
+    compareAtPrice { ...MoneyFields }
     product {
       id
       imageUrl
@@ -217,10 +196,7 @@ export const LinkedOrderQuery = graphql(
         paymentMethod
         paymentMethodName
         paymentProcessing
-        balanceDue {
-          amount
-          currencyCode
-        }
+        balanceDue { ...MoneyFields }
         payments {
           ...OrderPaymentsFields
         }
@@ -228,10 +204,7 @@ export const LinkedOrderQuery = graphql(
           instructions
           reference
           dueAt
-          amount {
-            amount
-            currencyCode
-          }
+          amount { ...MoneyFields }
         }
         createdAt
         items {
@@ -279,10 +252,7 @@ export const LinkedOrderQuery = graphql(
         shippingMethod {
           ...ChosenShippingFields
         }
-        shippingTotal {
-          amount
-          currencyCode
-        }
+        shippingTotal { ...MoneyFields }
         shippingAddress {
           ...AddressFields
         }
@@ -338,16 +308,10 @@ export const OrdersQuery = graphql(
             fulfillmentStatus
             awaitingPayment
             paymentProcessing
-            balanceDue {
-              amount
-              currencyCode
-            }
+            balanceDue { ...MoneyFields }
             current {
               ...CurrentGoodsFields
-              total {
-                amount
-                currencyCode
-              }
+              total { ...MoneyFields }
             }
             createdAt
             requiresShipping
@@ -369,10 +333,7 @@ export const OrdersQuery = graphql(
             }
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -392,11 +353,7 @@ export const CorrectOrderAddressMutation = graphql(
             ...AddressFields
           }
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -410,11 +367,7 @@ export const CancelOrderMutation = graphql(
         order {
           ...OrderProgressFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -435,11 +388,7 @@ export const CheckPaymentMutation = graphql(`
   mutation CheckPayment($input: CheckPaymentInput!) {
     checkPayment(input: $input) {
       approveAgain
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -448,11 +397,7 @@ export const PayOrderBalanceMutation = graphql(`
   mutation PayOrderBalance($input: PayOrderBalanceInput!) {
     payOrderBalance(input: $input) {
       paymentUrl
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -461,11 +406,7 @@ export const RevealGiftCardMutation = graphql(`
   mutation RevealGiftCard($input: RevealGiftCardInput!) {
     revealGiftCard(input: $input) {
       code
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -474,11 +415,7 @@ export const SetDownloadConsentMutation = graphql(`
   mutation SetDownloadConsent($input: SetDownloadConsentInput!) {
     setDownloadConsent(input: $input) {
       consent
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -3,11 +3,7 @@ import { graphql } from '@/graphql/tada'
 export const RequestReturnMutation = graphql(`
   mutation RequestReturn($input: RequestReturnInput!) {
     requestReturn(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -36,11 +36,7 @@ export const SubmitWithdrawalMutation = graphql(`
         receivedAt
         emailed
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -4,11 +4,7 @@ export const SetCheckoutReminderMutation = graphql(`
   mutation SetCheckoutReminder($input: SetCheckoutReminderInput!) {
     setCheckoutReminder(input: $input) {
       accepted
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -20,16 +16,9 @@ export const RecoverCartMutation = graphql(`
       cart {
         id
         countryCode
-        total {
-          amount
-          currencyCode
-        }
+        total { ...MoneyFields }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -38,11 +27,7 @@ export const RequestStockNotificationMutation = graphql(`
   mutation RequestStockNotification($input: RequestStockNotificationInput!) {
     requestStockNotification(input: $input) {
       needsConfirmation
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -51,11 +36,7 @@ export const ConfirmStockNotificationMutation = graphql(`
   mutation ConfirmStockNotification($input: ConfirmStockNotificationInput!) {
     confirmStockNotification(input: $input) {
       accepted
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

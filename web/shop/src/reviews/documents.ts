@@ -9,7 +9,7 @@ export const ProductReviewsQuery = graphql(
     query ProductReviews($groupId: ID!, $after: String) {
       reviews(groupId: $groupId, status: PUBLISHED, first: 10, after: $after) {
         edges { node { ...ReviewFields } }
-        pageInfo { hasNextPage endCursor }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -28,11 +28,7 @@ export const ReviewableProductsQuery = graphql(
 export const CreateReviewMutation = graphql(`
   mutation CreateReview($input: CreateReviewInput!) {
     createReview(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -62,11 +62,7 @@ export const SendContactMessageMutation = graphql(`
   mutation SendContactMessage($input: SendContactMessageInput!) {
     sendContactMessage(input: $input) {
       accepted
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -75,11 +71,7 @@ export const SubscribeToNewsletterMutation = graphql(`
   mutation SubscribeToNewsletter($input: SubscribeToNewsletterInput!) {
     subscribeToNewsletter(input: $input) {
       accepted
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -88,11 +80,7 @@ export const ConfirmNewsletterMutation = graphql(`
   mutation ConfirmNewsletter($input: ConfirmNewsletterInput!) {
     confirmNewsletter(input: $input) {
       accepted
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -13,7 +13,7 @@ export const TrackedCartQuery = graphql(`
   query TrackedCart($id: ID!) {
     cart(id: $id) {
       id
-      items { id name quantity unitPrice { amount currencyCode } product { id sku } }
+      items { id name quantity unitPrice { ...MoneyFields } product { id sku } }
     }
   }
 `)
@@ -23,7 +23,7 @@ export const TrackedOrderQuery = graphql(`
     order(id: $id) {
       id
       number
-      subtotal { amount currencyCode }
+      subtotal { ...MoneyFields }
       shippingTotal { amount }
       taxTotal { amount }
       includedTax { amount }

@@ -19,11 +19,7 @@ export const MyAddressesQuery = graphql(
 export const SaveAddressMutation = graphql(`
   mutation SaveAddress($input: SaveAddressInput!) {
     saveAddress(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -31,11 +27,7 @@ export const SaveAddressMutation = graphql(`
 export const RemoveAddressMutation = graphql(`
   mutation RemoveAddress($input: RemoveAddressInput!) {
     removeAddress(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

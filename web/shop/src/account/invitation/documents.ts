@@ -20,11 +20,7 @@ export const AcceptInvitationMutation = graphql(
           ...AccountFields
         }
         token
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

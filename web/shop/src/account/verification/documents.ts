@@ -7,11 +7,7 @@ export const VerifyEmailMutation = graphql(`
         id
         emailVerified
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -20,10 +20,7 @@ export const VariantDetailsQuery = graphql(
         }
         priceTiers {
           minQuantity
-          price {
-            amount
-            currencyCode
-          }
+          price { ...MoneyFields }
         }
         group {
           id

@@ -8,10 +8,7 @@ export const ParcelFields = graphql(`
     number
     createdAt
     cancelledAt
-    amountToCollect {
-      amount
-      currencyCode
-    }
+    amountToCollect { ...MoneyFields }
     items {
       itemId
       name
@@ -40,27 +37,12 @@ export const AfterSaleFields = graphql(
         returnId
         exchange
         storeCredit
-        paidOut {
-          amount
-          currencyCode
-        }
-        offset {
-          amount
-          currencyCode
-        }
+        paidOut { ...MoneyFields }
+        offset { ...MoneyFields }
         createdAt
-        amount {
-          amount
-          currencyCode
-        }
-        tax {
-          amount
-          currencyCode
-        }
-        shipping {
-          amount
-          currencyCode
-        }
+        amount { ...MoneyFields }
+        tax { ...MoneyFields }
+        shipping { ...MoneyFields }
         items {
           itemId
           name
@@ -76,10 +58,7 @@ export const AfterSaleFields = graphql(
         correctsNumber
         pdfUrl
         xmlUrl
-        total {
-          amount
-          currencyCode
-        }
+        total { ...MoneyFields }
       }
       notes {
         id
@@ -110,10 +89,7 @@ export const PackingSlipFields = graphql(
         text
       }
       paymentMethod
-      balanceDue {
-        amount
-        currencyCode
-      }
+      balanceDue { ...MoneyFields }
       metadata {
         key
         value
@@ -133,10 +109,7 @@ export const PackingSlipFields = graphql(
           label
           text
         }
-        unitPrice {
-          amount
-          currencyCode
-        }
+        unitPrice { ...MoneyFields }
         product {
           id
           sku
@@ -168,37 +141,18 @@ export const RefundPreviewQuery = graphql(`
       preview {
         cancelledQuantity
         cancelsOrder
-        offset {
-          amount
-          currencyCode
-        }
-        amount {
-          amount
-          currencyCode
-        }
-        tax {
-          amount
-          currencyCode
-        }
-        shipping {
-          amount
-          currencyCode
-        }
+        offset { ...MoneyFields }
+        amount { ...MoneyFields }
+        tax { ...MoneyFields }
+        shipping { ...MoneyFields }
         items {
           itemId
           name
           quantity
-          amount {
-            amount
-            currencyCode
-          }
+          amount { ...MoneyFields }
         }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -217,11 +171,7 @@ export const InvoicingQuery = graphql(`
 export const CreateFulfillmentMutation = graphql(`
   mutation CreateFulfillment($input: CreateFulfillmentInput!) {
     createFulfillment(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -229,11 +179,7 @@ export const CreateFulfillmentMutation = graphql(`
 export const CancelFulfillmentMutation = graphql(`
   mutation CancelFulfillment($input: CancelFulfillmentInput!) {
     cancelFulfillment(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -241,11 +187,7 @@ export const CancelFulfillmentMutation = graphql(`
 export const UpdateFulfillmentTrackingMutation = graphql(`
   mutation UpdateFulfillmentTracking($input: UpdateFulfillmentTrackingInput!) {
     updateFulfillmentTracking(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -253,11 +195,7 @@ export const UpdateFulfillmentTrackingMutation = graphql(`
 export const RefundOrderItemsMutation = graphql(`
   mutation RefundOrderItems($input: RefundOrderItemsInput!) {
     refundOrderItems(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -265,11 +203,7 @@ export const RefundOrderItemsMutation = graphql(`
 export const CancelOrderItemsMutation = graphql(`
   mutation CancelOrderItems($input: CancelOrderItemsInput!) {
     cancelOrderItems(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -277,11 +211,7 @@ export const CancelOrderItemsMutation = graphql(`
 export const IssueInvoiceMutation = graphql(`
   mutation IssueInvoice($input: IssueInvoiceInput!) {
     issueInvoice(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -289,11 +219,7 @@ export const IssueInvoiceMutation = graphql(`
 export const AddOrderNoteMutation = graphql(`
   mutation AddOrderNote($input: AddOrderNoteInput!) {
     addOrderNote(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -301,11 +227,7 @@ export const AddOrderNoteMutation = graphql(`
 export const DeleteOrderNoteMutation = graphql(`
   mutation DeleteOrderNote($input: DeleteOrderNoteInput!) {
     deleteOrderNote(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

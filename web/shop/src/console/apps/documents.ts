@@ -51,11 +51,7 @@ export const CreateAppMutation = graphql(`
         id
       }
       secret
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -67,11 +63,7 @@ export const UpdateAppMutation = graphql(
         app {
           ...AppFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -82,11 +74,7 @@ export const RotateAppSecretMutation = graphql(`
   mutation RotateAppSecret($input: RotateAppSecretInput!) {
     rotateAppSecret(input: $input) {
       secret
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -94,11 +82,7 @@ export const RotateAppSecretMutation = graphql(`
 export const DeleteAppMutation = graphql(`
   mutation DeleteApp($input: DeleteAppInput!) {
     deleteApp(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

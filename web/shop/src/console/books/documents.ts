@@ -4,38 +4,14 @@ export const SalesSummaryQuery = graphql(`
   query SalesSummary($from: Date!, $to: Date!) {
     salesSummary(from: $from, to: $to) {
       orders
-      grossSales {
-        amount
-        currencyCode
-      }
-      discounts {
-        amount
-        currencyCode
-      }
-      refunds {
-        amount
-        currencyCode
-      }
-      exchanges {
-        amount
-        currencyCode
-      }
-      netSales {
-        amount
-        currencyCode
-      }
-      shipping {
-        amount
-        currencyCode
-      }
-      tax {
-        amount
-        currencyCode
-      }
-      total {
-        amount
-        currencyCode
-      }
+      grossSales { ...MoneyFields }
+      discounts { ...MoneyFields }
+      refunds { ...MoneyFields }
+      exchanges { ...MoneyFields }
+      netSales { ...MoneyFields }
+      shipping { ...MoneyFields }
+      tax { ...MoneyFields }
+      total { ...MoneyFields }
     }
   }
 `)
@@ -43,60 +19,24 @@ export const SalesSummaryQuery = graphql(`
 export const GiftCardReportQuery = graphql(`
   query GiftCardReport($from: Date!, $to: Date!) {
     giftCardReport(from: $from, to: $to) {
-      opening {
-        amount
-        currencyCode
-      }
-      sold {
-        amount
-        currencyCode
-      }
-      given {
-        amount
-        currencyCode
-      }
-      storeCredit {
-        amount
-        currencyCode
-      }
-      refunded {
-        amount
-        currencyCode
-      }
-      spent {
-        amount
-        currencyCode
-      }
-      withdrawn {
-        amount
-        currencyCode
-      }
-      outstanding {
-        amount
-        currencyCode
-      }
+      opening { ...MoneyFields }
+      sold { ...MoneyFields }
+      given { ...MoneyFields }
+      storeCredit { ...MoneyFields }
+      refunded { ...MoneyFields }
+      spent { ...MoneyFields }
+      withdrawn { ...MoneyFields }
+      outstanding { ...MoneyFields }
     }
   }
 `)
 
 const MarginFields = graphql(`
   fragment MarginFields on Margin @_unmask {
-    netSales {
-      amount
-      currencyCode
-    }
-    cost {
-      amount
-      currencyCode
-    }
-    profit {
-      amount
-      currencyCode
-    }
-    salesWithoutCost {
-      amount
-      currencyCode
-    }
+    netSales { ...MoneyFields }
+    cost { ...MoneyFields }
+    profit { ...MoneyFields }
+    salesWithoutCost { ...MoneyFields }
   }
 `)
 

@@ -45,11 +45,7 @@ export const ConnectionsQuery = graphql(
 export const ConnectStripeMutation = graphql(`
   mutation ConnectStripe($input: ConnectStripeInput!) {
     connectStripe(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -57,11 +53,7 @@ export const ConnectStripeMutation = graphql(`
 export const ConnectPayPalMutation = graphql(`
   mutation ConnectPayPal($input: ConnectPayPalInput!) {
     connectPayPal(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -69,11 +61,7 @@ export const ConnectPayPalMutation = graphql(`
 export const ConnectEmailMutation = graphql(`
   mutation ConnectEmail($input: ConnectEmailInput!) {
     connectEmail(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -81,11 +69,7 @@ export const ConnectEmailMutation = graphql(`
 export const DisconnectMutation = graphql(`
   mutation Disconnect($input: DisconnectInput!) {
     disconnect(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -96,11 +80,7 @@ export const TestConnectionMutation = graphql(`
       test {
         failure
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -111,11 +91,7 @@ export const TestPayPalConnectionMutation = graphql(`
       test {
         failure
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -128,11 +104,7 @@ export const CreateRecoveryKeyMutation = graphql(`
         file
         publicKey
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -140,11 +112,7 @@ export const CreateRecoveryKeyMutation = graphql(`
 export const ConnectBackupsMutation = graphql(`
   mutation ConnectBackups($input: ConnectBackupsInput!) {
     connectBackups(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -152,11 +120,7 @@ export const ConnectBackupsMutation = graphql(`
 export const DisconnectBackupsMutation = graphql(`
   mutation DisconnectBackups($input: DisconnectBackupsInput!) {
     disconnectBackups(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -167,11 +131,7 @@ export const TestBackupConnectionMutation = graphql(`
       test {
         failure
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -20,10 +20,7 @@ export const GroupMembersQuery = graphql(`
           email
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -42,11 +39,7 @@ export const CreateCustomerGroupMutation = graphql(`
       customerGroup {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -57,11 +50,7 @@ export const UpdateCustomerGroupMutation = graphql(`
       customerGroup {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -69,11 +58,7 @@ export const UpdateCustomerGroupMutation = graphql(`
 export const DeleteCustomerGroupMutation = graphql(`
   mutation DeleteCustomerGroup($input: DeleteCustomerGroupInput!) {
     deleteCustomerGroup(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -81,11 +66,7 @@ export const DeleteCustomerGroupMutation = graphql(`
 export const SetCustomerGroupMutation = graphql(`
   mutation SetCustomerGroup($input: SetCustomerGroupInput!) {
     setCustomerGroup(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

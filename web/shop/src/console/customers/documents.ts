@@ -18,10 +18,7 @@ export const CustomerFields = graphql(
       newsletterConsentAt
       accountId
       orderCount
-      totalSpent {
-        amount
-        currencyCode
-      }
+      totalSpent { ...MoneyFields }
       lastOrder {
         id
         createdAt
@@ -69,10 +66,7 @@ export const CustomersQuery = graphql(
             ...CustomerFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -122,10 +116,7 @@ export const CustomerOrdersQuery = graphql(
             }
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -144,11 +135,7 @@ export const CreateCustomerMutation = graphql(`
       customer {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -160,11 +147,7 @@ export const UpdateCustomerMutation = graphql(
         customer {
           ...CustomerPageFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -174,11 +157,7 @@ export const UpdateCustomerMutation = graphql(
 export const EraseCustomerMutation = graphql(`
   mutation EraseCustomer($input: EraseCustomerInput!) {
     eraseCustomer(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -190,11 +169,7 @@ export const CorrectEmailMutation = graphql(
         user {
           ...CustomerAccountFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -208,11 +183,7 @@ export const SetRoleMutation = graphql(
         user {
           ...CustomerAccountFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

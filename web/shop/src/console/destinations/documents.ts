@@ -31,27 +31,15 @@ export const DestinationTableQuery = graphql(
         maxDays
         minWeightGrams
         maxWeightGrams
-        price {
-          amount
-          currencyCode
-        }
+        price { ...MoneyFields }
         surcharges {
-          itemPrice { amount currencyCode }
-          classes { shippingClass price { amount currencyCode } itemPrice { amount currencyCode } }
+          itemPrice { ...MoneyFields }
+          classes { shippingClass price { ...MoneyFields } itemPrice { ...MoneyFields } }
           highestClassOnly
         }
-        freeFrom {
-          amount
-          currencyCode
-        }
-        minSubtotal {
-          amount
-          currencyCode
-        }
-        maxSubtotal {
-          amount
-          currencyCode
-        }
+        freeFrom { ...MoneyFields }
+        minSubtotal { ...MoneyFields }
+        maxSubtotal { ...MoneyFields }
       }
     }
   `,
@@ -65,11 +53,7 @@ export const SetDestinationMutation = graphql(`
         code
         message
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -77,11 +61,7 @@ export const SetDestinationMutation = graphql(`
 export const RemoveDestinationMutation = graphql(`
   mutation RemoveDestination($input: RemoveDestinationInput!) {
     removeDestination(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -93,11 +73,7 @@ export const SetDestinationsMutation = graphql(`
         code
         message
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -105,11 +81,7 @@ export const SetDestinationsMutation = graphql(`
 export const RemoveDestinationsMutation = graphql(`
   mutation RemoveDestinations($input: RemoveDestinationsInput!) {
     removeDestinations(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -117,11 +89,7 @@ export const RemoveDestinationsMutation = graphql(`
 export const CreateShippingMethodMutation = graphql(`
   mutation CreateShippingMethod($input: CreateShippingMethodInput!) {
     createShippingMethod(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -129,11 +97,7 @@ export const CreateShippingMethodMutation = graphql(`
 export const UpdateShippingMethodMutation = graphql(`
   mutation UpdateShippingMethod($input: UpdateShippingMethodInput!) {
     updateShippingMethod(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -141,11 +105,7 @@ export const UpdateShippingMethodMutation = graphql(`
 export const DeleteShippingMethodMutation = graphql(`
   mutation DeleteShippingMethod($input: DeleteShippingMethodInput!) {
     deleteShippingMethod(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -8,10 +8,7 @@ export const DiscountFields = graphql(`
     automatic
     target
     percent
-    amount {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
     startsOn
     endsOn
     productIds
@@ -25,10 +22,7 @@ export const DiscountFields = graphql(`
       productGroupIds
       categoryIds
     }
-    minSubtotal {
-      amount
-      currencyCode
-    }
+    minSubtotal { ...MoneyFields }
     minQuantity
     usageLimit
     perCustomerLimit
@@ -39,14 +33,8 @@ export const DiscountFields = graphql(`
     status
     generatedCodeCount
     usageCount
-    revenue {
-      amount
-      currencyCode
-    }
-    discounted {
-      amount
-      currencyCode
-    }
+    revenue { ...MoneyFields }
+    discounted { ...MoneyFields }
   }
 `)
 
@@ -59,10 +47,7 @@ export const DiscountsQuery = graphql(
             ...DiscountFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -91,10 +76,7 @@ export const GeneratedCodesQuery = graphql(`
             used
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   }
@@ -107,11 +89,7 @@ export const CreateDiscountMutation = graphql(
         discount {
           ...DiscountFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -125,11 +103,7 @@ export const UpdateDiscountMutation = graphql(
         discount {
           ...DiscountFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -140,11 +114,7 @@ export const GenerateCodesMutation = graphql(`
   mutation GenerateDiscountCodes($input: GenerateDiscountCodesInput!) {
     generateDiscountCodes(input: $input) {
       codes
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -11,10 +11,7 @@ export const DraftProductFields = graphql(`
     stockQuantity
     stockPolicy
     giftCard
-    price {
-      amount
-      currencyCode
-    }
+    price { ...MoneyFields }
   }
 `)
 
@@ -35,10 +32,7 @@ export const DraftFields = graphql(
         productId
         name
         quantity
-        manualUnitPrice {
-          amount
-          currencyCode
-        }
+        manualUnitPrice { ...MoneyFields }
         metadata {
           key
           value
@@ -56,21 +50,12 @@ export const DraftFields = graphql(
         ...AddressFields
       }
       shippingMethodId
-      shippingPrice {
-        amount
-        currencyCode
-      }
-      total {
-        amount
-        currencyCode
-      }
+      shippingPrice { ...MoneyFields }
+      total { ...MoneyFields }
       discount {
         name
         percent
-        amount {
-          amount
-          currencyCode
-        }
+        amount { ...MoneyFields }
       }
       prices {
         requiresShipping
@@ -96,20 +81,14 @@ export const DraftsQuery = graphql(`
           shippingAddress {
             fullName
           }
-          total {
-            amount
-            currencyCode
-          }
+          total { ...MoneyFields }
           orderId
           orderNumber
           orderStatus
           updatedAt
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -155,14 +134,8 @@ export const DraftPreviewQuery = graphql(
     query DraftPreview($input: OrderTermsInput!) {
       draftOrderPreview(input: $input) {
         prices {
-          unitPrices {
-            amount
-            currencyCode
-          }
-          itemsTotal {
-            amount
-            currencyCode
-          }
+          unitPrices { ...MoneyFields }
+          itemsTotal { ...MoneyFields }
           discounts {
             ...AppliedDiscountFields
           }
@@ -174,40 +147,21 @@ export const DraftPreviewQuery = graphql(
             id
             name
             pickup
-            price {
-              amount
-              currencyCode
-            }
+            price { ...MoneyFields }
           }
-          shippingTotal {
-            amount
-            currencyCode
-          }
+          shippingTotal { ...MoneyFields }
           taxLines {
             ...TaxLineFields
           }
-          taxTotal {
-            amount
-            currencyCode
-          }
+          taxTotal { ...MoneyFields }
           vatIdCheck {
             verified
             name
           }
-          includedTax {
-            amount
-            currencyCode
-          }
-          total {
-            amount
-            currencyCode
-          }
+          includedTax { ...MoneyFields }
+          total { ...MoneyFields }
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -221,11 +175,7 @@ export const CreateDraftOrderMutation = graphql(
         draftOrder {
           ...DraftFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -239,11 +189,7 @@ export const UpdateDraftOrderMutation = graphql(
         draftOrder {
           ...DraftFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -253,11 +199,7 @@ export const UpdateDraftOrderMutation = graphql(
 export const DeleteDraftOrderMutation = graphql(`
   mutation DeleteDraftOrder($input: DeleteDraftOrderInput!) {
     deleteDraftOrder(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -268,11 +210,7 @@ export const CompleteDraftOrderMutation = graphql(`
       order {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -27,46 +27,21 @@ export const OrderEditPreviewQuery = graphql(`
           itemId
           name
           quantity
-          unitPrice {
-            amount
-            currencyCode
-          }
-          discount {
-            amount
-            currencyCode
-          }
-          amount {
-            amount
-            currencyCode
-          }
+          unitPrice { ...MoneyFields }
+          discount { ...MoneyFields }
+          amount { ...MoneyFields }
         }
         removed {
           itemId
           name
           quantity
-          amount {
-            amount
-            currencyCode
-          }
+          amount { ...MoneyFields }
         }
-        difference {
-          amount
-          currencyCode
-        }
-        refund {
-          amount
-          currencyCode
-        }
-        balanceDue {
-          amount
-          currencyCode
-        }
+        difference { ...MoneyFields }
+        refund { ...MoneyFields }
+        balanceDue { ...MoneyFields }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -74,11 +49,7 @@ export const OrderEditPreviewQuery = graphql(`
 export const EditOrderMutation = graphql(`
   mutation EditOrder($input: EditOrderInput!) {
     editOrder(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

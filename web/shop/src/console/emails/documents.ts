@@ -8,12 +8,12 @@ export const EmailTextsQuery = graphql(`
 
 export const SaveEmailTextsMutation = graphql(`
   mutation SaveEmailTexts($input: UpdateShopInput!) {
-    updateShop(input: $input) { userErrors { code field message } }
+    updateShop(input: $input) { userErrors { ...UserErrorFields } }
   }
 `)
 
 export const RenderEmailMutation = graphql(`
   mutation RenderEmail($input: RenderEmailInput!) {
-    renderEmail(input: $input) { preview { subject html } userErrors { code field message } }
+    renderEmail(input: $input) { preview { subject html } userErrors { ...UserErrorFields } }
   }
 `)

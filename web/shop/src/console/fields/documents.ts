@@ -22,11 +22,7 @@ export const FieldDefinitionsQuery = graphql(`
 export const DefineFieldMutation = graphql(`
   mutation DefineField($input: DefineFieldInput!) {
     defineField(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -34,11 +30,7 @@ export const DefineFieldMutation = graphql(`
 export const RemoveFieldMutation = graphql(`
   mutation RemoveField($input: RemoveFieldInput!) {
     removeField(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -11,14 +11,8 @@ export const GiftCardFields = graphql(`
     orderId
     note
     createdAt
-    amount {
-      amount
-      currencyCode
-    }
-    balance {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
+    balance { ...MoneyFields }
   }
 `)
 
@@ -31,10 +25,7 @@ export const GiftCardsQuery = graphql(
             ...ConsoleGiftCardFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -50,10 +41,7 @@ export const GiftCardQuery = graphql(
           kind
           orderId
           createdAt
-          amount {
-            amount
-            currencyCode
-          }
+          amount { ...MoneyFields }
         }
       }
     }
@@ -82,11 +70,7 @@ export const CreateGiftCardMutation = graphql(`
         id
       }
       code
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -99,11 +83,7 @@ export const UpdateGiftCardMutation = graphql(`
         disabled
         note
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -111,11 +91,7 @@ export const UpdateGiftCardMutation = graphql(`
 export const SendGiftCardMutation = graphql(`
   mutation SendGiftCard($input: SendGiftCardInput!) {
     sendGiftCard(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -132,11 +108,7 @@ export const UnsentGiftCardsQuery = graphql(`
 export const SendImportedGiftCardsMutation = graphql(`
   mutation SendImportedGiftCards {
     sendImportedGiftCards {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -12,10 +12,7 @@ export const ImportedOrderRowFields = graphql(`
     paymentStatus
     fulfillmentStatus
     isCancelled
-    total {
-      amount
-      currencyCode
-    }
+    total { ...MoneyFields }
   }
 `)
 
@@ -28,10 +25,7 @@ export const ImportedOrdersQuery = graphql(
             ...ImportedOrderRowFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -50,27 +44,12 @@ export const ImportedOrderQuery = graphql(
           name
           sku
           quantity
-          lineTotal {
-            amount
-            currencyCode
-          }
+          lineTotal { ...MoneyFields }
         }
-        discountTotal {
-          amount
-          currencyCode
-        }
-        shippingTotal {
-          amount
-          currencyCode
-        }
-        taxTotal {
-          amount
-          currencyCode
-        }
-        refundedTotal {
-          amount
-          currencyCode
-        }
+        discountTotal { ...MoneyFields }
+        shippingTotal { ...MoneyFields }
+        taxTotal { ...MoneyFields }
+        refundedTotal { ...MoneyFields }
         taxIncluded
         discountCodes
         shippingMethod
@@ -93,18 +72,9 @@ export const ImportedSalesFields = graphql(`
     month
     orders
     paidOrders
-    total {
-      amount
-      currencyCode
-    }
-    refunded {
-      amount
-      currencyCode
-    }
-    net {
-      amount
-      currencyCode
-    }
+    total { ...MoneyFields }
+    refunded { ...MoneyFields }
+    net { ...MoneyFields }
   }
 `)
 

@@ -33,17 +33,11 @@ export const ImportRowFields = graphql(`
       images
       imagesDownloaded
       imagesFailed
-      totals {
-        amount
-        currencyCode
-      }
+      totals { ...MoneyFields }
       samplePrices {
         line
         name
-        price {
-          amount
-          currencyCode
-        }
+        price { ...MoneyFields }
       }
     }
   }
@@ -106,10 +100,7 @@ export const ImportLinesQuery = graphql(`
         sku
         name
         message
-        price {
-          amount
-          currencyCode
-        }
+        price { ...MoneyFields }
         changes {
           field
           from
@@ -137,11 +128,7 @@ export const CreateImportMutation = graphql(`
         id
         chunkBytes
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -153,11 +140,7 @@ export const PreviewImportMutation = graphql(
         productImport {
           ...ImportFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -171,11 +154,7 @@ export const StartImportMutation = graphql(
         productImport {
           ...ImportFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -189,11 +168,7 @@ export const CancelImportMutation = graphql(
         productImport {
           ...ImportFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

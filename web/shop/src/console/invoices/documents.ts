@@ -21,24 +21,12 @@ export const InvoicesQuery = graphql(`
           correctsNumber
           pdfUrl
           xmlUrl
-          net {
-            amount
-            currencyCode
-          }
-          tax {
-            amount
-            currencyCode
-          }
-          total {
-            amount
-            currencyCode
-          }
+          net { ...MoneyFields }
+          tax { ...MoneyFields }
+          total { ...MoneyFields }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)

@@ -61,11 +61,7 @@ export const ReplayMutation = graphql(`
         more
         until
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -83,11 +79,7 @@ export const DiscardMutation = graphql(`
         more
         until
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -151,11 +143,7 @@ export const RetryOutboxMutation = graphql(`
         eventId
         failed
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -166,11 +154,7 @@ export const DiscardOutboxMutation = graphql(`
       event {
         eventId
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -77,11 +77,7 @@ export const UpdateProductMetadataMutation = graphql(
         product {
           ...ProductMetadataFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -95,11 +91,7 @@ export const UpdateOrderMetadataMutation = graphql(
         order {
           ...OrderMetadataFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -113,11 +105,7 @@ export const UpdateCustomerMetadataMutation = graphql(
         user {
           ...CustomerMetadataFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

@@ -24,14 +24,8 @@ export const MoveReportQuery = graphql(`
         sourceCount
         shopCount
         totals {
-          source {
-            amount
-            currencyCode
-          }
-          shop {
-            amount
-            currencyCode
-          }
+          source { ...MoneyFields }
+          shop { ...MoneyFields }
         }
         leftOut {
           fileName
@@ -61,14 +55,8 @@ export const MoveProofQuery = graphql(`
         setting
         orderCount
         orderNumber
-        was {
-          amount
-          currencyCode
-        }
-        wouldBe {
-          amount
-          currencyCode
-        }
+        was { ...MoneyFields }
+        wouldBe { ...MoneyFields }
       }
     }
   }
@@ -80,11 +68,7 @@ export const ProposeZonesMutation = graphql(`
       productImport {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -103,11 +87,7 @@ export const FetchShopMutation = graphql(`
         retryAfterSeconds
         retryReason
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -115,11 +95,7 @@ export const FetchShopMutation = graphql(`
 export const SetCurrencyMutation = graphql(`
   mutation SetCurrency($input: UpdateShopInput!) {
     updateShop(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -22,15 +22,9 @@ export const OrderRowFields = graphql(`
     }
     paymentStatus
     tags
-    balanceDue {
-      amount
-      currencyCode
-    }
+    balanceDue { ...MoneyFields }
     current {
-      total {
-        amount
-        currencyCode
-      }
+      total { ...MoneyFields }
     }
     customerRecord {
       id
@@ -77,10 +71,7 @@ export const OrdersQuery = graphql(
             }
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -94,10 +85,7 @@ export const RefundsDueQuery = graphql(`
       orderId
       orderNumber
       createdAt
-      refundDue {
-        amount
-        currencyCode
-      }
+      refundDue { ...MoneyFields }
     }
   }
 `)
@@ -180,39 +168,21 @@ export const PaymentFields = graphql(`
     createdAt
     failureCode
     failureReason
-    amount {
-      amount
-      currencyCode
-    }
-    captured {
-      amount
-      currencyCode
-    }
-    refunded {
-      amount
-      currencyCode
-    }
+    amount { ...MoneyFields }
+    captured { ...MoneyFields }
+    refunded { ...MoneyFields }
     manual
-    refundDue {
-      amount
-      currencyCode
-    }
+    refundDue { ...MoneyFields }
     flags
     notices
     providerReason
-    rounding {
-      amount
-      currencyCode
-    }
+    rounding { ...MoneyFields }
     disputes {
       reference
       status
       reason
       createdAt
-      amount {
-        amount
-        currencyCode
-      }
+      amount { ...MoneyFields }
     }
     refunds {
       id
@@ -225,10 +195,7 @@ export const PaymentFields = graphql(`
       failureReason
       returnedElsewhere
       createdAt
-      amount {
-        amount
-        currencyCode
-      }
+      amount { ...MoneyFields }
     }
   }
 `)
@@ -243,10 +210,7 @@ export const OrderQuery = graphql(
         returns {
           ...ConsoleReturnFields
         }
-        total {
-          amount
-          currencyCode
-        }
+        total { ...MoneyFields }
         correlationId
         failureReason
         shippedAt
@@ -260,10 +224,7 @@ export const OrderQuery = graphql(
           id
           returnId
           createdAt
-          difference {
-            amount
-            currencyCode
-          }
+          difference { ...MoneyFields }
           added {
             itemId
             name
@@ -322,10 +283,7 @@ export const OrderQuery = graphql(
             key
             value
           }
-          unitPrice {
-            amount
-            currencyCode
-          }
+          unitPrice { ...MoneyFields }
         }
         shippingAddress {
           ...AddressFields
@@ -357,10 +315,7 @@ export const OrderQuery = graphql(
         byStaff
         actor
         text
-        amount {
-          amount
-          currencyCode
-        }
+        amount { ...MoneyFields }
         emailId
       }
       saga(id: $id) @include(if: $withSaga) {
@@ -378,11 +333,7 @@ export const CancelOrderMutation = graphql(
         order {
           ...OrderRowFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -398,11 +349,7 @@ export const RetrySagaMutation = graphql(`
         owed
         asked
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -414,11 +361,7 @@ export const ShipOrderMutation = graphql(
         order {
           ...OrderRowFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -428,11 +371,7 @@ export const ShipOrderMutation = graphql(
 export const ResendOrderEmailMutation = graphql(`
   mutation ResendOrderEmail($input: ResendOrderEmailInput!) {
     resendOrderEmail(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -444,11 +383,7 @@ export const DeliverOrderMutation = graphql(
         order {
           ...OrderRowFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

@@ -7,19 +7,13 @@ export const ReportsQuery = graphql(`
         day
         orders
         cancelled
-        revenue {
-          amount
-          currencyCode
-        }
+        revenue { ...MoneyFields }
       }
       topProductGroups(first: 6, days: $days) {
         productId
         name
         units
-        revenue {
-          amount
-          currencyCode
-        }
+        revenue { ...MoneyFields }
       }
       checkoutFunnel(days: $days) {
         cartsFilled
@@ -41,17 +35,11 @@ export const ComparedSalesQuery = graphql(`
   query ComparedSales($from: Date!, $to: Date!, $earlierFrom: Date!, $earlierTo: Date!, $until: DateTime!) {
     current: salesSummary(from: $from, to: $to) {
       orders
-      netSales {
-        amount
-        currencyCode
-      }
+      netSales { ...MoneyFields }
     }
     earlier: salesSummary(from: $earlierFrom, to: $earlierTo, until: $until) {
       orders
-      netSales {
-        amount
-        currencyCode
-      }
+      netSales { ...MoneyFields }
     }
   }
 `)

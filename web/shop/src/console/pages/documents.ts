@@ -34,11 +34,7 @@ export const PagePreviewQuery = graphql(`
 export const SavePageMutation = graphql(`
   mutation SavePage($input: SavePageInput!) {
     savePage(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -46,11 +42,7 @@ export const SavePageMutation = graphql(`
 export const DeletePageMutation = graphql(`
   mutation DeletePage($input: DeletePageInput!) {
     deletePage(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

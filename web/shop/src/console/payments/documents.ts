@@ -8,11 +8,7 @@ export const RefundPaymentMutation = graphql(
         payment {
           ...PaymentFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -26,11 +22,7 @@ export const ResolveRefundMutation = graphql(
         payment {
           ...PaymentFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -44,11 +36,7 @@ export const TakeBackRefundMutation = graphql(
         payment {
           ...PaymentFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -58,11 +46,7 @@ export const TakeBackRefundMutation = graphql(
 export const MarkOrderPaidMutation = graphql(`
   mutation MarkOrderPaid($input: MarkOrderPaidInput!) {
     markOrderPaid(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -70,11 +54,7 @@ export const MarkOrderPaidMutation = graphql(`
 export const MarkOrderAsTestMutation = graphql(`
   mutation MarkOrderAsTest($input: MarkOrderAsTestInput!) {
     markOrderAsTest(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -82,11 +62,7 @@ export const MarkOrderAsTestMutation = graphql(`
 export const WaiveOrderBalanceMutation = graphql(`
   mutation WaiveOrderBalance($input: WaiveOrderBalanceInput!) {
     waiveOrderBalance(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -94,11 +70,7 @@ export const WaiveOrderBalanceMutation = graphql(`
 export const PayOrderBalanceMutation = graphql(`
   mutation ConsolePayOrderBalance($input: PayOrderBalanceInput!) {
     payOrderBalance(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

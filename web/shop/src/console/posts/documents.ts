@@ -2,12 +2,12 @@ import { graphql } from '@/graphql/tada'
 
 export const SavePostMutation = graphql(`
   mutation SavePost($input: SavePostInput!) {
-    savePost(input: $input) { userErrors { code field message } }
+    savePost(input: $input) { userErrors { ...UserErrorFields } }
   }
 `)
 
 export const DeletePostMutation = graphql(`
   mutation DeletePost($input: DeletePostInput!) {
-    deletePost(input: $input) { userErrors { code field message } }
+    deletePost(input: $input) { userErrors { ...UserErrorFields } }
   }
 `)

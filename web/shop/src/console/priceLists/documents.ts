@@ -42,20 +42,11 @@ export const ListPricesQuery = graphql(`
           productId
           sku
           name
-          basePrice {
-            amount
-            currencyCode
-          }
-          price {
-            amount
-            currencyCode
-          }
+          basePrice { ...MoneyFields }
+          price { ...MoneyFields }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -68,10 +59,7 @@ export const VariantsToPriceQuery = graphql(`
           id
           sku
           name
-          basePrice {
-            amount
-            currencyCode
-          }
+          basePrice { ...MoneyFields }
         }
       }
     }
@@ -82,14 +70,8 @@ export const ShownPriceQuery = graphql(`
   query ShownPrice($id: ID!) {
     product(id: $id) {
       id
-      price {
-        amount
-        currencyCode
-      }
-      basePrice {
-        amount
-        currencyCode
-      }
+      price { ...MoneyFields }
+      basePrice { ...MoneyFields }
     }
   }
 `)
@@ -110,11 +92,7 @@ export const CreatePriceListMutation = graphql(
         priceList {
           ...PriceListFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -128,11 +106,7 @@ export const UpdatePriceListMutation = graphql(
         priceList {
           ...PriceListFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -142,11 +116,7 @@ export const UpdatePriceListMutation = graphql(
 export const DeletePriceListMutation = graphql(`
   mutation DeletePriceList($input: DeletePriceListInput!) {
     deletePriceList(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -160,11 +130,7 @@ export const ImportPricesMutation = graphql(`
         unchanged
         warnings
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

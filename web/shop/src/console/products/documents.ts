@@ -19,14 +19,8 @@ export const ProductRowFields = graphql(`
       draftCount
       stockQuantity
       inStock
-      minPrice {
-        amount
-        currencyCode
-      }
-      maxPrice {
-        amount
-        currencyCode
-      }
+      minPrice { ...MoneyFields }
+      maxPrice { ...MoneyFields }
     }
   }
 `)
@@ -41,10 +35,7 @@ export const VariantRowFields = graphql(`
       name
       value
     }
-    price: basePrice {
-      amount
-      currencyCode
-    }
+    price: basePrice { ...MoneyFields }
     stockQuantity
     stockPolicy
     backorderedQuantity
@@ -78,19 +69,10 @@ export const ProductFormFields = graphql(
       categories {
         id
       }
-      compareAtPrice: baseCompareAtPrice {
-        amount
-        currencyCode
-      }
-      lowestPriorPrice: baseLowestPriorPrice {
-        amount
-        currencyCode
-      }
+      compareAtPrice: baseCompareAtPrice { ...MoneyFields }
+      lowestPriorPrice: baseLowestPriorPrice { ...MoneyFields }
       priceHistory {
-        price {
-          amount
-          currencyCode
-        }
+        price { ...MoneyFields }
         endedAt
       }
       netContent {
@@ -141,10 +123,7 @@ export const ProductTableQuery = graphql(
             ...ProductRowFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
         totalCount
         totalCountIsExact
       }
@@ -180,10 +159,7 @@ export const StockHistoryQuery = graphql(`
             at
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   }
@@ -210,11 +186,7 @@ export const CreateProductMutation = graphql(`
         id
         groupId
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -225,11 +197,7 @@ export const UpdateProductMutation = graphql(`
       product {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -240,11 +208,7 @@ export const DeleteProductMutation = graphql(`
       product {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -255,11 +219,7 @@ export const UpdateProductGroupMutation = graphql(`
       group {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -288,11 +248,7 @@ export const UpdateProductSafetyMutation = graphql(`
         manufacturer
         safetyInformation
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -301,11 +257,7 @@ export const UpdateProductsMutation = graphql(`
   mutation UpdateProducts($input: UpdateProductsInput!) {
     updateProducts(input: $input) {
       changedCount
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -316,11 +268,7 @@ export const DuplicateProductGroupMutation = graphql(`
       product {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -329,11 +277,7 @@ export const DeleteProductGroupMutation = graphql(`
   mutation DeleteProductGroup($input: DeleteProductGroupInput!) {
     deleteProductGroup(input: $input) {
       deletedCount
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -346,11 +290,7 @@ export const AdjustStockMutation = graphql(`
         stockQuantity
         backorderedQuantity
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -406,11 +346,7 @@ export const CreateCategoryMutation = graphql(`
         description
         parentId
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -421,11 +357,7 @@ export const DeleteCategoryMutation = graphql(`
       category {
         id
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

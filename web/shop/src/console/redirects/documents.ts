@@ -10,10 +10,7 @@ export const RedirectsQuery = graphql(`
           to
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -31,11 +28,7 @@ export const MissingPathsQuery = graphql(`
 export const CreateRedirectMutation = graphql(`
   mutation CreateRedirect($input: CreateRedirectInput!) {
     createRedirect(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -43,11 +36,7 @@ export const CreateRedirectMutation = graphql(`
 export const DeleteRedirectMutation = graphql(`
   mutation DeleteRedirect($input: DeleteRedirectInput!) {
     deleteRedirect(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -5,10 +5,7 @@ export const AbandonedCheckoutsQuery = graphql(`
     abandonedCheckoutSummary {
       sent
       recovered
-      recoveredTotals {
-        amount
-        currencyCode
-      }
+      recoveredTotals { ...MoneyFields }
     }
     abandonedCheckouts(first: 25, after: $after) {
       edges {
@@ -19,20 +16,11 @@ export const AbandonedCheckoutsQuery = graphql(`
           items
           status
           orderId
-          total {
-            amount
-            currencyCode
-          }
-          orderTotal {
-            amount
-            currencyCode
-          }
+          total { ...MoneyFields }
+          orderTotal { ...MoneyFields }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)

@@ -30,10 +30,7 @@ export const ReturnsQuery = graphql(
             ...ConsoleReturnFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -53,11 +50,7 @@ export const RequestReturnMutation = graphql(
         return {
           ...ConsoleReturnFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -71,11 +64,7 @@ export const ApproveReturnMutation = graphql(
         return {
           ...ConsoleReturnFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -85,11 +74,7 @@ export const ApproveReturnMutation = graphql(
 export const DeclineReturnMutation = graphql(`
   mutation DeclineReturn($input: DeclineReturnInput!) {
     declineReturn(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -101,11 +86,7 @@ export const ReceiveReturnMutation = graphql(
         return {
           ...ConsoleReturnFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -115,11 +96,7 @@ export const ReceiveReturnMutation = graphql(
 export const RefundReturnMutation = graphql(`
   mutation RefundReturn($input: RefundReturnInput!) {
     refundReturn(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -127,11 +104,7 @@ export const RefundReturnMutation = graphql(`
 export const CloseReturnMutation = graphql(`
   mutation CloseReturn($input: CloseReturnInput!) {
     closeReturn(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -6,7 +6,7 @@ export const ReviewsQuery = graphql(
     query Reviews($status: ReviewStatus, $after: String) {
       reviews(first: 25, status: $status, after: $after) {
         edges { node { ...ReviewFields orderId group { id name slug } } }
-        pageInfo { hasNextPage endCursor }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -16,11 +16,7 @@ export const ReviewsQuery = graphql(
 export const PublishReviewMutation = graphql(`
   mutation PublishReview($input: PublishReviewInput!) {
     publishReview(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -28,11 +24,7 @@ export const PublishReviewMutation = graphql(`
 export const RejectReviewMutation = graphql(`
   mutation RejectReview($input: RejectReviewInput!) {
     rejectReview(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -40,11 +32,7 @@ export const RejectReviewMutation = graphql(`
 export const ReplyToReviewMutation = graphql(`
   mutation ReplyToReview($input: ReplyToReviewInput!) {
     replyToReview(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

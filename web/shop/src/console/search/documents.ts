@@ -18,11 +18,7 @@ export const StoreSearchQuery = graphql(`
 export const SaveSynonymsMutation = graphql(`
   mutation SaveSynonyms($input: UpdateShopInput!) {
     updateShop(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -17,11 +17,7 @@ export const BeginTotpSetupMutation = graphql(`
     beginTotpSetup(input: $input) {
       secret
       otpauthUrl
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -31,11 +27,7 @@ export const ConfirmTotpSetupMutation = graphql(`
     confirmTotpSetup(input: $input) {
       recoveryCodes
       token
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -44,11 +36,7 @@ export const RegenerateRecoveryCodesMutation = graphql(`
   mutation RegenerateRecoveryCodes($input: RegenerateRecoveryCodesInput!) {
     regenerateRecoveryCodes(input: $input) {
       recoveryCodes
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -56,11 +44,7 @@ export const RegenerateRecoveryCodesMutation = graphql(`
 export const DisableTotpMutation = graphql(`
   mutation DisableTotp($input: DisableTotpInput!) {
     disableTotp(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -63,10 +63,7 @@ export const SettingsFields = graphql(`
     cashOnDelivery {
       enabled
       countryCodes
-      maxTotal {
-        amount
-        currencyCode
-      }
+      maxTotal { ...MoneyFields }
     }
     payAtPickup
     stripeDashboardMethods
@@ -105,11 +102,7 @@ export const SaveSettingsMutation = graphql(
           ...SettingsFields
         }
         warnings
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

@@ -40,10 +40,7 @@ export const OpenTestOrdersQuery = graphql(`
           cancellable
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -51,11 +48,7 @@ export const OpenTestOrdersQuery = graphql(`
 export const CancelTestOrderMutation = graphql(`
   mutation CancelTestOrder($input: CancelOrderInput!) {
     cancelOrder(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -68,11 +61,7 @@ export const SetLiveMutation = graphql(`
         revision
         live
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -81,11 +70,7 @@ export const RemoveDemoDataMutation = graphql(`
   mutation RemoveDemoData($input: RemoveDemoDataInput!) {
     removeDemoData(input: $input) {
       deletedVariants
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

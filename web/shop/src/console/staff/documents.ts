@@ -37,11 +37,7 @@ export const InviteStaffMutation = graphql(`
   mutation InviteStaff($input: InviteStaffInput!) {
     inviteStaff(input: $input) {
       url
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -49,11 +45,7 @@ export const InviteStaffMutation = graphql(`
 export const RevokeStaffInvitationMutation = graphql(`
   mutation RevokeStaffInvitation($input: RevokeStaffInvitationInput!) {
     revokeStaffInvitation(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -61,11 +53,7 @@ export const RevokeStaffInvitationMutation = graphql(`
 export const SetStaffRoleMutation = graphql(`
   mutation SetStaffRole($input: SetStaffRoleInput!) {
     setStaffRole(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -73,11 +61,7 @@ export const SetStaffRoleMutation = graphql(`
 export const RemoveStaffMemberMutation = graphql(`
   mutation RemoveStaffMember($input: RemoveStaffMemberInput!) {
     removeStaffMember(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -85,11 +69,7 @@ export const RemoveStaffMemberMutation = graphql(`
 export const ResetStaffTotpMutation = graphql(`
   mutation ResetStaffTotp($input: ResetStaffTotpInput!) {
     resetStaffTotp(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -97,11 +77,7 @@ export const ResetStaffTotpMutation = graphql(`
 export const CreateStaffRoleMutation = graphql(`
   mutation CreateStaffRole($input: CreateStaffRoleInput!) {
     createStaffRole(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -109,11 +85,7 @@ export const CreateStaffRoleMutation = graphql(`
 export const UpdateStaffRoleMutation = graphql(`
   mutation UpdateStaffRole($input: UpdateStaffRoleInput!) {
     updateStaffRole(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -121,11 +93,7 @@ export const UpdateStaffRoleMutation = graphql(`
 export const DeleteStaffRoleMutation = graphql(`
   mutation DeleteStaffRole($input: DeleteStaffRoleInput!) {
     deleteStaffRole(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -35,11 +35,7 @@ export const BackupStatusQuery = graphql(`
 export const EncryptSecretsMutation = graphql(`
   mutation EncryptSecrets($input: EncryptSecretsInput!) {
     encryptSecrets(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -46,11 +46,7 @@ export const SaveSectionsMutation = graphql(`
         revision
         hasUnpublishedChanges
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -99,11 +95,7 @@ export const SaveMenuMutation = graphql(`
         automatic
         revision
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -19,10 +19,7 @@ export const TaxRatesQuery = graphql(`
           taxesShipping
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -32,11 +29,7 @@ export const SetTaxRateMutation = graphql(`
     setTaxRate(input: $input) {
       resultingPercent
       warnings
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -44,11 +37,7 @@ export const SetTaxRateMutation = graphql(`
 export const RemoveTaxRateMutation = graphql(`
   mutation DeleteTaxRate($input: RemoveTaxRateInput!) {
     removeTaxRate(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -65,18 +54,9 @@ export const TaxReportQuery = graphql(`
         categoryCode
         name
         orders
-        net {
-          amount
-          currencyCode
-        }
-        tax {
-          amount
-          currencyCode
-        }
-        gross {
-          amount
-          currencyCode
-        }
+        net { ...MoneyFields }
+        tax { ...MoneyFields }
+        gross { ...MoneyFields }
       }
     }
   }
@@ -97,11 +77,7 @@ export const VatSchemeQuery = graphql(`
 export const SetVatSchemeMutation = graphql(`
   mutation SetVatScheme($input: UpdateShopInput!) {
     updateShop(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -20,10 +20,7 @@ export const TranslationsQuery = graphql(`
           }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -54,11 +51,7 @@ export const SetTranslationMutation = graphql(`
           status
         }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -67,11 +60,7 @@ export const ImportTranslationsMutation = graphql(`
   mutation ImportTranslations($input: ImportTranslationsInput!) {
     importTranslations(input: $input) {
       imported
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

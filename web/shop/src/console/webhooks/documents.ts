@@ -77,10 +77,7 @@ export const DeliveriesQuery = graphql(
             ...WebhookDeliveryFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -105,11 +102,7 @@ export const CreateWebhookMutation = graphql(`
         id
       }
       secret
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -121,11 +114,7 @@ export const UpdateWebhookMutation = graphql(
         webhook {
           ...WebhookFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -135,11 +124,7 @@ export const UpdateWebhookMutation = graphql(
 export const DeleteWebhookMutation = graphql(`
   mutation DeleteWebhook($input: DeleteWebhookInput!) {
     deleteWebhook(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -152,11 +137,7 @@ export const RotateWebhookSecretMutation = graphql(
           ...WebhookFields
         }
         secret
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -170,11 +151,7 @@ export const TestWebhookMutation = graphql(
         delivery {
           ...WebhookDeliveryFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,
@@ -184,11 +161,7 @@ export const TestWebhookMutation = graphql(
 export const ReplayWebhookDeliveryMutation = graphql(`
   mutation ReplayWebhookDelivery($input: ReplayWebhookDeliveryInput!) {
     replayWebhookDelivery(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -197,11 +170,7 @@ export const ReplayFailedWebhookDeliveriesMutation = graphql(`
   mutation ReplayFailedWebhookDeliveries($input: ReplayFailedWebhookDeliveriesInput!) {
     replayFailedWebhookDeliveries(input: $input) {
       count
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -16,10 +16,7 @@ export const WithdrawalsQuery = graphql(`
           doneAt
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -27,11 +24,7 @@ export const WithdrawalsQuery = graphql(`
 export const CompleteWithdrawalMutation = graphql(`
   mutation CompleteWithdrawal($input: CompleteWithdrawalInput!) {
     completeWithdrawal(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

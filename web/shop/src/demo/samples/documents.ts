@@ -20,14 +20,8 @@ export const SampleSettingsQuery = graphql(`
   query SampleSettings {
     destinations {
       countryCode
-      shipping {
-        amount
-        currencyCode
-      }
-      freeFrom {
-        amount
-        currencyCode
-      }
+      shipping { ...MoneyFields }
+      freeFrom { ...MoneyFields }
       taxPercent
       taxIncluded
     }
@@ -79,11 +73,7 @@ export const SampleProductQuery = graphql(`
 export const SetZoneMutation = graphql(`
   mutation SetSampleZone($input: SetDestinationInput!) {
     setDestination(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -91,11 +81,7 @@ export const SetZoneMutation = graphql(`
 export const RemoveZoneMutation = graphql(`
   mutation RemoveSampleZone($input: RemoveDestinationInput!) {
     removeDestination(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -103,11 +89,7 @@ export const RemoveZoneMutation = graphql(`
 export const SetRateMutation = graphql(`
   mutation SetSampleRate($input: SetTaxRateInput!) {
     setTaxRate(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -115,11 +97,7 @@ export const SetRateMutation = graphql(`
 export const RemoveRateMutation = graphql(`
   mutation RemoveSampleRate($input: RemoveTaxRateInput!) {
     removeTaxRate(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -127,11 +105,7 @@ export const RemoveRateMutation = graphql(`
 export const CreateMethodMutation = graphql(`
   mutation CreateSampleMethod($input: CreateShippingMethodInput!) {
     createShippingMethod(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -139,11 +113,7 @@ export const CreateMethodMutation = graphql(`
 export const DeleteMethodMutation = graphql(`
   mutation DeleteSampleMethod($input: DeleteShippingMethodInput!) {
     deleteShippingMethod(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -151,11 +121,7 @@ export const DeleteMethodMutation = graphql(`
 export const CreateProductMutation = graphql(`
   mutation CreateSampleProduct($input: CreateProductInput!) {
     createProduct(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -163,11 +129,7 @@ export const CreateProductMutation = graphql(`
 export const DeleteProductMutation = graphql(`
   mutation DeleteSampleProduct($input: DeleteProductInput!) {
     deleteProduct(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -175,11 +137,7 @@ export const DeleteProductMutation = graphql(`
 export const CreateDiscountMutation = graphql(`
   mutation CreateSampleDiscount($input: CreateDiscountInput!) {
     createDiscount(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -187,11 +145,7 @@ export const CreateDiscountMutation = graphql(`
 export const UpdateDiscountMutation = graphql(`
   mutation UpdateSampleDiscount($input: UpdateDiscountInput!) {
     updateDiscount(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -199,11 +153,7 @@ export const UpdateDiscountMutation = graphql(`
 export const DisableDiscountMutation = graphql(`
   mutation DisableSampleDiscount($input: DisableDiscountInput!) {
     disableDiscount(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

@@ -14,18 +14,12 @@ export const GuestOrdersQuery = graphql(`
           number
           status
           awaitingPayment
-          currentTotal {
-            amount
-            currencyCode
-          }
+          currentTotal { ...MoneyFields }
           createdAt
           token
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -33,11 +27,7 @@ export const GuestOrdersQuery = graphql(`
 export const RequestEmailVerificationMutation = graphql(`
   mutation RequestEmailVerification($input: RequestEmailVerificationInput!) {
     requestEmailVerification(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

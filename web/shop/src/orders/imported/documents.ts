@@ -15,31 +15,13 @@ export const MyImportedOrdersQuery = graphql(`
           items {
             name
             quantity
-            lineTotal {
-              amount
-              currencyCode
-            }
+            lineTotal { ...MoneyFields }
           }
-          discountTotal {
-            amount
-            currencyCode
-          }
-          shippingTotal {
-            amount
-            currencyCode
-          }
-          taxTotal {
-            amount
-            currencyCode
-          }
-          total {
-            amount
-            currencyCode
-          }
-          refundedTotal {
-            amount
-            currencyCode
-          }
+          discountTotal { ...MoneyFields }
+          shippingTotal { ...MoneyFields }
+          taxTotal { ...MoneyFields }
+          total { ...MoneyFields }
+          refundedTotal { ...MoneyFields }
           shippingAddress {
             formatted
             countryCode
@@ -50,10 +32,7 @@ export const MyImportedOrdersQuery = graphql(`
           }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)

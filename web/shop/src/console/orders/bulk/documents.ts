@@ -16,10 +16,7 @@ export const MatchingOrdersQuery = graphql(`
           id
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -79,10 +76,7 @@ export const OrderExportQuery = graphql(
             includedTax {
               amount
             }
-            total {
-              amount
-              currencyCode
-            }
+            total { ...MoneyFields }
             current {
               total {
                 amount
@@ -139,10 +133,7 @@ export const OrderExportQuery = graphql(
             }
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -161,15 +152,9 @@ export const OrdersToShipQuery = graphql(
         addressStamp
         paymentMethod
         current {
-          amountToCollect {
-            amount
-            currencyCode
-          }
+          amountToCollect { ...MoneyFields }
         }
-        balanceDue {
-          amount
-          currencyCode
-        }
+        balanceDue { ...MoneyFields }
         customerRecord {
           id
           email
@@ -243,17 +228,9 @@ export const ShipOrdersMutation = graphql(`
     shipOrders(input: $input) {
       results {
         orderId
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -261,11 +238,7 @@ export const ShipOrdersMutation = graphql(`
 export const TagOrdersMutation = graphql(`
   mutation TagOrders($input: TagOrdersInput!) {
     tagOrders(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

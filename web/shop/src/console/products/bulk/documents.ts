@@ -7,14 +7,8 @@ export const BulkVariantFields = graphql(`
     name
     sku
     version
-    price: basePrice {
-      amount
-      currencyCode
-    }
-    compareAtPrice: baseCompareAtPrice {
-      amount
-      currencyCode
-    }
+    price: basePrice { ...MoneyFields }
+    compareAtPrice: baseCompareAtPrice { ...MoneyFields }
     stockQuantity
     backorderedQuantity
     stockPolicy
@@ -33,10 +27,7 @@ export const MatchingGroupsQuery = graphql(`
           }
         }
       }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
+      pageInfo { ...PageInfoFields }
     }
   }
 `)
@@ -50,10 +41,7 @@ export const MatchingVariantsQuery = graphql(
             ...BulkVariantFields
           }
         }
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+        pageInfo { ...PageInfoFields }
       }
     }
   `,
@@ -90,17 +78,9 @@ export const UpdateBySkuMutation = graphql(`
     updateProductsBySku(input: $input) {
       results {
         sku
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

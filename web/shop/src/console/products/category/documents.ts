@@ -37,11 +37,7 @@ export const UpdateCategoryMutation = graphql(
         category {
           ...CategoryFormFields
         }
-        userErrors {
-          code
-          field
-          message
-        }
+        userErrors { ...UserErrorFields }
       }
     }
   `,

@@ -20,11 +20,7 @@ export const CreateFileUploadMutation = graphql(`
         url
         partBytes
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
@@ -32,11 +28,7 @@ export const CreateFileUploadMutation = graphql(`
 export const DeleteProductFileMutation = graphql(`
   mutation DeleteProductFile($input: DeleteProductFileInput!) {
     deleteProductFile(input: $input) {
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)

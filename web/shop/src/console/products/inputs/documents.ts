@@ -17,10 +17,7 @@ export const InputsQuery = graphql(`
           max
           choices
           choiceLabels
-          surcharge {
-            amount
-            currencyCode
-          }
+          surcharge { ...MoneyFields }
         }
       }
     }
@@ -42,17 +39,10 @@ export const SetInputsMutation = graphql(`
           max
           choices
           choiceLabels
-          surcharge {
-            amount
-            currencyCode
-          }
+          surcharge { ...MoneyFields }
         }
       }
-      userErrors {
-        code
-        field
-        message
-      }
+      userErrors { ...UserErrorFields }
     }
   }
 `)
