@@ -6,6 +6,7 @@ import NotFoundPage from '@/app/NotFoundPage.vue'
 import { useMenus } from '@/app/shell/useMenus'
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { SIZES, srcsetOf } from '@/ui/imageSizes'
 import PageTurns from '@/ui/PageTurns.vue'
@@ -37,6 +38,7 @@ const one = useQuery({
 const active = computed(() => (props.slug ? one : list))
 const post = computed(() => (props.slug && !one.fetching.value ? one.data.value?.post : undefined))
 const posts = computed(() => (props.slug || list.fetching.value ? undefined : list.data.value?.posts))
+const { nodes: entries, next } = usePagedList(() => posts.value)
 const isMissing = computed(() => !active.value.error.value && (post.value === null || posts.value?.edges.length === 0))
 const links = computed(() => [...main.value, ...footer.value].flatMap((item) => [item, ...item.items]))
 const title = computed(
@@ -82,7 +84,7 @@ watch(
     </template>
     <template v-else-if="posts">
       <ul class="my-10 grid gap-x-8 gap-y-12 sm:grid-cols-2 lg:grid-cols-3">
-        <li v-for="{ node } in posts.edges" :key="node.id" class="space-y-2">
+        <li v-for="node in entries" :key="node.id" class="space-y-2">
           <RouterLink :to="{ name: 'post', params: { blog, slug: node.slug } }" class="block hover:underline">
             <img
               v-if="node.imageUrl"
@@ -103,7 +105,7 @@ watch(
       </ul>
       <PageTurns
         :after="after"
-        :next="posts.pageInfo.hasNextPage ? posts.pageInfo.endCursor : null"
+        :next="next"
         :page-at="(cursor) => ({ query: { after: cursor || undefined } })"
         :label="title"
         :texts="{ first: $t('pages.blog.first'), previous: $t('pages.blog.previous'), next: $t('pages.blog.next') }"

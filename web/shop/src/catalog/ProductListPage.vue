@@ -39,10 +39,7 @@ const { state, change, pageAt, isRedirecting, variables } = useListState(() => p
   fetching: awaitingCategories,
 })
 const details = useCategory(() => state.value.category)
-const { products, pageInfo, facets, total, isTotalExact, error, fetching, retry } = useProducts(
-  variables,
-  isRedirecting,
-)
+const { products, next, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
@@ -159,7 +156,7 @@ usePageTitle(() => title.value)
         <PageTurns
           class="mt-16 border-t border-default pt-6"
           :after="state.after"
-          :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+          :next="next"
           :page-at="pageAt"
           :label="$t('catalog.list.pages')"
           :texts="{

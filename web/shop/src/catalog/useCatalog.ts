@@ -3,15 +3,13 @@ import { refDebounced } from '@vueuse/core'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { CategoriesQuery, CategoryCoversQuery, CategoryQuery, ProductsQuery, SuggestionsQuery } from './documents'
 import type { ProductCardFields } from './documents'
 
 export type ProductSummary = ResultOf<typeof ProductCardFields>
 export type Category = ResultOf<typeof CategoriesQuery>['categories'][number]
 export type Facets = ResultOf<typeof ProductsQuery>['products']['facets']
-
-const nodes = (connection: { edges: { node: ProductSummary }[] } | undefined) =>
-  connection?.edges.map((edge) => edge.node) ?? []
 
 export function useCategories(pause: MaybeRefOrGetter<boolean> = false) {
   const { data, fetching } = useQuery({ query: CategoriesQuery, pause: computed(() => toValue(pause)) })
@@ -51,9 +49,10 @@ export function useProducts(variables: MaybeRefOrGetter<VariablesOf<typeof Produ
     pause: computed(() => toValue(pause)),
     requestPolicy: 'cache-and-network',
   })
+  const { nodes: products, next } = usePagedList(() => data.value?.products)
   return {
-    products: computed(() => nodes(data.value?.products)),
-    pageInfo: computed(() => data.value?.products.pageInfo),
+    products,
+    next,
     facets: computed(() => data.value?.products.facets),
     total: computed(() => data.value?.products.totalCount),
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),

@@ -11,7 +11,7 @@ import { FILTERS, writeListState } from './listState'
 import OrderRow from './OrderRow.vue'
 import { useOrders } from './useOrders'
 
-const { state, orders, pageInfo, error, fetching, retry } = useOrders()
+const { state, orders, next, error, fetching, retry } = useOrders()
 const guest = useGuestOrders()
 const imported = useImportedOrders()
 
@@ -66,7 +66,7 @@ const listOf = (changes: Partial<typeof state.value>) => ({
       <PageTurns
         class="mt-8"
         :after="state.after"
-        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
+        :next="next"
         :page-at="(after) => listOf({ after })"
         :label="$t('orders.pages')"
         :texts="{ first: $t('orders.newest'), previous: $t('orders.newer'), next: $t('orders.older') }"

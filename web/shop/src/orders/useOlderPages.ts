@@ -1,12 +1,8 @@
 import { computed, type Ref, shallowRef } from 'vue'
-
-interface Page<T> {
-  edges: { node: T }[]
-  pageInfo: { hasNextPage: boolean; endCursor: string | null }
-}
+import type { Connection } from '@/graphql/usePagedList'
 
 /** Collects the pages of a list of orders. `page` is the result of a query with the cursor `after`. */
-export function useOlderPages<T extends { id: string }>(page: () => Page<T> | undefined, after: Ref<string | null>) {
+export function useOlderPages<T extends { id: string }>(page: () => Connection<T> | undefined, after: Ref<string | null>) {
   const newer = shallowRef<T[]>([])
   const orders = computed(() => {
     const loaded = page()?.edges.map(({ node }) => node) ?? []

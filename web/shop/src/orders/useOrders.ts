@@ -2,6 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import type { ResultOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { OrdersQuery } from './documents'
 import { readListState } from './listState'
 
@@ -22,10 +23,11 @@ export function useOrders() {
     })),
     requestPolicy: 'cache-and-network',
   })
+  const { nodes: orders, next } = usePagedList(() => data.value?.orders)
   return {
     state,
-    orders: computed(() => data.value?.orders.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.orders.pageInfo),
+    orders,
+    next,
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),

@@ -26,8 +26,8 @@ const LOOKS = {
 const { t } = useI18n()
 const { dateTime } = useFormat()
 const { can } = useSession()
-const { filters, withChanges } = useFilters()
-const { keys, next, error, fetching, refresh } = useApiKeys(() => filters.value.after || null)
+const { paging } = useFilters()
+const { keys, next, error, fetching, refresh } = useApiKeys(() => paging.after)
 
 const isCreating = ref(false)
 const revoking = shallowRef<ApiKey | null>(null)
@@ -90,7 +90,7 @@ const columns = computed(() => [
       </UButton>
     </template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+  <PageTurner :paging="paging" :next="next" />
   <CreateApiKeyDialog v-if="isCreating" @created="refresh" @close="isCreating = false" />
   <RevokeApiKeyDialog v-if="revoking" :api-key="revoking" @close="revoking = null" />
 </template>

@@ -1,6 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
+import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ApiKeyNamesQuery, ApiKeysQuery } from './documents'
 
@@ -10,14 +11,8 @@ const PER_PAGE = 50
 export function useApiKeys(after: () => string | null) {
   const variables = computed(() => ({ first: PER_PAGE, after: after() }))
   const { data, error, fetching, refresh } = usePolledQuery({ query: ApiKeysQuery, variables }, EVERY_MS)
-  const page = computed(() => data.value?.apiKeys)
-  return {
-    keys: computed(() => page.value?.edges.map((edge) => edge.node) ?? []),
-    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
-    error,
-    fetching,
-    refresh,
-  }
+  const { nodes: keys, next } = usePagedList(() => data.value?.apiKeys)
+  return { keys, next, error, fetching, refresh }
 }
 
 /** The name of one of the 100 newest keys, if the user may list keys. All rows of a page share one request. */

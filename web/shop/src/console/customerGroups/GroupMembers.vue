@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageTurner from '../parts/lists/PageTurner.vue'
@@ -13,10 +14,11 @@ import type { CustomerGroup } from './useCustomerGroups'
 const props = defineProps<{ group: CustomerGroup }>()
 const EVERY_MS = 30_000
 
-const { filters, withChanges } = useFilters('group')
-const variables = computed(() => ({ groupId: props.group.id, after: filters.value.after || null }))
+const { paging } = useFilters('group')
+const variables = computed(() => ({ groupId: props.group.id, after: paging.after }))
 const { data, error, isCurrent, refresh } = usePolledQuery({ query: GroupMembersQuery, variables }, EVERY_MS)
 const page = computed(() => (isCurrent.value ? data.value?.customerGroupMembers : undefined))
+const { nodes: members, next } = usePagedList(() => page.value)
 </script>
 
 <template>
@@ -26,22 +28,18 @@ const page = computed(() => (isCurrent.value ? data.value?.customerGroupMembers 
     <LoadingLines v-else-if="!page" :count="3" />
     <template v-else>
       <ul class="text-sm md:columns-2">
-        <li v-for="{ node } in page.edges" :key="node.accountId" class="py-1.5 wrap-anywhere">
+        <li v-for="member in members" :key="member.accountId" class="py-1.5 wrap-anywhere">
           <RouterLink
-            v-if="node.email"
-            :to="{ name: 'console-customer', params: { id: node.accountId } }"
+            v-if="member.email"
+            :to="{ name: 'console-customer', params: { id: member.accountId } }"
             class="text-primary hover:underline"
           >
-            {{ node.email }}
+            {{ member.email }}
           </RouterLink>
           <span v-else class="text-muted">{{ $t('consoleCustomerGroups.closed') }}</span>
         </li>
       </ul>
-      <PageTurner
-        :after="filters.after"
-        :next="page.pageInfo.hasNextPage ? page.pageInfo.endCursor : null"
-        :page-at="(after) => withChanges({ after })"
-      />
+      <PageTurner :paging="paging" :next="next" />
     </template>
   </section>
 </template>

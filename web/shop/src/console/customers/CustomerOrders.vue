@@ -9,10 +9,10 @@ import { useFilters } from '../parts/lists/useFilters'
 import { useCustomerOrders } from './useCustomers'
 
 const props = defineProps<{ id: string; hasImported: boolean }>()
-const { filters, withChanges } = useFilters()
-const { orders, pageInfo, error, fetching, retry } = useCustomerOrders(() => ({
+const { paging } = useFilters()
+const { orders, next, error, fetching, retry } = useCustomerOrders(() => ({
   id: props.id,
-  after: filters.value.after || null,
+  after: paging.after,
 }))
 const imported = useImportedOrders(() => (props.hasImported ? { first: 15, customerId: props.id } : null))
 </script>
@@ -22,11 +22,7 @@ const imported = useImportedOrders(() => (props.hasImported ? { first: 15, custo
     <SectionHead :title="$t('console.orders')" />
     <FaultNotice v-if="error && orders.length === 0" :fault="error" @retry="retry" />
     <OrderTable v-else :orders="orders" :fetching="fetching" :empty-text="$t('consoleCustomers.noOrders')" />
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
-    />
+    <PageTurner :paging="paging" :next="next" />
   </section>
   <ImportedMatches :list="imported" />
 </template>

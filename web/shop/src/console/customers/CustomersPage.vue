@@ -31,7 +31,7 @@ const { can } = useSession()
 const { shop } = useShop()
 const { region } = useFormat()
 const read = useReading()
-const { filters, withChanges, change, retype } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
+const { filters, paging, change, retype } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
 
 const flagOf = (text: string) => (text ? text === 'yes' : null)
 const filter = computed(() => ({
@@ -42,10 +42,10 @@ const filter = computed(() => ({
   hasAccount: flagOf(filters.value.account),
 }))
 const isFiltered = computed(() => Object.values(filter.value).some((value) => value !== null))
-const { customers, pageInfo, error, fetching, retry } = useCustomers(() => ({
+const { customers, next, error, fetching, retry } = useCustomers(() => ({
   ...filter.value,
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
 }))
 
 const optionsOf = (name: keyof typeof CHOICES) =>
@@ -100,11 +100,7 @@ const isCreating = ref(false)
       :fetching="fetching"
       :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')"
     />
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
-    />
+    <PageTurner :paging="paging" :next="next" />
   </template>
   <CustomerDialog
     v-if="isCreating"

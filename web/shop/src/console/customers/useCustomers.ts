@@ -1,6 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { useLacks } from '../parts/access/useLacks'
 import { CustomerAccountQuery, CustomerOrdersQuery, CustomerQuery, CustomersQuery } from './documents'
 import type { CustomerAccountFields, CustomerFields, CustomerPageFields } from './documents'
@@ -16,9 +17,10 @@ export function useCustomers(variables: () => VariablesOf<typeof CustomersQuery>
     pause: computed(isPaused),
     requestPolicy: 'cache-and-network',
   })
+  const { nodes: customers, next } = usePagedList(() => data.value?.customers)
   return {
-    customers: computed(() => data.value?.customers.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.customers.pageInfo),
+    customers,
+    next,
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),
@@ -57,9 +59,10 @@ export function useCustomerOrders(variables: () => VariablesOf<typeof CustomerOr
     variables: computed(variables),
     requestPolicy: 'cache-and-network',
   })
+  const { nodes: orders, next } = usePagedList(() => data.value?.orders)
   return {
-    orders: computed(() => data.value?.orders.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.orders.pageInfo),
+    orders,
+    next,
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),

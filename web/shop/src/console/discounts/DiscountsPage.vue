@@ -20,9 +20,9 @@ const { can } = useSession()
 const { t } = useI18n()
 const { number } = useFormat()
 const { titleOf, offerOf, periodOf, sumsOf } = useDiscountTexts()
-const { filters, withChanges, retype } = useFilters('q')
+const { filters, paging, retype } = useFilters('q')
 const { discounts, next, error, fetching, refresh } = useDiscounts(() => ({
-  after: filters.value.after || null,
+  after: paging.after,
   search: filters.value.q || null,
 }))
 
@@ -86,6 +86,6 @@ const usageOf = ({ usageCount, usageLimit }: Discount) =>
       <template #used="{ row }">{{ usageOf(row) }}</template>
       <template #revenue="{ row }">{{ sumsOf(row.revenue) }}</template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="next" />
   </template>
 </template>

@@ -1,5 +1,6 @@
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DiscountQuery, DiscountsQuery } from './documents'
 
@@ -7,14 +8,8 @@ const EVERY_MS = 10_000
 
 export function useDiscounts(variables: () => VariablesOf<typeof DiscountsQuery>) {
   const { data, error, fetching, refresh } = usePolledQuery({ query: DiscountsQuery, variables: computed(variables) }, EVERY_MS)
-  const page = computed(() => data.value?.discounts)
-  return {
-    discounts: computed(() => page.value?.edges.map((edge) => edge.node) ?? []),
-    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
-    error,
-    fetching,
-    refresh,
-  }
+  const { nodes: discounts, next } = usePagedList(() => data.value?.discounts)
+  return { discounts, next, error, fetching, refresh }
 }
 
 /** `discount` is undefined while it loads, and null if there is none. */

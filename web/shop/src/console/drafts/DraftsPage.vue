@@ -13,8 +13,8 @@ import DraftStatusTag from './DraftStatusTag.vue'
 import { useDrafts } from './useDrafts'
 
 const { t } = useI18n()
-const { filters, withChanges } = useFilters()
-const { drafts, pageInfo, error, fetching, refresh } = useDrafts(() => filters.value.after)
+const { paging } = useFilters()
+const { drafts, next, error, fetching, refresh } = useDrafts(() => paging.after)
 
 const columns = computed(() => [
   { id: 'customer', header: t('consoleCustomers.customer'), class: 'w-full whitespace-normal wrap-anywhere' },
@@ -61,10 +61,6 @@ const columns = computed(() => [
       <template #updated="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
       <template #total="{ row }"><MoneyText :value="row.total" /></template>
     </DataTable>
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
-    />
+    <PageTurner :paging="paging" :next="next" />
   </template>
 </template>

@@ -5,6 +5,7 @@ import type { Ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import type { VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DraftMarketsQuery, DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
 import type { Draft } from './draftForm'
@@ -14,13 +15,10 @@ type Terms = VariablesOf<typeof DraftPreviewQuery>['input']
 const POLL_MS = 10_000
 const PREVIEW_DELAY_MS = 300
 
-export function useDrafts(after: () => string) {
-  const { data, ...query } = usePolledQuery({ query: DraftsQuery, variables: computed(() => ({ after: after() || null })) }, POLL_MS)
-  return {
-    ...query,
-    drafts: computed(() => data.value?.draftOrders.edges.map(({ node }) => node) ?? []),
-    pageInfo: computed(() => data.value?.draftOrders.pageInfo),
-  }
+export function useDrafts(after: () => string | null) {
+  const { data, ...query } = usePolledQuery({ query: DraftsQuery, variables: computed(() => ({ after: after() })) }, POLL_MS)
+  const { nodes: drafts, next } = usePagedList(() => data.value?.draftOrders)
+  return { ...query, drafts, next }
 }
 
 export function useDraft(id: () => string) {

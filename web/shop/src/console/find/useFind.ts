@@ -33,7 +33,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
     const { search, customer } = data.value
     const customers = customer ? [customer] : byName.customers.value
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
-    return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.pageInfo.value?.hasNextPage }
+    return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.next.value !== null }
   })
   return {
     found,

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import PageTurner from '../parts/lists/PageTurner.vue'
@@ -16,17 +17,14 @@ const EVERY_MS = 30_000
 const MAX_SEARCH_LENGTH = 100
 
 const { can } = useSession()
-const { filters, withChanges, retype } = useFilters('q')
+const { filters, paging, retype } = useFilters('q')
 const variables = computed(() => ({
-  after: filters.value.after || null,
+  after: paging.after,
   search: filters.value.q.slice(0, MAX_SEARCH_LENGTH) || null,
 }))
 const { data, error, fetching, refresh } = usePolledQuery({ query: GiftCardsQuery, variables }, EVERY_MS)
 
-const cards = computed(() => data.value?.giftCards.edges.map(({ node }) => node) ?? [])
-const next = computed(() =>
-  data.value?.giftCards.pageInfo.hasNextPage ? data.value.giftCards.pageInfo.endCursor : null,
-)
+const { nodes: cards, next } = usePagedList(() => data.value?.giftCards)
 const isCreating = ref(false)
 
 /** A pasted code is cut to its last four characters, which keeps it out of the URL. */
@@ -53,7 +51,7 @@ const search = (text: string) => retype({ q: text.replace(/^(?:[a-z\d]{4}-){3,}(
       :fetching="fetching"
       :empty-text="$t(`consoleGiftCards.${filters.q ? 'noMatch' : 'empty'}`)"
     />
-    <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="next" />
   </template>
   <CreateGiftCardDialog v-if="isCreating" @tried="refresh" @close="isCreating = false" />
 </template>

@@ -17,10 +17,10 @@ const MOVE = { name: 'console-move' }
 
 const { t } = useI18n()
 const mayOpen = useMayOpen()
-const { filters, retype, withChanges } = useFilters('tab', 'q', 'customer')
+const { filters, paging, retype } = useFilters('tab', 'q', 'customer')
 const { orders, next, isRefused, error, fetching, retry } = useImportedOrders(() => {
-  const { after, q, customer } = filters.value
-  return { first: PER_PAGE, after: after || null, q: q || null, customerId: customer || null }
+  const { q, customer } = filters.value
+  return { first: PER_PAGE, after: paging.after, q: q || null, customerId: customer || null }
 })
 const tabs = computed(() => [
   { value: '', text: t('console.orders'), to: { query: {} } },
@@ -62,6 +62,6 @@ const tabs = computed(() => [
       :fetching="fetching"
       :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined"
     />
-    <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="next" />
   </template>
 </template>

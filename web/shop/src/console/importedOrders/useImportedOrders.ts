@@ -2,6 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
 import type { VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { ImportedOrdersQuery } from './documents'
 
 /** A page of imported orders. It is empty without a filter, and for staff who may not run the search. */
@@ -11,11 +12,11 @@ export function useImportedOrders(filter: () => VariablesOf<typeof ImportedOrder
   const pause = computed(() => !filter() || !can('ORDERS_READ') || isRefused.value)
   const variables = computed(() => filter() ?? { first: 1 })
   const { data, error, fetching, executeQuery } = useQuery({ query: ImportedOrdersQuery, variables, pause, requestPolicy: 'cache-and-network' })
-  const page = computed(() => (pause.value ? undefined : data.value?.importedOrders))
+  const { nodes: orders, next } = usePagedList(() => (pause.value ? undefined : data.value?.importedOrders))
   return {
     filter: variables,
-    orders: computed(() => page.value?.edges.map(({ node }) => node) ?? []),
-    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
+    orders,
+    next,
     isRefused,
     error: computed(() => (pause.value ? undefined : error.value)),
     fetching,

@@ -15,7 +15,7 @@ import type { LineKind, Summary } from './documents'
 const props = defineProps<{ id: string; summary: Summary }>()
 const { t } = useI18n()
 const { money, number } = useFormat()
-const { filters, withChanges } = useFilters('from', 'import', 'lines')
+const { filters, paging, withChanges } = useFilters('from', 'import', 'lines')
 
 const tabs = computed(() => {
   const { refused, imagesFailed, notices, skipped, changed, created } = props.summary
@@ -40,7 +40,7 @@ const kind = computed(
 
 const { data, error, fetching, executeQuery } = useQuery({
   query: ImportLinesQuery,
-  variables: computed(() => ({ id: props.id, kind: kind.value, after: filters.value.after || null })),
+  variables: computed(() => ({ id: props.id, kind: kind.value, after: paging.after })),
   requestPolicy: 'network-only',
 })
 const page = computed(() => data.value?.productImportLines)
@@ -89,6 +89,6 @@ const columns = computed(() => [
         </div>
       </template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="page?.nextCursor" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="page?.nextCursor" />
   </section>
 </template>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useDownload } from '@/app/download'
 import type { ResultOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
@@ -27,20 +28,18 @@ const { can } = useSession()
 const { t } = useI18n()
 const { formatDate } = useFormat()
 const { download, pending, failure } = useDownload()
-const { filters, withChanges, change, retype } = useFilters('q', 'from', 'to')
+const { filters, paging, change, retype } = useFilters('q', 'from', 'to')
 
 // A date field also reports years of five or six digits, which the API rejects.
 const dayOf = (text: string) => (/^\d{4}-\d\d-\d\d$/.test(text) ? text : null)
 const variables = computed(() => {
-  const { q, from, to, after } = filters.value
-  return { search: q || null, from: dayOf(from), to: dayOf(to), after: after || null }
+  const { q, from, to } = filters.value
+  return { search: q || null, from: dayOf(from), to: dayOf(to), after: paging.after }
 })
 const { data, error, fetching, refresh } = usePolledQuery({ query: InvoicesQuery, variables }, EVERY_MS)
-const rows = computed(() => data.value?.invoices.edges.map(({ node }) => node) ?? [])
-const pageInfo = computed(() => data.value?.invoices.pageInfo)
+const { nodes: rows, next } = usePagedList(() => data.value?.invoices)
 const isFiltered = computed(() => Object.values(variables.value).some(Boolean))
 const keyOf = ({ id }: Row) => id
-const pageAt = (after: string) => withChanges({ after })
 
 const columns = computed(() =>
   ['number', 'date', 'order', 'buyer', ...AMOUNTS, 'files'].map((id) => ({
@@ -138,5 +137,5 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
       </div>
     </template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="pageAt" />
+  <PageTurner :paging="paging" :next="next" />
 </template>

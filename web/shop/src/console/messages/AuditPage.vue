@@ -18,8 +18,8 @@ const PER_PAGE = 50
 
 const { t } = useI18n()
 const { nameOf, remarkOf } = useActTexts()
-const { filters, withChanges } = useFilters()
-const { acts, next, error, fetching, retry } = useAuditLog(PER_PAGE, () => filters.value.after || null)
+const { paging } = useFilters()
+const { acts, next, error, fetching, retry } = useAuditLog(PER_PAGE, () => paging.after)
 
 const columns = computed(() => [
   { id: 'when', header: t('consoleMessages.audit.when') },
@@ -62,5 +62,5 @@ const columns = computed(() => [
       <ActorName :actor="row.actor" />
     </template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+  <PageTurner :paging="paging" :next="next" />
 </template>

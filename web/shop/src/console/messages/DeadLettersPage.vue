@@ -26,11 +26,11 @@ const LATEST_ACTS = 5
 
 const { can } = useSession()
 const { t } = useI18n()
-const { filters, withChanges, change, retype } = useFilters('queue', 'about')
+const { filters, paging, change, retype } = useFilters('queue', 'about')
 const { queues, refresh: refreshHealth } = useHealth()
 const { deadLetters, total, nextCursor, unreachable, isCurrent, error, fetching, retry } = useDeadLetters(() => ({
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
   queue: filters.value.queue || null,
   about: filters.value.about || null,
 }))
@@ -171,7 +171,7 @@ function finish() {
     <p v-if="total > deadLetters.length" class="mt-3 text-sm text-muted">
       {{ $t('consoleMessages.dead.shown', { shown: deadLetters.length, total }) }}
     </p>
-    <PageTurner :after="filters.after" :next="nextCursor" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="nextCursor" />
     <section v-if="lately.length > 0" class="mt-10 max-w-prose">
       <SectionHead :title="$t('consoleMessages.audit.lately')">
         <RouterLink :to="{ name: 'console-audit' }" class="text-sm text-primary hover:underline">

@@ -18,11 +18,11 @@ const PER_PAGE = 25
 const STATUSES = ['PENDING', 'FAILED'] as const
 
 const { t } = useI18n()
-const { filters, withChanges, change } = useFilters('status', 'service')
+const { filters, paging, change } = useFilters('status', 'service')
 const status = computed(() => STATUSES.find((candidate) => candidate === filters.value.status) ?? null)
 const { outboxes, events, nextCursor, error, fetching, retry } = useOutbox(() => ({
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
   service: filters.value.service || null,
   status: status.value,
 }))
@@ -81,7 +81,7 @@ const services = computed(() => {
     <p v-else class="border-t border-default py-10 text-muted">
       {{ $t(isNarrowed ? 'consoleMessages.outbox.noneSuch' : 'consoleMessages.outbox.none') }}
     </p>
-    <PageTurner :after="filters.after" :next="error ? null : nextCursor" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="error ? null : nextCursor" />
   </template>
   <OutboxEventDialog v-if="asked" v-bind="asked" @done="retry" @close="asked = null" />
 </template>

@@ -16,13 +16,13 @@ import { useOrders } from './useOrders'
 /** A page of the filtered orders. */
 const props = defineProps<{ filter: OrderFilter }>()
 const { t } = useI18n()
-const { filters, withChanges } = useFilters(...FILTER_NAMES)
+const { filters, paging } = useFilters(...FILTER_NAMES)
 
 const PER_PAGE = 25
 
-const { orders, pageInfo, error, fetching, retry } = useOrders(() => ({
+const { orders, next, error, fetching, retry } = useOrders(() => ({
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
   ...props.filter,
 }))
 const isFiltered = computed(() => FILTER_NAMES.some((name) => name !== 'q' && filters.value[name]))
@@ -48,18 +48,14 @@ defineExpose({ afterShipping })
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <template v-else-if="orders.length > 0 || imported.orders.value.length === 0">
       <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
-      <PageTurner
-        :after="filters.after"
-        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-        :page-at="(after) => withChanges({ after })"
-      />
+      <PageTurner :paging="paging" :next="next" />
     </template>
     <ImportedMatches :list="imported" class="mt-8" />
     <BulkActions
       :key="JSON.stringify(filter)"
       v-model="chosen"
       :filter="filter"
-      :has-pages="Boolean(filters.after || pageInfo?.hasNextPage)"
+      :has-pages="Boolean(paging.after || next)"
       @tagged="retry"
       @shipped="afterShipping"
     />

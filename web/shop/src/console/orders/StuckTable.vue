@@ -12,12 +12,12 @@ import { useStuckSagas } from './useOrders'
 /** Stuck orders, each with its pending compensations. */
 defineProps<{ linksTo: 'console-order' | 'console-order-technical' }>()
 const { t } = useI18n()
-const { filters, withChanges } = useFilters('status')
+const { paging } = useFilters('status')
 
 const PER_PAGE = 25
 const { sagas, nextCursor, error, fetching, retry } = useStuckSagas(() => ({
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
 }))
 
 const columns = computed(() => [
@@ -53,5 +53,5 @@ const columns = computed(() => [
     <template #asked="{ row }">{{ row.asked }}</template>
     <template #since="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="nextCursor" :page-at="(after) => withChanges({ after })" />
+  <PageTurner :paging="paging" :next="nextCursor" />
 </template>

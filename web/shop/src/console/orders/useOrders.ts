@@ -4,6 +4,7 @@ import { computed, shallowRef, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useSession } from '@/account/useSession'
+import { usePagedList } from '@/graphql/usePagedList'
 import { PackingSlipQuery } from '../afterSale/documents'
 import type { PackingSlipFields } from '../afterSale/documents'
 import { awaitsCreditNote } from '../afterSale/progress'
@@ -39,13 +40,8 @@ export function useOrders(variables: MaybeRefOrGetter<VariablesOf<typeof OrdersQ
     LIST_EVERY_MS,
     'payments',
   )
-  return {
-    orders: computed(() => data.value?.orders.edges.map((edge) => edge.node) ?? []),
-    pageInfo: computed(() => data.value?.orders.pageInfo),
-    error,
-    fetching,
-    retry: refresh,
-  }
+  const { nodes: orders, next } = usePagedList(() => data.value?.orders)
+  return { orders, next, error, fetching, retry: refresh }
 }
 
 /** A page of stuck sagas, oldest first. */

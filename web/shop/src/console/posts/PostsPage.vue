@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { PostsQuery } from '@/blog/documents'
 import { blogTitle, statusOf } from '@/blog/posts'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
@@ -16,12 +17,12 @@ import { useFilters } from '../parts/lists/useFilters'
 const { can } = useSession()
 const { t } = useI18n()
 const { date } = useFormat()
-const { filters, withChanges } = useFilters<never>()
+const { paging } = useFilters()
 const { data, error, fetching, refresh } = usePolledQuery(
-  { query: PostsQuery, variables: computed(() => ({ first: 50, after: filters.value.after || null })) },
+  { query: PostsQuery, variables: computed(() => ({ first: 50, after: paging.after })) },
   30_000,
 )
-const rows = computed(() => data.value?.posts.edges.map(({ node }) => node) ?? [])
+const { nodes: rows, next } = usePagedList(() => data.value?.posts)
 const columns = computed(() => [
   { id: 'title', header: t('consolePages.fields.title') },
   { id: 'blog', header: t('consolePosts.blog'), class: 'max-sm:hidden' },
@@ -58,9 +59,5 @@ const columns = computed(() => [
     <template #status="{ row }">{{ $t(`consolePages.${statusOf(row)}`) }}</template>
     <template #date="{ row }">{{ date(row.publishedAt) }}</template>
   </DataTable>
-  <PageTurner
-    :after="filters.after"
-    :next="data?.posts.pageInfo.hasNextPage ? data.posts.pageInfo.endCursor : null"
-    :page-at="(after) => withChanges({ after })"
-  />
+  <PageTurner :paging="paging" :next="next" />
 </template>

@@ -1,6 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
+import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { ListPricesQuery, PriceListsQuery, VariantsToPriceQuery } from './documents'
 import type { PriceList } from './priceListForm'
@@ -24,15 +25,8 @@ export function useListPrices(list: () => PriceList | undefined) {
   })
   const retry = () => void executeQuery()
   watch(() => list()?.updatedAt, retry)
-  const page = computed(() => data.value?.listPrices)
-  return {
-    prices: computed(() => page.value?.edges.map(({ node }) => node) ?? []),
-    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
-    cursors,
-    error,
-    fetching,
-    retry,
-  }
+  const { nodes: prices, next } = usePagedList(() => data.value?.listPrices)
+  return { prices, next, cursors, error, fetching, retry }
 }
 
 export function useVariantSearch(text: Ref<string>) {

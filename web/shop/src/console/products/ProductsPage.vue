@@ -19,12 +19,12 @@ const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 const { can } = useSession()
 const { number } = useFormat()
 const { shop } = useShop()
-const { filters, withChanges, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
+const { filters, paging, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
 const filter = computed(() => filterOf(filters.value, shop.value.lowStockThreshold))
 
-const { products, total, isTotalExact, pageInfo, error, fetching, retry } = useProductTable(() => ({
+const { products, total, isTotalExact, next, error, fetching, retry } = useProductTable(() => ({
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
   filter: filter.value,
   sort: SORTS.find((candidate) => candidate === filters.value.sort) ?? null,
 }))
@@ -111,11 +111,7 @@ function finish() {
         :sorting="filters.sort"
         @sort="change({ sort: $event })"
       />
-      <PageTurner
-        :after="filters.after"
-        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-        :page-at="(after) => withChanges({ after })"
-      />
+      <PageTurner :paging="paging" :next="next" />
     </template>
     <BulkActions :targets="targets" :filter="filter" :total="matching" @done="finish" />
   </template>

@@ -2,6 +2,7 @@ import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { useShop } from '@/shop/useShop'
 import { useReading } from '../parts/data/useReading'
 import { treeOf } from './categoryTree'
@@ -30,11 +31,12 @@ export function useProductTable(variables: MaybeRefOrGetter<VariablesOf<typeof P
     variables: computed(() => toValue(variables)),
     requestPolicy: 'cache-and-network',
   })
+  const { nodes, next } = usePagedList(() => data.value?.products)
   return {
-    products: computed(() => data.value?.products.edges.map((edge) => edge.node).filter(hasGroup) ?? []),
+    products: computed(() => nodes.value.filter(hasGroup)),
     total: computed(() => data.value?.products.totalCount ?? null),
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),
-    pageInfo: computed(() => data.value?.products.pageInfo),
+    next,
     error,
     fetching,
     retry: () => executeQuery({ requestPolicy: 'network-only' }),

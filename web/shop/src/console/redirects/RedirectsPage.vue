@@ -2,6 +2,7 @@
 import { computed, shallowRef, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
@@ -21,14 +22,13 @@ const EVERY_MS = 15_000
 
 const { can } = useSession()
 const { t } = useI18n()
-const { filters, retype, withChanges } = useFilters('q', 'from')
-const variables = computed(() => ({ q: filters.value.q || null, after: filters.value.after || null }))
+const { filters, paging, retype } = useFilters('q', 'from')
+const variables = computed(() => ({ q: filters.value.q || null, after: paging.after }))
 const { data, error, fetching, refresh } = usePolledQuery({ query: RedirectsQuery, variables }, EVERY_MS)
 const missing = usePolledQuery({ query: MissingPathsQuery, variables: {} }, EVERY_MS)
 
-const rows = computed(() => data.value?.redirects.edges.map(({ node }) => node) ?? [])
+const { nodes: rows, next } = usePagedList(() => data.value?.redirects)
 type Row = (typeof rows.value)[number]
-const pageInfo = computed(() => data.value?.redirects.pageInfo)
 const paths = computed(() => missing.data.value?.missingPaths)
 const columns = computed(() => [
   ...['from', 'to'].map((id) => ({
@@ -84,11 +84,7 @@ function finish() {
           />
         </template>
       </DataTable>
-      <PageTurner
-        :after="filters.after"
-        :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-        :page-at="(after) => withChanges({ after })"
-      />
+      <PageTurner :paging="paging" :next="next" />
     </div>
     <section class="min-w-0">
       <SectionHead :title="$t('consoleRedirects.missing.title')" />

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -18,17 +19,15 @@ const EVERY_MS = 60_000
 const { can } = useSession()
 const { t } = useI18n()
 const { dateTime } = useFormat()
-const { filters, withChanges } = useFilters()
-const variables = computed(() => ({ after: filters.value.after || null }))
+const { paging } = useFilters()
+const variables = computed(() => ({ after: paging.after }))
 const { data, error, fetching, refresh } = usePolledQuery({ query: AbandonedCheckoutsQuery, variables }, EVERY_MS)
-const rows = computed(() => data.value?.abandonedCheckouts.edges.map(({ node }) => node) ?? [])
-const pageInfo = computed(() => data.value?.abandonedCheckouts.pageInfo)
+const { nodes: rows, next } = usePagedList(() => data.value?.abandonedCheckouts)
 const summary = computed(() => data.value?.abandonedCheckoutSummary)
 const columns = computed(() =>
   ['email', 'items', 'total', 'created', 'status'].map((id) => ({ id, header: t(`consoleReminders.${id}`) })),
 )
 const keyOf = ({ id }: (typeof rows.value)[number]) => id
-const pageAt = (after: string) => withChanges({ after })
 </script>
 
 <template>
@@ -81,5 +80,5 @@ const pageAt = (after: string) => withChanges({ after })
       <template v-else>{{ $t(`consoleReminders.${row.status}`) }}</template>
     </template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="pageAt" />
+  <PageTurner :paging="paging" :next="next" />
 </template>

@@ -17,11 +17,11 @@ import { useReturns } from './useReturns'
 
 const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
-const { filters, withChanges } = useFilters('status')
+const { filters, paging, withChanges } = useFilters('status')
 const status = computed(() => RETURN_STATUSES.find((known) => known === filters.value.status) ?? null)
-const { returns, pageInfo, error, fetching, retry } = useReturns(() => ({
+const { returns, next, error, fetching, retry } = useReturns(() => ({
   status: status.value,
-  after: filters.value.after || null,
+  after: paging.after,
 }))
 
 const tabs = computed(() =>
@@ -42,7 +42,6 @@ const columns = computed(() =>
 )
 const keyOf = ({ id }: ConsoleReturn) => id
 const summary = ({ items }: ConsoleReturn) => items.map(({ quantity, name }) => `${quantity} × ${name}`).join(', ')
-const pageAt = (after: string) => withChanges({ after })
 </script>
 
 <template>
@@ -76,6 +75,6 @@ const pageAt = (after: string) => withChanges({ after })
       </template>
       <template #created="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="pageAt" />
+    <PageTurner :paging="paging" :next="next" />
   </template>
 </template>

@@ -1,6 +1,7 @@
 import { createSharedComposable } from '@vueuse/core'
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { useLacks } from '../parts/access/useLacks'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { OpenReturnCountQuery, ReturnsQuery } from './documents'
@@ -11,13 +12,8 @@ const COUNT_EVERY_MS = 30_000
 /** A page of returns, newest first. */
 export function useReturns(variables: () => VariablesOf<typeof ReturnsQuery>) {
   const { data, error, fetching, refresh } = usePolledQuery({ query: ReturnsQuery, variables: computed(variables) }, LIST_EVERY_MS)
-  return {
-    returns: computed(() => data.value?.returns.edges.map(({ node }) => node) ?? []),
-    pageInfo: computed(() => data.value?.returns.pageInfo),
-    error,
-    fetching,
-    retry: refresh,
-  }
+  const { nodes: returns, next } = usePagedList(() => data.value?.returns)
+  return { returns, next, error, fetching, retry: refresh }
 }
 
 /** The number of open returns, from one poll that all components share. */

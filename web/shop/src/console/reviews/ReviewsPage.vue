@@ -3,6 +3,7 @@ import { computed, shallowRef } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
+import { usePagedList } from '@/graphql/usePagedList'
 import { ReviewEntry } from '@/reviews/parts'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -21,10 +22,11 @@ const STATUSES = ['PENDING', 'PUBLISHED', 'REJECTED'] as const
 
 const { can } = useSession()
 const { shop } = useShop()
-const { filters, withChanges } = useFilters('status')
+const { filters, paging, withChanges } = useFilters('status')
 const status = computed(() => STATUSES.find((value) => value === filters.value.status) ?? 'PENDING')
-const variables = computed(() => ({ status: status.value, after: filters.value.after || null }))
+const variables = computed(() => ({ status: status.value, after: paging.after }))
 const { data, error, refresh } = usePolledQuery({ query: ReviewsQuery, variables }, EVERY_MS)
+const { nodes: reviews, next } = usePagedList(() => data.value?.reviews)
 const { run: publish, userErrors, fault } = useAction(PublishReviewMutation)
 const dialog = shallowRef<InstanceType<typeof ReviewDialog>['$props']>()
 
@@ -57,9 +59,9 @@ function finish() {
   <ActionErrors :errors="userErrors" :fault="fault" domain="console" class="mt-4" />
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="!data" :count="4" />
-  <p v-else-if="data.reviews.edges.length === 0" class="py-8 text-muted">{{ $t('consoleReviews.none') }}</p>
+  <p v-else-if="reviews.length === 0" class="py-8 text-muted">{{ $t('consoleReviews.none') }}</p>
   <ul v-else class="max-w-3xl divide-y divide-default">
-    <li v-for="{ node: review } in data.reviews.edges" :key="review.id" class="space-y-3 py-5">
+    <li v-for="review in reviews" :key="review.id" class="space-y-3 py-5">
       <h2 v-if="review.group" class="font-semibold wrap-anywhere text-highlighted hover:underline">
         <RouterLink :to="`/products/${review.group.slug}`">{{ review.group.name }}</RouterLink>
       </h2>
@@ -92,10 +94,6 @@ function finish() {
       </div>
     </li>
   </ul>
-  <PageTurner
-    :after="filters.after"
-    :next="data?.reviews.pageInfo.hasNextPage ? data.reviews.pageInfo.endCursor : null"
-    :page-at="(after) => withChanges({ after })"
-  />
+  <PageTurner :paging="paging" :next="next" />
   <ReviewDialog v-if="dialog" v-bind="dialog" @close="finish" />
 </template>

@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
@@ -26,11 +27,10 @@ const { t } = useI18n()
 const toast = useToast()
 const percentText = usePercentText()
 const { countries, countryOf, areaOf, nameOf } = useTaxNames()
-const { filters, withChanges, change } = useFilters('country')
-const variables = computed(() => ({ after: filters.value.after || null, countryCode: filters.value.country || null }))
+const { filters, paging, change } = useFilters('country')
+const variables = computed(() => ({ after: paging.after, countryCode: filters.value.country || null }))
 const { data, error, fetching, refresh } = usePolledQuery({ query: TaxRatesQuery, variables }, EVERY_MS)
-const rows = computed(() => data.value?.taxRates.edges.map((edge) => edge.node) ?? [])
-const pageInfo = computed(() => data.value?.taxRates.pageInfo)
+const { nodes: rows, next } = usePagedList(() => data.value?.taxRates)
 
 const countryChoices = computed(() => [
   { value: '', text: t('consoleTaxes.allRates') },
@@ -140,11 +140,7 @@ function finish(title: string, newWarnings: readonly string[] = []) {
         </div>
       </template>
     </DataTable>
-    <PageTurner
-      :after="filters.after"
-      :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null"
-      :page-at="(after) => withChanges({ after })"
-    />
+    <PageTurner :paging="paging" :next="next" />
   </template>
   <SetTaxRateDialog
     v-if="dialog === 'set'"

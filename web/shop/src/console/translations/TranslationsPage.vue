@@ -7,6 +7,7 @@ import { onBeforeRouteUpdate } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { LOCALES } from '@/app/i18n'
+import { usePagedList } from '@/graphql/usePagedList'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
@@ -34,7 +35,7 @@ const { t, locale } = useI18n()
 const { shop } = useShop()
 const { client } = useClientHandle()
 const toast = useToast()
-const { filters, change, retype, withChanges } = useFilters('language', 'kind', 'status', 'q')
+const { filters, paging, change, retype, withChanges } = useFilters('language', 'kind', 'status', 'q')
 
 const nameOf = (tag: string) => new Intl.DisplayNames(locale.value, { type: 'language' }).of(tag) ?? tag
 const first = computed(() => shop.value.languages[0] ?? 'en')
@@ -61,10 +62,11 @@ const statuses = computed(() =>
 )
 
 // Not polled: rows must not move while they are edited.
-const variables = computed(() => ({ filter: filter.value, after: filters.value.after || null }))
+const variables = computed(() => ({ filter: filter.value, after: paging.after }))
 const { data, error, fetching, executeQuery } = useQuery({ query: TranslationsQuery, variables, ...FRESH })
 const refresh = () => void executeQuery(FRESH)
 const list = computed(() => data.value?.translations)
+const { nodes, next } = usePagedList(() => list.value)
 
 const unsaved = reactive(new Set<string>())
 const mayLeave = useLeaveWarning(() => unsaved.size > 0)
@@ -131,7 +133,7 @@ async function exportAll() {
   </p>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="fetching || !list" :count="6" />
-  <p v-else-if="list.edges.length === 0" class="border-t border-default py-6 text-sm text-muted">
+  <p v-else-if="nodes.length === 0" class="border-t border-default py-6 text-sm text-muted">
     {{
       $t(
         filter.q || filter.status
@@ -142,7 +144,7 @@ async function exportAll() {
   </p>
   <div v-else class="divide-y divide-default border-y border-default">
     <TranslationForm
-      v-for="{ node } in list.edges"
+      v-for="node in nodes"
       :key="`${node.language} ${node.objectId}`"
       :translation="node"
       :from="first"
@@ -150,11 +152,7 @@ async function exportAll() {
       @dirty="$event ? unsaved.add(node.objectId) : unsaved.delete(node.objectId)"
     />
   </div>
-  <PageTurner
-    :after="filters.after"
-    :next="list?.pageInfo.hasNextPage ? list.pageInfo.endCursor : null"
-    :page-at="(after) => withChanges({ after })"
-  />
+  <PageTurner :paging="paging" :next="next" />
   <ImportTranslationsDialog
     v-if="importing"
     :language="filter.language"

@@ -28,13 +28,13 @@ const PER_PAGE = 25
 
 const { t } = useI18n()
 const toast = useToast()
-const { filters, withChanges } = useFilters('status')
+const { filters, paging, withChanges } = useFilters('status')
 const status = computed(() => DELIVERY_STATUSES.find((known) => known === filters.value.status) ?? null)
 const { deliveries, next, error, fetching, refresh } = useDeliveries(() => ({
   webhookId: props.webhook.id,
   status: status.value,
   first: PER_PAGE,
-  after: filters.value.after || null,
+  after: paging.after,
 }))
 const test = useAction(TestWebhookMutation)
 const isReplayingFailed = ref(false)
@@ -121,7 +121,7 @@ function replayed() {
       <template #attempts="{ row }">{{ row.attempts.length }}</template>
       <template #created="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
     </DataTable>
-    <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+    <PageTurner :paging="paging" :next="next" />
     <DeliveryDialog
       v-if="opened"
       :opened="opened"

@@ -1,6 +1,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
+import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { DeliveriesQuery, DeliveryQuery, EventTypesQuery, WebhookQuery, WebhooksQuery } from './documents'
 import type { Delivery } from './webhooks'
@@ -39,12 +40,6 @@ export function useDelivery(known: () => Delivery) {
 
 export function useDeliveries(variables: () => VariablesOf<typeof DeliveriesQuery>) {
   const { data, error, fetching, refresh } = usePolledQuery({ query: DeliveriesQuery, variables: computed(variables) }, LOG_EVERY_MS)
-  const page = computed(() => data.value?.webhookDeliveries)
-  return {
-    deliveries: computed(() => page.value?.edges.map((edge) => edge.node) ?? []),
-    next: computed(() => (page.value?.pageInfo.hasNextPage ? page.value.pageInfo.endCursor : null)),
-    error,
-    fetching,
-    refresh,
-  }
+  const { nodes: deliveries, next } = usePagedList(() => data.value?.webhookDeliveries)
+  return { deliveries, next, error, fetching, refresh }
 }

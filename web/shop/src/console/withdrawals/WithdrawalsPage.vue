@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
+import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
@@ -24,14 +25,12 @@ const EVERY_MS = 10_000
 const { can } = useSession()
 const { t } = useI18n()
 const { dateTime } = useFormat()
-const { filters, withChanges } = useFilters('status')
+const { filters, paging, withChanges } = useFilters('status')
 const status = computed(() => (filters.value.status === 'DONE' ? 'DONE' : 'OPEN'))
-const variables = computed(() => ({ status: status.value, after: filters.value.after || null }) as const)
+const variables = computed(() => ({ status: status.value, after: paging.after }) as const)
 const { data, error, fetching, refresh } = usePolledQuery({ query: WithdrawalsQuery, variables }, EVERY_MS)
-const rows = computed(() => data.value?.withdrawals.edges.map(({ node }) => node) ?? [])
-const pageInfo = computed(() => data.value?.withdrawals.pageInfo)
+const { nodes: rows, next } = usePagedList(() => data.value?.withdrawals)
 const keyOf = ({ id }: Row) => id
-const pageAt = (after: string) => withChanges({ after })
 
 const tabs = computed(() =>
   ['OPEN', 'DONE'].map((value) => ({
@@ -106,7 +105,7 @@ async function complete() {
       <template v-else>{{ $t('consoleWithdrawals.OPEN') }}</template>
     </template>
   </DataTable>
-  <PageTurner :after="filters.after" :next="pageInfo?.hasNextPage ? pageInfo.endCursor : null" :page-at="pageAt" />
+  <PageTurner :paging="paging" :next="next" />
   <ActionDialog
     v-if="completing"
     open

@@ -1,10 +1,6 @@
 import { CombinedError } from '@urql/core'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-
-export interface Connection<Node> {
-  edges: readonly { node: Node }[]
-  pageInfo: { hasNextPage: boolean; endCursor: string | null }
-}
+import type { Connection } from '@/graphql/usePagedList'
 
 /** The nodes of a connection, page by page. */
 export async function* pagesOf<Node>(pageAt: (after: string | null) => Promise<Connection<Node>>) {

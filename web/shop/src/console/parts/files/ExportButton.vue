@@ -1,10 +1,10 @@
 <script setup lang="ts" generic="Node">
+import type { Connection } from '@/graphql/usePagedList'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import { writeCsv } from './csv'
 import { save } from './download'
 import { pagesOf, useLongRead } from '../data/useLongRead'
-import type { Connection } from '../data/useLongRead'
 
 /** Saves all pages of a connection as CSV. Use the list's filter as its `key`, so that changing it cancels the export. */
 const props = defineProps<{

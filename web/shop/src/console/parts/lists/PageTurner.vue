@@ -1,22 +1,18 @@
 <script setup lang="ts">
-import type { RouteLocationAsRelativeGeneric } from 'vue-router'
 import PageTurns from '@/ui/PageTurns.vue'
+import type { Paging } from './useFilters'
 
 /** Pagination links with the console's texts. */
-defineProps<{
-  after: string
-  next: string | null | undefined
-  pageAt: (after: string) => RouteLocationAsRelativeGeneric
-}>()
+defineProps<{ paging: Paging; next: string | null | undefined }>()
 </script>
 
 <template>
   <PageTurns
     class="mt-4"
     size="sm"
-    :after="after"
+    :after="paging.after ?? ''"
     :next="next"
-    :page-at="pageAt"
+    :page-at="paging.pageAt"
     :label="$t('console.pagesOfList')"
     :texts="{ first: $t('console.firstPage'), previous: $t('console.previousPage'), next: $t('console.nextPage') }"
   />

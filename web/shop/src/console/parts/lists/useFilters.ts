@@ -2,6 +2,13 @@ import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { LocationQueryRaw } from 'vue-router'
 
+/** A list's position in the URL, for its query and its `<PageTurner>`. */
+export interface Paging {
+  /** The cursor that the current page follows, or null on the first page. */
+  readonly after: string | null
+  pageAt: (after: string) => { query: LocationQueryRaw }
+}
+
 /** A list's filters. They are kept only in the URL, so they survive links, reloads and Back. */
 export function useFilters<Name extends string = never>(...names: Name[]) {
   type Filters = Record<Name | 'after', string>
@@ -24,8 +31,16 @@ export function useFilters<Name extends string = never>(...names: Name[]) {
     return { query: Object.fromEntries(Object.entries(next).filter(([, value]) => value !== '')) }
   }
 
+  const paging: Paging = {
+    get after() {
+      return filters.value.after || null
+    },
+    pageAt: (after) => withChanges({ after } as Partial<Filters>),
+  }
+
   return {
     filters,
+    paging,
     withChanges,
     change: (changes: Partial<Filters>) => router.push(withChanges(changes)),
     /** For typing, which should not fill the browser's history. */

@@ -20,7 +20,7 @@ import { useGrid } from './useGrid'
 const { t } = useI18n()
 const toast = useToast()
 const { shop } = useShop()
-const { filters, withChanges } = useFilters('q', 'status', 'category', 'stock', 'ids')
+const { filters, paging } = useFilters('q', 'status', 'category', 'stock', 'ids')
 const { rows, edited, next, error, fetching, load, save, pending, userErrors, fault } = useGrid(() => ({
   groupIds: filters.value.ids.split(',').filter(Boolean),
   filter: filterOf(filters.value, shop.value.lowStockThreshold),
@@ -104,5 +104,5 @@ useEventListener('beforeunload', (event) => edited.value.length > 0 && event.pre
       </div>
     </div>
   </template>
-  <PageTurner :after="filters.after" :next="next" :page-at="(after) => withChanges({ after })" />
+  <PageTurner :paging="paging" :next="next" />
 </template>

@@ -1,5 +1,6 @@
 import { onScopeDispose, ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
+import type { Connection } from '@/graphql/usePagedList'
 import { useReading } from '../../parts/data/useReading'
 import type { filterOf } from '../productFilter'
 import { GroupVariantsQuery, MatchingGroupsQuery, MatchingVariantsQuery } from './documents'
@@ -17,7 +18,7 @@ export interface Target {
 export type Selection = { targets: Target[] } | { filter: Filter }
 
 interface Page<Node> {
-  products: { edges: { node: Node }[]; pageInfo: { hasNextPage: boolean; endCursor: string | null } }
+  products: Connection<Node>
 }
 
 /** Reads the products and variants of a selection. Reading fails once the component is gone. */

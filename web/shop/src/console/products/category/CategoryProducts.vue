@@ -23,7 +23,7 @@ const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
 const isReadOnly = useLacks('CATALOGUE_WRITE')
 
-const { members, total, pageInfo, error, fetching, retry, more } = useMembers(props.category.id, () => {
+const { members, total, next, error, fetching, retry, more } = useMembers(props.category.id, () => {
   if (order.value.sort !== 'MANUAL') return order.value.sort
   return props.category.sort === 'MANUAL' ? null : 'NEWEST'
 })
@@ -67,7 +67,7 @@ const shown = computed({
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="fetching && shown.length === 0" :count="5" />
     <UButton
-      v-else-if="pageInfo?.hasNextPage && shown.length < MAX_ORDERED"
+      v-else-if="next && shown.length < MAX_ORDERED"
       color="neutral"
       variant="outline"
       size="sm"

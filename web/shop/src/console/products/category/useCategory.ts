@@ -58,6 +58,6 @@ export function useMembers(categoryId: string, sort: () => Exclude<Category['sor
   return {
     ...page,
     members: computed(() => rows.value.map(({ group, imageUrl }) => ({ ...group, imageUrl }))),
-    more: () => void (earlier.value = { rows: rows.value, after: page.pageInfo.value?.endCursor }),
+    more: () => void (earlier.value = { rows: rows.value, after: page.next.value }),
   }
 }
