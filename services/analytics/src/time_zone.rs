@@ -1,6 +1,6 @@
 //! Time zone changes: rebuilds the reports when the shop's time zone differs from the one they are counted in.
 //!
-//! Each generation has its own zone, so the old figures stay exact until the new ones replace them. See ADR 44.
+//! Each generation has its own zone, so the old figures stay exact until the new ones replace them. See ADR 19.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
