@@ -1,11 +1,11 @@
-//! Tests that generate pages of `docs/reference`, and check the committed ones.
+//! Tests that generate pages of `docs/reference` and each `schema.sql`, and check the committed ones.
 
 mod commands;
 mod errors;
 mod graphql;
 mod markdown;
+mod schemas;
 mod source;
-mod tables;
 
 /// Compares a committed page with the generated text. `./prost generate` sets `UPDATE_SCHEMA`, which writes it first.
 fn check(page: &str, generated: &str) {
@@ -33,6 +33,8 @@ fn the_committed_graphql_reference_is_that_of_the_schema() {
 }
 
 #[tokio::test]
-async fn the_committed_database_reference_is_that_of_the_migrations() {
-    check("docs/reference/database.md", &tables::page().await);
+async fn the_committed_schema_files_are_those_of_the_migrations() {
+    for (path, text) in schemas::files().await {
+        check(&path, &text);
+    }
 }

@@ -4,7 +4,8 @@
 generate_usage() {
     cat <<'TEXT'
 Rewrites every generated file from the code: the GraphQL schema, the OpenAPI and AsyncAPI documents, the pages in
-docs/reference, the saga diagram, and the web app's types and queries. A test fails while one of them is out of date.
+docs/reference, each schema.sql, the saga diagram, and the web app's types and queries. A test fails while one of them
+is out of date.
 
 Usage: ./prost generate
 TEXT

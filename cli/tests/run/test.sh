@@ -234,7 +234,7 @@ extended_tier() {
     step "Rust tests that compare response times" rust_tests -E "$timed"
 }
 
-unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_database_reference; }
+unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_schema_files; }
 
 usage_error() {
     printf 'error: %s\n' "$1" >&2
