@@ -167,6 +167,10 @@ fn most_rows_read(node: &Value) -> f64 {
 #[tokio::test]
 async fn a_page_reads_only_its_own_rows() {
     let shop = Shop::open().await;
+    // Autovacuum could analyse the tables in the middle of the set-up, while all refunds have the same time.
+    for table in ["sales", "order_refunds", "invoices"] {
+        shop.owner.batch_execute(&format!("ALTER TABLE orders.{table} SET (autovacuum_enabled = off)")).await.unwrap();
+    }
     let it = shop.order_in(OrderStatus::Confirmed).await;
     refund_units(&shop, &it, 5000).await;
     credit(&shop, &it, 5000, Utc::now().date_naive()).await;
