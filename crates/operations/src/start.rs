@@ -1,4 +1,4 @@
-//! What passes between a process and each service's `start` function.
+//! The argument and the result of each service's `start` function.
 
 use database::Database;
 use messaging::{Consumer, Transport};
@@ -7,7 +7,7 @@ use service::{Api, Shutdown, TokenKeys};
 
 use crate::problems::Source;
 
-/// What a process gives every service that it starts.
+/// The pool, transport, keys and task runners that a process passes to a service's `start`.
 pub struct Host {
     /// The service's connection pool. Its schema has been checked.
     pub database: Database,
