@@ -1,7 +1,5 @@
 //! The part of the GraphQL schema that only staff and API keys use.
 
-extern crate gateway_graphql as async_graphql;
-
 pub mod accounts;
 pub mod after_sale;
 pub mod books;

@@ -1,8 +1,8 @@
 //! The GraphQL mutation that encrypts the stored secrets of an upgraded shop.
 
-use async_graphql::{Context, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
+use graphql::{Context, InputObject, Object, Result};
 use service::Error;
 use users_client::UsersClient;
 use users_client::totp::TotpApi;

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use async_graphql::{Context, Output, SimpleObject};
+use graphql::{Context, Output, SimpleObject};
 use service::pagination::{DEFAULT_LIMIT, MAX_LIMIT};
 use service::{Error, Page, PageQuery};
 

@@ -7,8 +7,8 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, ErrorExtensionValues, ServerError, SimpleObject};
 use axum::http::StatusCode;
+use graphql::{Context, ErrorExtensionValues, ServerError, SimpleObject};
 use service::{Error, FieldError, Found};
 
 use crate::meter::Meter;
@@ -83,7 +83,7 @@ fn camel_case(name: &str) -> String {
 }
 
 /// Converts an error to a top-level GraphQL error. Server errors are logged here, once, and their cause is not exposed.
-pub fn fault(error: Error) -> async_graphql::Error {
+pub fn fault(error: Error) -> graphql::Error {
     if error.status.is_server_error() {
         tracing::error!(error = ?error, "a resolver failed");
     }
@@ -112,7 +112,7 @@ pub fn fault(error: Error) -> async_graphql::Error {
     if let Some(after) = error.retry_after {
         extensions.set("retryAfter", after.as_secs().max(1));
     }
-    async_graphql::Error { extensions: Some(extensions), ..async_graphql::Error::new(message) }
+    graphql::Error { extensions: Some(extensions), ..graphql::Error::new(message) }
 }
 
 /// Returns the object, or `None` if it does not exist or is not the caller's. Any other error also gives `None`, and is
@@ -136,7 +136,7 @@ pub fn or_null<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
 
 /// Splits a mutation's result into the object and user errors. `request_in_flight` is a top-level error: the first
 /// request is still running and has not been rejected, so the client must keep its idempotency key.
-pub fn settle<T>(result: Result<T, Error>) -> async_graphql::Result<(Option<T>, Vec<UserError>)> {
+pub fn settle<T>(result: Result<T, Error>) -> graphql::Result<(Option<T>, Vec<UserError>)> {
     match result {
         Ok(object) => Ok((Some(object), Vec::new())),
         Err(error) if error.is_domain() && error.code != "request_in_flight" => Ok((None, UserError::of(&error))),
@@ -155,7 +155,7 @@ pub fn at_field(mut error: Error, field: &str) -> Error {
 macro_rules! payload {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
-        #[derive(async_graphql::SimpleObject)]
+        #[derive(graphql::SimpleObject)]
         pub struct $name {
             /// Why the mutation failed; empty on success.
             pub user_errors: Vec<$crate::errors::UserError>,
@@ -163,14 +163,14 @@ macro_rules! payload {
 
         impl $name {
             /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
-            pub fn new(result: Result<(), service::Error>) -> async_graphql::Result<Self> {
+            pub fn new(result: Result<(), service::Error>) -> graphql::Result<Self> {
                 Ok(Self { user_errors: $crate::errors::settle(result)?.1 })
             }
         }
     };
     ($(#[$doc:meta])* $name:ident { $(#[$field_doc:meta])* $field:ident: $type:ty }) => {
         $(#[$doc])*
-        #[derive(async_graphql::SimpleObject)]
+        #[derive(graphql::SimpleObject)]
         pub struct $name {
             $(#[$field_doc])*
             pub $field: Option<$type>,
@@ -180,7 +180,7 @@ macro_rules! payload {
 
         impl $name {
             /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
-            pub fn new(result: Result<$type, service::Error>) -> async_graphql::Result<Self> {
+            pub fn new(result: Result<$type, service::Error>) -> graphql::Result<Self> {
                 let ($field, user_errors) = $crate::errors::settle(result)?;
                 Ok(Self { $field, user_errors })
             }

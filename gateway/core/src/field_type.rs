@@ -1,6 +1,6 @@
 //! The type of custom fields and of shoppers' inputs.
 
-use async_graphql::Enum;
+use graphql::Enum;
 
 /// The type of a custom field or of a shopper's input. Every value is sent as a string.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]

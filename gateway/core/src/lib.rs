@@ -1,6 +1,6 @@
 //! Shared parts of the gateway: clients, errors, scalars, pagination, sessions, the meter and live orders.
 
-extern crate gateway_graphql as async_graphql;
+extern crate graphql as async_graphql;
 
 pub mod clients;
 pub mod connections;

@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::Poll;
 use std::time::Duration;
 
-use async_graphql::{PathSegment, Pos, ServerError};
+use graphql::{PathSegment, Pos, ServerError};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::errors::coded;

@@ -2,9 +2,9 @@
 
 use std::str::FromStr;
 
-use async_graphql::{ID, InputObject, InputValueError, InputValueResult, Object, Scalar, ScalarType, Value};
 use chrono::{NaiveDate, SecondsFormat, Utc};
 use events::Currency;
+use graphql::{ID, InputObject, InputValueError, InputValueResult, Object, Scalar, ScalarType, Value};
 use service::Error;
 
 /// The scalar `Decimal`.
@@ -65,7 +65,7 @@ impl ScalarType for Date {
     }
 }
 
-async_graphql::scalars!(Decimal, DateTime, Date);
+graphql::scalars!(Decimal, DateTime, Date);
 
 /// An exact amount of money.
 #[derive(Debug, Clone, Copy)]

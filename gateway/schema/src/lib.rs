@@ -1,12 +1,7 @@
 //! The GraphQL schema, merged from the queries and mutations of each domain.
 
-extern crate gateway_graphql as async_graphql;
-
 use std::sync::LazyLock;
 
-use async_graphql::parser::types::OperationType;
-use async_graphql::registry::{MetaField, Registry};
-use async_graphql::{Adapter, MergedObject, OutputType, SchemaBuilder, SubscriptionType};
 use gateway_admin::accounts::api_keys::{ApiKeyMutations, ApiKeyQueries};
 use gateway_admin::accounts::mutations::RoleMutations;
 use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
@@ -107,6 +102,9 @@ use gateway_shop::storefront::forms::FormMutations;
 use gateway_shop::storefront::menus::MenuQueries;
 use gateway_shop::storefront::reminders::ReminderMutations;
 use gateway_shop::storefront::sections::SectionQueries;
+use graphql::parser::types::OperationType;
+use graphql::registry::{MetaField, Registry};
+use graphql::{Adapter, MergedObject, OutputType, SchemaBuilder, SubscriptionType};
 
 /// The root of all queries. A name in parentheses, such as "(ORDERS_READ)", is the permission that a field needs. An
 /// ADMIN has them all.
@@ -247,7 +245,7 @@ pub struct Mutation(
 );
 
 /// The gateway's schema.
-pub type Schema = async_graphql::Schema<Adapter<Query>, Adapter<Mutation>, Subscriptions>;
+pub type Schema = graphql::Schema<Adapter<Query>, Adapter<Mutation>, Subscriptions>;
 
 /// The schema's types, without those of introspection. A [`Schema`] keeps its own registry private.
 pub static TYPES: LazyLock<Registry> = LazyLock::new(|| {

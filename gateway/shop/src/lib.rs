@@ -1,6 +1,7 @@
 //! The shoppers' part of the GraphQL schema, and the types that it shares with the admin part.
 
-extern crate gateway_graphql as async_graphql;
+// The macro `Subscription` is async-graphql's own, and uses this name.
+extern crate graphql as async_graphql;
 
 pub mod accounts;
 pub mod after_sale;

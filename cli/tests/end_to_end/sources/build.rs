@@ -12,7 +12,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "cfg(test)",
             "gateway/shop",
             "gateway/admin",
-            "gateway/graphql",
+            "crates/graphql",
             "gateway/schema",
             "crates/service-macros",
             "crates/erased",

@@ -21,7 +21,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
     allow(
-        "addresses erased json events asyncapi cache servers product-images service-macros gateway-macros tables",
+        "addresses erased json events asyncapi cache servers product-images service-macros graphql-macros tables",
         "",
     );
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
@@ -36,7 +36,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("database", "events traces");
     allow("messaging service", "events traces database");
     allow("messaging service", "service-macros");
-    allow("gateway-graphql", "gateway-macros");
+    allow("graphql", "graphql-macros");
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
     allow("openapi", "service service-macros");
@@ -68,8 +68,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
     allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
-    allow("gateway-core gateway-shop gateway-admin", "gateway-graphql");
-    allow("gateway-schema", "gateway-graphql gateway-shop gateway-admin");
+    allow("gateway-core gateway-shop gateway-admin", "graphql");
+    allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 
     allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");

@@ -1,12 +1,12 @@
 //! GraphQL types, queries and mutations for API keys.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, or_null, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::accounts::permissions::Permission;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use users_client::api_keys::{ApiKeysApi, CreateApiKey};
 use users_client::{UsersClient, api_keys};
 

@@ -1,10 +1,10 @@
 //! The mutation of an account's role.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::accounts::user::{Role, User};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use users_client::{SetRole, UsersApi, UsersClient};
 
 /// Input for `setUserRole`.

@@ -1,6 +1,5 @@
 //! GraphQL fields of staff roles, members and invitations.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
@@ -8,6 +7,7 @@ use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::accounts::permissions::Permission;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use users_client::staff::{
     AcceptInvitation, CreateStaffRole, InvitationToken, InviteStaff, SetStaffRole, StaffApi, UpdateStaffRole,
 };

@@ -1,10 +1,10 @@
 //! Mutations of two-factor authentication.
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
+use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use users_client::totp::{BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi};
 use users_client::{Secret, UsersClient};
 

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::payment_method;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
@@ -13,6 +12,7 @@ use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantiti
 use gateway_shop::integrations::metadata::{self, MetadataInput};
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::edits::{self, AddedItem, EditOrder, OrderEditsApi};
 use payments_client::accounts::account_of;

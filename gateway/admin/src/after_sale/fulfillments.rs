@@ -1,6 +1,5 @@
 //! Mutations of fulfilments.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
@@ -8,6 +7,7 @@ use gateway_shop::after_sale::fulfillments::Fulfillment;
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::orders::order::{Order, Tracking};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::fulfillments::{
     CreateFulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult, UpdateFulfillment,

@@ -1,6 +1,5 @@
 //! Previews and mutations of refunds by line item.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{Money, MoneyInput, id_of};
@@ -8,6 +7,7 @@ use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantiti
 use gateway_shop::after_sale::refunds::{OrderRefund, OrderRefundItem};
 use gateway_shop::orders::order::{Order, or_zero};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::refunds::{
     CancelOrderItems, ItemAmount, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi,
 };

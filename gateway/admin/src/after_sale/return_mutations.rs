@@ -1,11 +1,11 @@
 //! The steps of a return that staff take.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::after_sale::returns::Return;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::returns::{
     ApproveReturn, DeclineReturn, ReceiveReturn, RefundReturn, ReturnMessage, ReturnStep, ReturnsApi,

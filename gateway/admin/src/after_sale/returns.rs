@@ -1,10 +1,10 @@
 //! Queries about returns.
 
-use async_graphql::{Context, Object, Result};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_shop::after_sale::returns::{Return, ReturnStatus};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::returns::{ReturnFilter, ReturnsApi};
 

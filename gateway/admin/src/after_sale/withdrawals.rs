@@ -1,10 +1,10 @@
 //! The list of withdrawals, and their completion.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::withdrawals::{WithdrawalFilter, WithdrawalsApi};
 use orders_client::{OrdersClient, withdrawals};
 

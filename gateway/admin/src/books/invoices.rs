@@ -1,11 +1,11 @@
 //! The list of invoices, and the mutation that issues one.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::{Date, id_of};
 use gateway_shop::books::invoices::Invoice;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::invoices::{InvoiceFilter, InvoicesApi};
 

@@ -1,9 +1,9 @@
 //! The GraphQL query of the margin report.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, Money};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::margins::{self, MarginsApi};
 use orders_client::tax_report::TaxPeriod;

@@ -5,12 +5,12 @@ mod top_groups;
 use std::collections::BTreeMap;
 
 use analytics_client::{AnalyticsApi, AnalyticsClient, Report, ReportName, ReportQuery, Rows};
-use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use chrono::{Days, Utc};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use service::Error;
 use top_groups::TopProductGroup;
 
@@ -142,7 +142,7 @@ async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: O
 }
 
 /// Builds the error for a response that holds a different report than the one requested.
-fn unexpected(rows: &Rows) -> async_graphql::Error {
+fn unexpected(rows: &Rows) -> graphql::Error {
     fault(Error::internal(format!("analytics returned the wrong report: {rows:?}")))
 }
 

@@ -1,10 +1,10 @@
 //! The books: the GraphQL query of the sales summary, and the downloads.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::orders::order::or_zero;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use orders_client::books::{BooksApi, SalesPeriod};
 use orders_client::{OrdersClient, books};
 

@@ -1,10 +1,10 @@
 //! GraphQL types and query of the tax report.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, Decimal, Money};
 use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
 use orders_client::{OrdersClient, tax_report};
 

@@ -1,9 +1,9 @@
 //! Details of a variant, as input.
 
-use async_graphql::{ID, InputObject, MaybeUndefined};
 use events::CategoryId;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::details::{NetContent, ProductOption, StockPolicy, service_options};
+use graphql::{ID, InputObject, MaybeUndefined};
 use products_client::UpdateProduct;
 use service::Error;
 

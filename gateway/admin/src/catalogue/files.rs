@@ -1,6 +1,5 @@
 //! The files that the buyers of a variant can download.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::metadata::{CartMetadataApi, RefreshProducts};
 use events::ProductId;
 use gateway_core::clients::Clients;
@@ -8,6 +7,7 @@ use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::files::{self, CreateFileUpload, FilesApi, PART_BYTES};
 use products_client::{MAX_LISTS, ProductsClient};
 use service::{Caller, Error};

@@ -1,10 +1,10 @@
 //! Mutations of product imports.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::MoneyError;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::ProductsClient;
 use products_client::imports::{CreateImport, HeadingMapping, ImportOptions, ImportsApi};
 use service::Error;

@@ -1,7 +1,7 @@
 //! GraphQL types of product imports and the export.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, ID, SimpleObject};
 use products_client::imports::{CHUNK_BYTES, Import, ImportFailure, ImportLine, ImportSummary};
 use service::Page;
 

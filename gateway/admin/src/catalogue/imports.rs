@@ -3,9 +3,9 @@
 mod move_report;
 mod proof;
 
-use async_graphql::{Context, ID, Object, Result};
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, Object, Result};
 use products_client::ProductsClient;
 use products_client::imports::{ExportQuery, ImportsApi};
 use service::PageQuery;

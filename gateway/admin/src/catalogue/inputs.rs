@@ -1,6 +1,5 @@
 //! Input types of the catalogue mutations.
 
-use async_graphql::{ID, InputObject, MaybeUndefined};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use events::ProductGroupId;
@@ -8,6 +7,7 @@ use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::category_rules::CategorySort;
 use gateway_shop::integrations::metadata;
 use gateway_shop::integrations::metadata::MetadataInput;
+use graphql::{ID, InputObject, MaybeUndefined};
 use products_client::{
     CategoryRules, CreateCategory, CreateProduct, NewPicture, Precondition, StockAdjustment, UpdateCategory,
     UpdateProduct,

@@ -1,9 +1,9 @@
 //! Searches that found no product.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::missed_searches::MissedSearchesApi;
 

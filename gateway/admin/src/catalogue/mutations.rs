@@ -1,11 +1,11 @@
 //! Mutations for products, stock, categories and images.
 
-use async_graphql::{Context, Object, Result};
 use events::ProductId;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::types::{Category, Product};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result};
 use products_client::{Precondition, ProductsApi, ProductsClient, UpdateProduct};
 use service::Error;
 

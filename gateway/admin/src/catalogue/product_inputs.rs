@@ -1,6 +1,5 @@
 //! The mutation that sets the inputs of a product.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use cart_client::metadata::{CartMetadataApi, RefreshProducts};
 use events::{FieldLimits, ProductGroupId, ProductInput};
 use gateway_core::field_type::FieldType;
@@ -8,6 +7,7 @@ use gateway_core::payload;
 use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::catalogue::groups::ProductGroup;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::{GroupsApi, ProductsClient, UpdateGroup};
 use service::Error;
 

@@ -1,11 +1,11 @@
 //! Redirects from paths that the shop does not have.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::redirects::{self, CreateRedirect, RedirectFilter, RedirectId, RedirectsApi};
 

@@ -1,10 +1,10 @@
 //! Moderation of product reviews.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::reviews::Review;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::ProductsClient;
 use products_client::reviews::{ModerateReview, ReviewStatus, ReviewsApi};
 use service::Error;

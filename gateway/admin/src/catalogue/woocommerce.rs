@@ -1,8 +1,8 @@
 //! Fetching an import's records from another shop.
 
-use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::woocommerce::{self as client, FetchShop, FetchWooCommerce, WooCommerceApi};
 

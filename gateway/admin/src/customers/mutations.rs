@@ -1,10 +1,10 @@
 //! Mutations of customer records.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::checkout::address::Address;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::customers::{CustomerFields, CustomersApi};
 

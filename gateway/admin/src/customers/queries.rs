@@ -1,6 +1,5 @@
 //! The type and the queries of customer records.
 
-use async_graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use cart_client::CartApi;
 use events::{CustomerId, Metadata, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
@@ -10,6 +9,7 @@ use gateway_shop::accounts::export::{purchases, reviews_by};
 use gateway_shop::checkout::address::Address;
 use gateway_shop::integrations::metadata::{MetadataItem, items};
 use gateway_shop::scope::Scope;
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use orders_client::customers::{self, CustomerFilter, CustomersApi};
 use orders_client::notes::OrderNotesApi;
 use orders_client::summaries::OrderSummariesApi;

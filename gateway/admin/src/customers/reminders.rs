@@ -1,10 +1,10 @@
 //! Abandoned checkouts, and the orders that their reminders recovered.
 
-use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Money};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::reminders::RemindersApi;
 

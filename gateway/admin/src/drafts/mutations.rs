@@ -1,11 +1,11 @@
 //! Mutations of draft orders.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::Language;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrdersApi};
 use service::Error;

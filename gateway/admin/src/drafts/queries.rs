@@ -1,6 +1,5 @@
 //! The types and the queries of draft orders.
 
-use async_graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::staff_orders::{EnteredItem, PriceDraft, PricedOrder, StaffOrdersApi};
 use events::OrderLine;
@@ -16,6 +15,7 @@ use gateway_shop::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLi
 use gateway_shop::pricing::shipping::ShippingMethod;
 use gateway_shop::pricing::vat_ids::VatIdCheck;
 use gateway_shop::scope::Scope;
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use orders_client::drafts::{self, DraftOrdersApi};
 use service::Error;
 

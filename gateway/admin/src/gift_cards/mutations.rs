@@ -1,11 +1,11 @@
 //! Mutations that create, change and send gift cards.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::gift_cards::types::GiftCard;
 use gateway_shop::scope::{Scope, parse_language};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::gift_cards::{OrderGiftCardsApi, SendGiftCard};
 use payments_client::PaymentsClient;

@@ -1,11 +1,11 @@
 //! The list of gift cards, and their report.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{Date, Money};
 use gateway_shop::gift_cards::types::GiftCard;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use payments_client::gift_cards::{self, GiftCardFilter, GiftCardPeriod, GiftCardsApi};
 
 /// The movements of all gift cards of one currency in a period. No amount is negative.

@@ -1,11 +1,11 @@
 //! GraphQL mutations of apps.
 
 use apps::api::{AppsApi, AppsClient, CreateApp, UpdateApp};
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::integrations::apps::{App, AppCapability};
 

@@ -1,11 +1,11 @@
 //! GraphQL types and queries of apps.
 
 use apps::api::{AppActivity, AppDetails, AppsApi};
-use async_graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use events::AppId;
 use gateway_core::errors::fault;
 use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
+use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use tokio::sync::OnceCell;
 
 /// A group of requests that an app handles.

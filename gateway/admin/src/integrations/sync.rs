@@ -1,12 +1,12 @@
 //! GraphQL fields that keep another system in step: lookup and bulk updates by SKU, and the change feeds.
 
-use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use gateway_core::connections::cost;
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::MoneyInput;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::changes::OrderChangesApi;
 use products_client::ProductsClient;

@@ -1,10 +1,10 @@
 //! GraphQL mutations of webhooks.
 
-use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use webhooks_client::{CreateWebhook, UpdateWebhook, WebhookWithSecret, WebhooksApi, WebhooksClient};
 
 use crate::integrations::webhook_types::{Webhook, WebhookDelivery, int};

@@ -1,8 +1,8 @@
 //! GraphQL types of webhooks.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::DateTime;
 use gateway_shop::accounts::permissions::Permission;
+use graphql::{Enum, ID, SimpleObject};
 use webhooks_client as api;
 
 /// Converts a count to a GraphQL Int, saturating.

@@ -1,9 +1,9 @@
 //! GraphQL queries for webhooks and their delivery log.
 
-use async_graphql::{Context, ID, Object, Result};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, Object, Result};
 use webhooks_client::{DeliveryFilter, WebhooksApi, WebhooksClient};
 
 use crate::integrations::webhook_types::{Webhook, WebhookDelivery, WebhookDeliveryStatus, WebhookEventType};

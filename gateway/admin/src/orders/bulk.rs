@@ -1,6 +1,5 @@
 //! Work on many orders: reading a selection, tags, and tracking files.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use events::OrderId;
@@ -9,6 +8,7 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::orders::order::{Order, Tracking};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::batch::OrderBatchApi;
 use orders_client::summaries::{OrderSummariesApi, TagOrders};

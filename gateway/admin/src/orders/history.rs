@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::{ApiKeyId, OrderId, UserId};
 use gateway_core::errors::found;
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, Money, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::{Act, ActFilter, OperationsApi};
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};

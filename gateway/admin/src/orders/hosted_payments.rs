@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::OrderId;
 use gateway_core::errors::fault;
 use gateway_core::payload;
@@ -11,6 +10,7 @@ use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::refunds::{RefundsApi, WaiveBalance};
 use orders_client::test_orders::TestOrdersApi;
 use orders_client::{OrdersApi, OrdersClient};

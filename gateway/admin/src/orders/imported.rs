@@ -1,11 +1,11 @@
 //! Staff queries of the orders from the shop's previous software.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{Date, Money, id_of};
 use gateway_shop::orders::imported::ImportedOrder;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use orders_client::imported::{self, ImportedApi, ImportedOrderFilter, ImportedPeriod};
 use service::Found;
 

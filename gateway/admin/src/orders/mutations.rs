@@ -1,11 +1,11 @@
 //! Mutations that ship, deliver or refund a whole order.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::orders::order::{Order, Tracking};
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::{OrdersApi, OrdersClient, ShipOrder};
 use payments_client::{CreateRefund, PaymentsApi, PaymentsClient, TakeBackRefund};
 

@@ -1,11 +1,11 @@
 //! Mutations of staff notes on orders.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::orders::notes::OrderNote;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::notes::{AddOrderNote, OrderNotesApi};
 

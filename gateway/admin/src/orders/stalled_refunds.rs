@@ -1,10 +1,10 @@
 //! GraphQL mutation for refunds whose outcome stays unknown.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, InputObject, Object, Result};
 use payments_client::{PaymentsApi, PaymentsClient, ResolveRefund, StalledRefundsApi};
 
 /// What to do with a stalled refund.

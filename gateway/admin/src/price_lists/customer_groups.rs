@@ -1,6 +1,5 @@
 //! Customer groups and their members.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::UserId;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
@@ -8,6 +7,7 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::integrations::metadata_mutations::customer_record;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::customer_groups::{self, CustomerGroupFields, CustomerGroupsApi, SetMembership};
 use service::Error;

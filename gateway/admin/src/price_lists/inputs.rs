@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::str::FromStr;
 
-use async_graphql::{ID, InputObject, MaybeUndefined};
 use gateway_core::scalars::{DateTime, Decimal, id_of};
+use graphql::{ID, InputObject, MaybeUndefined};
 use products_client::price_lists::{PriceChange, PriceListFields};
 use service::Error;
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use chrono::Utc;
@@ -10,6 +9,7 @@ use gateway_core::errors::{UserError, or_null, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::price_lists::{PriceListTerms, PriceListsApi};
 use products_client::prices::PricesApi;

@@ -1,11 +1,11 @@
 //! Queries about price lists.
 
-use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use chrono::Utc;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::price_lists::{self, Number, PriceExportQuery, PriceListsApi};
 

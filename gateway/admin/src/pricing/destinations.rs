@@ -1,6 +1,5 @@
 //! Mutations of shipping zones (`Destination` in the API).
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::zones::{CountryTax, SetZone, ZonesApi};
 use cart_client::{CartClient, Rate, Region};
 use gateway_core::errors::{UserError, settle};
@@ -8,6 +7,7 @@ use gateway_core::scalars::{Decimal, MoneyInput, id_of};
 use gateway_shop::pricing::destinations::{Destination, ShippingTax, region};
 use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use service::Error;
 
 use super::zone_warnings::{ZoneWarning, kept_apart, warnings};

@@ -2,11 +2,11 @@
 
 use std::str::FromStr;
 
-use async_graphql::{ID, InputObject, MaybeUndefined, SimpleObject};
 use cart_client::discounts::{self, DiscountTerms, UpdateDiscount};
 use events::Percent;
 use gateway_core::scalars::{Date, Decimal, MoneyInput, id_of};
 use gateway_shop::pricing::prices::DiscountTarget;
+use graphql::{ID, InputObject, MaybeUndefined, SimpleObject};
 use service::Error;
 
 use crate::catalogue::details::converted;

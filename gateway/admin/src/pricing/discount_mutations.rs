@@ -1,6 +1,5 @@
 //! Mutations of discounts.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::discounts::{DiscountTerms, DiscountsApi, GenerateCodes, UpdateDiscount};
 use gateway_core::errors::{UserError, or_null, settle};
@@ -8,6 +7,7 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::pricing::rates;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::pricing::discount_inputs::{CreateDiscountInput, UpdateDiscountInput};
 use crate::pricing::discounts::Discount;

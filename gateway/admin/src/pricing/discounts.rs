@@ -1,6 +1,5 @@
 //! GraphQL types and queries for discounts.
 
-use async_graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use cart_client::discounts::{CodePageQuery, DiscountFilter, DiscountsApi, MAX_CODES_PER_PAGE};
 use cart_client::{CartClient, discounts};
 use events::DiscountId;
@@ -9,6 +8,7 @@ use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{Date, DateTime, Decimal, Money};
 use gateway_shop::pricing::prices::DiscountTarget;
 use gateway_shop::scope::Scope;
+use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use service::{Error, pagination};
 
 use super::discount_inputs::BuyXGetY;

@@ -1,6 +1,5 @@
 //! Mutations of shipping methods.
 
-use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::shipping::{ClassPrice, CreateShippingMethod, ShippingApi, Surcharges, UpdateShippingMethod};
 use cart_client::taxes::Place;
@@ -10,6 +9,7 @@ use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::pricing::destinations::region;
 use gateway_shop::pricing::shipping::ShippingMethod;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 
 /// Input for `createShippingMethod`. All limits are inclusive.
 #[derive(Debug, InputObject)]

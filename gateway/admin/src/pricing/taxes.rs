@@ -1,6 +1,5 @@
 //! Types, queries and mutations of tax rates.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRateFilter, TaxesApi};
 use cart_client::{CartClient, Region, taxes};
 use gateway_core::connections::{Connection, PageArguments, cost};
@@ -8,6 +7,7 @@ use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::{Decimal, id_of};
 use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use service::Error;
 
 /// A tax rate. For each priority the most specific matching rate applies, and the priorities add up.

@@ -1,10 +1,10 @@
 //! Warnings for a saved shipping zone.
 
-use async_graphql::{Context, SimpleObject};
 use cart_client::{Destination, Percent, Region};
 use chrono::Utc;
 use events::Market;
 use gateway_shop::scope::Scope;
+use graphql::{Context, SimpleObject};
 use products_client::prices::{PriceLookup, PricesApi};
 use products_client::{ProductFilter, ProductsApi};
 use service::{Caller, Error, PageQuery};

@@ -1,9 +1,9 @@
 //! GraphQL fields that connect the bucket for backups. No field returns its access key.
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
+use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use users_client::backups::{self, BackupBucket, BackupConnectionApi, ConnectBackups, CreateRecoveryKey};
 use users_client::connections::Confirmation;
 use users_client::{Secret, UsersClient};

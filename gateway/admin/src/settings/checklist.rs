@@ -1,11 +1,11 @@
 //! The setup checklist, computed from the shop settings and one read at each service.
 
-use async_graphql::{Enum, SimpleObject};
 use cart_client::pages::{PageKind, PagesApi};
 use cart_client::zones::ZonesApi;
 use cart_client::{Destination, Percent};
 use events::OrderStatus;
 use gateway_shop::scope::Scope;
+use graphql::{Enum, SimpleObject};
 use orders_client::{OrderFilter, OrdersApi};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
 use products_client::demo_data::DemoDataApi;

@@ -1,10 +1,10 @@
 //! GraphQL fields that connect Stripe, PayPal and the mail server. No field returns a saved value.
 
-use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::connections::{
     ConnectPayPal, ConnectStripe, DisconnectProvider, ProviderConnectionsApi, ProviderKind,

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use events::{OrderPlaced, OrderStatus};
 use futures_util::FutureExt;
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::demo::{SendPoison, offered};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use messaging::Transport;
 use orders_client::test_orders::SAMPLE_TAG;
 use orders_client::{CancelOrder, OrderFilter, OrdersApi};

@@ -1,6 +1,5 @@
 //! The definitions of custom fields.
 
-use async_graphql::{Context, InputObject, Object, Result};
 use events::FieldLimits;
 use gateway_core::errors::fault;
 use gateway_core::field_type::FieldType;
@@ -8,6 +7,7 @@ use gateway_core::payload;
 use gateway_core::scalars::Decimal;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::fields::{FieldDefinition, FieldOwner};
+use graphql::{Context, InputObject, Object, Result};
 use service::{Caller, Error, Permission};
 use shop_settings::{FieldKey, SettingsApi, SettingsClient, ShopChanges};
 

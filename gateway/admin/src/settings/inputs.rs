@@ -2,12 +2,12 @@
 
 use std::str::FromStr;
 
-use async_graphql::{ID, InputObject, MaybeUndefined};
 use gateway_core::scalars::MoneyInput;
 use gateway_shop::settings::emails::EmailText;
 use gateway_shop::settings::reviews::ReviewInvitees;
 use gateway_shop::settings::types::InvoiceTiming;
 use gateway_shop::storefront::theme::{CornerStyle, FontPair};
+use graphql::{ID, InputObject, MaybeUndefined};
 use service::Error;
 use shop_settings::{
     BankTransferChanges, CashOnDeliveryChanges, FilterChanges, HomeChanges, InvoiceChanges, PasswordPageChanges,

@@ -1,6 +1,5 @@
 //! Previews and mutations of content pages.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::pages::{PagesApi, PreviewPage, SavePage};
 use gateway_core::errors::{UserError, fault, settle};
@@ -8,6 +7,7 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::pages::{Page, PageKind};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 /// The preview of a content page.
 #[derive(Default)]

@@ -1,12 +1,12 @@
 //! Mutations of blog posts.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use cart_client::CartClient;
 use cart_client::posts::{PostsApi, SavePost};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::posts::Post;
+use graphql::{Context, ID, InputObject, Object, Result};
 
 use crate::settings::shop::check_upload;
 

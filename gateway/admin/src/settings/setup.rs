@@ -1,6 +1,5 @@
 //! GraphQL fields of the shop setup: the first admin, the checklist, connection tests and the removal of the demo.
 
-use async_graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use cart_client::demo_samples::DemoSamplesApi;
 use gateway_core::errors::{fault, settle};
 use gateway_core::payload;
@@ -8,6 +7,7 @@ use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
 use gateway_shop::settings::emails::EmailText;
+use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;

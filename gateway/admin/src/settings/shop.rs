@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, or_null, settle};
 use gateway_shop::pricing::rates;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::types::ShopType;
+use graphql::{Context, Object, Result, SimpleObject};
 use products_client::{PictureQuery, ProductsApi, UPLOADS, is_upload_name};
 use service::{Error, Found};
 use shop_settings::{SettingsApi, SettingsClient};

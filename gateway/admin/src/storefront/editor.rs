@@ -1,6 +1,5 @@
 //! Drafts, previews and mutations of menus and sections.
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
 use cart_client::CartClient;
 use cart_client::storefront::{self, LayoutQuery, MenuItem, PreviewSections, SaveMenu, SaveSections, StorefrontApi};
 use gateway_core::errors::fault;
@@ -10,6 +9,7 @@ use gateway_shop::storefront::default_sections;
 use gateway_shop::storefront::links::bind;
 use gateway_shop::storefront::menus::{Menu, parse_handle};
 use gateway_shop::storefront::sections::Section;
+use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use service::{Caller, Error, Permission, validate};
 
 use super::inputs::{self, MenuItemInput, SectionInput};

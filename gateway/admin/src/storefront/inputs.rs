@@ -1,8 +1,8 @@
 //! GraphQL inputs of menus and sections.
 
-use async_graphql::{ID, InputObject};
 use cart_client::storefront::{Link, MenuItem, Question, Section};
 use gateway_shop::storefront::sections::SectionKind;
+use graphql::{ID, InputObject};
 use service::Error;
 
 use crate::settings::inputs::ids;

@@ -2,11 +2,11 @@
 
 use analytics_client::visits::{self, VisitsApi};
 use analytics_client::{AnalyticsClient, ReportQuery};
-use async_graphql::{Context, Object, Result, SimpleObject};
 use cart_client::pages::PagesApi;
 use gateway_core::errors::fault;
 use gateway_core::scalars::{Date, DateTime};
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use products_client::redirects::{RedirectsApi, ResolveRedirects, split_locale};
 
 /// Number of sources or paths in a report.

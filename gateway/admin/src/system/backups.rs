@@ -1,9 +1,9 @@
 //! The state of scheduled backups.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use users_client::UsersClient;
 use users_client::backups::BackupsApi;
 

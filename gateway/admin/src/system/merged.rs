@@ -1,11 +1,11 @@
 //! Pagination across services. A cursor means the same to every service, so each returns its first rows after the
 //! cursor and the gateway merges them.
 
-use async_graphql::ID;
 use events::topology::QUEUES;
 use futures_util::future::join_all;
 use gateway_core::clients::Operated;
 use gateway_shop::scope::Scope;
+use graphql::ID;
 use operations::{Act, ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter};
 use serde::Serialize;
 use service::{Error, PageQuery, pagination};

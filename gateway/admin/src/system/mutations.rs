@@ -1,9 +1,9 @@
 //! Admin mutations: replay or discard dead letters, retry or discard outbox events, and retry sagas.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::{DiscardDeadLetters, DiscardEvent, OperationsApi, OperationsClient, Selection};
 use orders_client::{OrdersApi, OrdersClient};
 use service::Error;

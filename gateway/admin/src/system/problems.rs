@@ -1,7 +1,7 @@
 //! The GraphQL type of the shop's problems.
 
-use async_graphql::SimpleObject;
 use events::Language;
+use graphql::SimpleObject;
 use operations::problems::{self, Wording};
 
 /// Something that needs the merchant's attention.

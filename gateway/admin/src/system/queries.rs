@@ -5,11 +5,11 @@
 
 use std::future::Future;
 
-use async_graphql::{Context, ID, Object, Result};
 use futures_util::future::join_all;
 use gateway_core::connections::cost;
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::{Scope, parse_language};
+use graphql::{Context, ID, Object, Result};
 use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter};
 use orders_client::{OrdersApi, OrdersClient, SagaFilter};
 use service::{Error, PageQuery};

@@ -2,13 +2,13 @@
 
 use std::cmp::Reverse;
 
-use async_graphql::{Context, SimpleObject};
 use events::UserId;
 use futures_util::future::try_join_all;
 use gateway_core::errors::add_field_error;
 use gateway_shop::accounts::user::User;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
+use graphql::{Context, SimpleObject};
 use operations::{ActFilter, DeadLetterFilter, EventFilter, OperationsApi, OutboxFilter};
 use orders_client::{OrderFilter, OrdersApi};
 use service::{Error, Found, Page, PageQuery, Permission};

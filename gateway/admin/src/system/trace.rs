@@ -1,12 +1,12 @@
 //! GraphQL types that trace an order across services: its saga, the saga's events, and their deliveries.
 
-use async_graphql::{ComplexObject, Context, ID, Result, SimpleObject};
 use events::UserId;
 use gateway_core::errors::{fault, or_null};
 use gateway_core::scalars::DateTime;
 use gateway_shop::accounts::permissions::is_own_or;
 use gateway_shop::orders::order::TimelineEntry;
 use gateway_shop::scope::Scope;
+use graphql::{ComplexObject, Context, ID, Result, SimpleObject};
 use operations::{ActFilter, OperationsApi, TracedEvent};
 use service::{Error, Permission};
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! GraphQL types for dead letters, outboxes, queues and audit entries.
 
-use async_graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
 use gateway_core::scalars::DateTime;
+use graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
 
 use crate::accounts::api_keys::ApiKey;
 

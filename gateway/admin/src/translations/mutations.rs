@@ -1,9 +1,9 @@
 //! Saves and imports translations.
 
-use async_graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
 use cart_client::translations::ContentTranslationsApi;
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
+use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
 use products_client::translations::TranslationsApi;
 use service::{Caller, Error, FieldError, Permission};
 use translation::{SaveTranslations, SavedTranslations, TextChange};

@@ -1,10 +1,10 @@
 //! Lists and exports translations.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use cart_client::translations::ContentTranslationsApi;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_shop::scope::Scope;
+use graphql::{Context, Object, Result, SimpleObject};
 use products_client::translations::TranslationsApi;
 use service::{Error, Page, PageQuery};
 use translation::TranslatableKind;

@@ -1,6 +1,6 @@
 //! GraphQL types of translations.
 
-use async_graphql::{Enum, ID, InputObject, SimpleObject};
+use graphql::{Enum, ID, InputObject, SimpleObject};
 
 /// The kind of an object with translatable texts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]

@@ -1,9 +1,9 @@
 //! The caller's address book.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use users_client::address_book::{self, AddressBook, AddressBookApi, SaveAddress};
 
 use crate::checkout::address::Address;

@@ -1,11 +1,11 @@
 //! Mutations for registration, login, profiles and passwords.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::CartApi;
 use events::CartId;
 use gateway_core::errors::{UserError, add_field_error, at_field, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::problems::CheckoutStep;
 use products_client::reviews::{EraseReviews, ReviewsApi};
 use service::{Caller, Error};
@@ -149,7 +149,7 @@ pub struct DeleteAccountInput {
 macro_rules! session_payload {
     ($(#[$doc:meta])* $name:ident, $nothing:literal) => {
         $(#[$doc])*
-        #[derive(async_graphql::SimpleObject)]
+        #[derive(graphql::SimpleObject)]
         pub struct $name {
             #[doc = concat!("The account; null ", $nothing, ".")]
             pub user: Option<$crate::accounts::user::User>,

@@ -1,7 +1,7 @@
 //! The `Permission` enum, shared by staff roles, API keys and webhooks.
 
-use async_graphql::Enum;
 use events::UserId;
+use graphql::Enum;
 use service::Caller;
 
 /// A permission of a staff role or an API key. A write permission includes the matching read permission, and an ADMIN

@@ -1,9 +1,9 @@
 //! Mutations that renew or end a browser session.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use axum::http::StatusCode;
 use gateway_core::errors::fault;
 use gateway_core::payload;
+use graphql::{Context, ID, InputObject, Object, Result};
 use users_client::{Logout, Refresh, UsersApi};
 
 use crate::accounts::mutations::logged_in;

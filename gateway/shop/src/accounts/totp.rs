@@ -1,6 +1,6 @@
 //! The status of an account's two-factor authentication.
 
-use async_graphql::SimpleObject;
+use graphql::SimpleObject;
 
 /// The state of an account's two-factor authentication.
 #[derive(Debug, Default, SimpleObject)]

@@ -1,11 +1,11 @@
 //! GraphQL types and queries for user accounts.
 
-use async_graphql::{Context, Enum, ID, Object, Result};
 use events::UserId;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::meter::MAX_COMPLEXITY;
 use gateway_core::scalars::DateTime;
+use graphql::{Context, Enum, ID, Object, Result};
 use service::Caller;
 use users_client::totp::TotpApi;
 use users_client::{UserFilter, UsersApi, UsersClient};

@@ -1,10 +1,10 @@
 //! Email verification, and the guest orders that it gives access to.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::customers::CustomersApi;
 use users_client::verification::{RequestVerification, VerificationApi, VerifyEmail};
 use users_client::{Secret, UsersClient};

@@ -1,7 +1,7 @@
 //! An order's edits.
 
-use async_graphql::{ID, SimpleObject};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{ID, SimpleObject};
 use orders_client::edits;
 
 /// A change that staff made to a confirmed order's line items.

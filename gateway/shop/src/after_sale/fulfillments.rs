@@ -1,7 +1,7 @@
 //! An order's fulfilments.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, ID, SimpleObject};
 use orders_client::fulfillments;
 
 use crate::orders::order::Tracking;

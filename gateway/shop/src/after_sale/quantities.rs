@@ -1,7 +1,7 @@
 //! GraphQL inputs that fulfilments, refunds and returns share.
 
-use async_graphql::{ID, InputObject};
 use gateway_core::scalars::id_of;
+use graphql::{ID, InputObject};
 use orders_client::ItemQuantity;
 use service::Error;
 

@@ -1,8 +1,8 @@
 //! An order's refunds by line item.
 
-use async_graphql::{Enum, ID, Result, SimpleObject};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, ID, Result, SimpleObject};
 use orders_client::refunds;
 use service::Error;
 

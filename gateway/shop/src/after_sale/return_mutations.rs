@@ -1,8 +1,8 @@
 //! The request of a return.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::returns::{RequestReturn, ReturnsApi};
 
 use crate::after_sale::quantities::{OrderItemQuantityInput, item_quantities};

@@ -1,7 +1,7 @@
 //! An order's returns.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::DateTime;
+use graphql::{Enum, ID, SimpleObject};
 use orders_client::returns;
 
 /// The status of a return.

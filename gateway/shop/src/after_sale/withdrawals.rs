@@ -1,8 +1,8 @@
 //! The withdrawal form.
 
-use async_graphql::{Context, InputObject, Object, Result, SimpleObject};
 use gateway_core::payload;
 use gateway_core::scalars::DateTime;
+use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
 
 use crate::scope::Scope;

@@ -1,7 +1,7 @@
 //! An order's invoices and credit notes.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::{Date, Money};
+use graphql::{Enum, ID, SimpleObject};
 use orders_client::invoices;
 use orders_client::invoices::InvoiceFormat;
 

@@ -1,6 +1,6 @@
 //! The rules that fill a category, and the order of its products.
 
-use async_graphql::{Enum, SimpleObject};
+use graphql::{Enum, SimpleObject};
 
 /// The default order of a category's products.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use async_graphql::{Enum, InputObject, SimpleObject};
 use gateway_core::scalars::{DateTime, Decimal, Money};
+use graphql::{Enum, InputObject, SimpleObject};
 use service::Error;
 
 /// The quantities of a variant that a shopper can order, counted over all its lines in a cart.

@@ -1,8 +1,8 @@
 //! The values of a product's custom fields.
 
-use async_graphql::{ComplexObject, SimpleObject};
 use catalogue_values::html;
 use gateway_core::field_type::FieldType;
+use graphql::{ComplexObject, SimpleObject};
 use shop_settings::{FieldDefinition, FieldOwner};
 
 use crate::scope::Scope;

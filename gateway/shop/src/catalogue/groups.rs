@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use futures_util::future::try_join_all;
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::Money;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::GroupsApi;
 use service::Error;
 

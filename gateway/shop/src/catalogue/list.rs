@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result};
 use events::{CategoryId, Currency, Language, Market, MetadataItem};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
 use gateway_core::field_type::FieldType;
 use gateway_core::scalars::{Decimal, Money};
+use graphql::{Context, Enum, ID, InputObject, Object, Result};
 use products_client::{AttributeFacets, CategoryCount};
 use service::{Caller, Error};
 use shop_settings::FieldOwner;
@@ -318,7 +318,7 @@ impl ProductFacets {
 }
 
 /// A category with its number of matching products.
-#[derive(async_graphql::SimpleObject)]
+#[derive(graphql::SimpleObject)]
 pub struct CategoryFacet {
     /// The category.
     category: Category,
@@ -327,7 +327,7 @@ pub struct CategoryFacet {
 }
 
 /// A value of a facet.
-#[derive(async_graphql::SimpleObject)]
+#[derive(graphql::SimpleObject)]
 pub struct ValueCount {
     /// The value.
     value: String,
@@ -349,7 +349,7 @@ fn value_counts(values: &[products_client::ValueCount], labels: &BTreeMap<String
 }
 
 /// The values of one custom field among the products of a list.
-#[derive(async_graphql::SimpleObject)]
+#[derive(graphql::SimpleObject)]
 pub struct FieldFacet {
     /// The field's key.
     key: String,
@@ -363,7 +363,7 @@ pub struct FieldFacet {
 }
 
 /// The values of one option among the products of a list.
-#[derive(async_graphql::SimpleObject)]
+#[derive(graphql::SimpleObject)]
 pub struct OptionFacet {
     /// The option's name.
     name: String,

@@ -1,9 +1,9 @@
 //! The advertised terms of variants. They depend on tax rates and settings, so the cached `Product` cannot have them.
 
-use async_graphql::{Context, ID, SimpleObject};
 use events::ProductGroupId;
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use gateway_core::scalars::{Date, Money};
+use graphql::{Context, ID, SimpleObject};
 use service::Error;
 
 use crate::catalogue::types::Product;

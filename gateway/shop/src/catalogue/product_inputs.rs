@@ -1,9 +1,9 @@
 //! The inputs of a product, and their values on the lines of carts and orders.
 
-use async_graphql::SimpleObject;
 use events::{ChoiceLabel, Language, LineInput, Metadata};
 use gateway_core::field_type::FieldType;
 use gateway_core::scalars::{Decimal, Money};
+use graphql::SimpleObject;
 
 /// An input that shoppers fill in, such as an engraving. Send its value in the metadata of `addToCart`.
 #[derive(SimpleObject)]

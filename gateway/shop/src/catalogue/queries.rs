@@ -1,9 +1,9 @@
 //! Queries for products, search suggestions, currencies and categories.
 
-use async_graphql::{Context, ID, Object, Result};
 use events::{CategoryId, Currency, ProductId};
 use gateway_core::connections::{PageArguments, cost};
 use gateway_core::errors::{fault, found};
+use graphql::{Context, ID, Object, Result};
 use products_client::{ProductsApi, SuggestionQuery};
 
 use crate::catalogue::list::{ListSource, ProductConnection, ProductFilter, ProductSort};

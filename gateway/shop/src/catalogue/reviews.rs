@@ -1,10 +1,10 @@
 //! Product reviews, as shoppers read and write them.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi};
 use products_client::reviews::{self, ReviewFilter, ReviewsApi};
 

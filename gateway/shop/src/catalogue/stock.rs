@@ -1,7 +1,7 @@
 //! GraphQL type for the entries of a product's stock history.
 
-use async_graphql::{ID, SimpleObject};
 use gateway_core::scalars::DateTime;
+use graphql::{ID, SimpleObject};
 use products_client::StockEntry;
 
 /// A manual stock adjustment. Reservations and sales are not included.

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, ID, Object, Result};
 use futures_util::future::try_join_all;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, or_null};
 use gateway_core::scalars::{DateTime, Decimal, Money};
+use graphql::{Context, ID, Object, Result};
 use service::Permission;
 
 use crate::catalogue::category_rules::{CategoryRules, CategorySort};

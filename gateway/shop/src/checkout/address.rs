@@ -1,7 +1,7 @@
 //! GraphQL types for postal addresses, and queries for each country's address rules.
 
 use addresses::Field;
-use async_graphql::{ComplexObject, Enum, InputObject, Object, SimpleObject};
+use graphql::{ComplexObject, Enum, InputObject, Object, SimpleObject};
 
 /// A postal address.
 #[derive(Debug, Clone, SimpleObject, InputObject)]

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::markets::{MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::CartPrice;
@@ -11,6 +10,7 @@ use events::{CartId, CartItemId, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::{Money, id_of};
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use operations::problems::CheckoutStep;
 use service::{Error, Found};
 

@@ -1,7 +1,7 @@
 //! GraphQL types for the countries and currencies in which the shop sells.
 
-use async_graphql::SimpleObject;
 use cart_client::markets::{CountryMarket, MarketChoice};
+use graphql::SimpleObject;
 use service::Error;
 
 /// A country with the currencies in which its shoppers can buy.

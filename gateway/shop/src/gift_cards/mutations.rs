@@ -1,9 +1,9 @@
 //! A gift card's balance and code. Both are mutations, which keeps codes out of URLs and caches.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use events::{Currency, ExchangeRates};
 use gateway_core::payload;
 use gateway_core::scalars::{Money, id_of};
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard};
 use payments_client::gift_cards::{CheckGiftCard, GiftCardCode, GiftCardsApi};
 use payments_client::hosted::{HostedPaymentsApi, MinimumCharges};

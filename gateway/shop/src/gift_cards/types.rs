@@ -1,7 +1,7 @@
 //! GraphQL types for gift cards.
 
-use async_graphql::{Enum, ID, SimpleObject};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, ID, SimpleObject};
 use payments_client::gift_cards;
 
 /// A gift card, without its code.

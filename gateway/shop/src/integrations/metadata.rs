@@ -1,7 +1,7 @@
 //! GraphQL types for metadata.
 
-use async_graphql::{InputObject, SimpleObject};
 use events::{Metadata, MetadataChange, UpdateMetadata};
+use graphql::{InputObject, SimpleObject};
 
 /// One metadata entry.
 #[derive(Debug, Clone, SimpleObject)]

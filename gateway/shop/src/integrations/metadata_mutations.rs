@@ -1,11 +1,11 @@
 //! GraphQL mutations for the metadata of carts, orders and customers.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::metadata::{CartMetadataApi, UpdateCartMetadata};
 use events::{CustomerId, Metadata, MetadataChange, UpdateMetadata, UserId};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::customers::{Customer, CustomersApi};
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};

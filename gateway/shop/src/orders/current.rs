@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use async_graphql::Object;
 use events::OrderId;
 use gateway_core::scalars::Money;
+use graphql::Object;
 use orders_client::current::{self, CurrentItem};
 
 use crate::orders::order::OrderItem;

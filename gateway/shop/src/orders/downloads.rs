@@ -1,8 +1,8 @@
 //! The files that an order gives access to.
 
-use async_graphql::{Context, ID, SimpleObject};
 use events::OrderId;
 use gateway_core::errors::or_null;
+use graphql::{Context, ID, SimpleObject};
 use orders_client::OrderItem;
 use orders_client::downloads::{self, DownloadsApi, ListDownloads};
 use service::{Caller, Found};

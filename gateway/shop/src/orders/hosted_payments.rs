@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::CartApi;
 use events::{Currency, OrderId, OrderStatus, PaymentId, payment_method};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::{OpenLink, OrderLinksApi, OrdersApi, PaymentMethodKind};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};

@@ -1,9 +1,9 @@
 //! Orders from the shop's previous software, and the shopper's list of them.
 
-use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use orders_client::imported::{self, ImportedApi, ImportedItem};
 use service::Found;
 

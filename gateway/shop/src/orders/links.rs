@@ -1,9 +1,9 @@
 //! GraphQL query for the signed links in order emails.
 
-use async_graphql::{Context, ID, Object, Result};
 use events::OrderId;
 use gateway_core::errors::{found, or_null};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Context, ID, Object, Result};
 use orders_client::{OpenLink, OrderLinksApi};
 use payments_client::PaymentsApi;
 use payments_client::gift_cards::{self, GiftCardsApi};

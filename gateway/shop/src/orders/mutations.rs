@@ -1,10 +1,10 @@
 //! Mutations for checkout, cancellation and address corrections.
 
-use async_graphql::{Context, ID, InputObject, Object, Result};
 use cart_client::quotes::QuotesApi;
 use events::OrderId;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
+use graphql::{Context, ID, InputObject, Object, Result};
 use operations::problems::CheckoutStep;
 use orders_client::downloads::{DownloadsApi, SetDownloadConsent};
 use orders_client::{CancelOrder, CorrectAddress, OrdersApi, PlaceOrder};

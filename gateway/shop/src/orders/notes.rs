@@ -1,7 +1,7 @@
 //! The type of a staff note on an order.
 
-use async_graphql::{ID, SimpleObject};
 use gateway_core::scalars::DateTime;
+use graphql::{ID, SimpleObject};
 use orders_client::notes;
 
 /// A staff note on an order, which the shopper never sees.

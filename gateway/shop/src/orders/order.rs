@@ -1,10 +1,10 @@
 //! GraphQL types and queries for orders.
 
-use async_graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use events::{Currency, OrderId, OrderItemId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
+use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::{OrderFilter, OrdersApi};
 use service::{Caller, Error, Page, PageQuery, Permission};
 

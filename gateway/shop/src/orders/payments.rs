@@ -1,8 +1,8 @@
 //! GraphQL types for payments and refunds.
 
-use async_graphql::{Enum, ID, Object, SimpleObject};
 use events::payment_method;
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, ID, Object, SimpleObject};
 use service::Error;
 
 use crate::scope::Scope;

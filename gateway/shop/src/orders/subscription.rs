@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_graphql::{Adapter, Context, ID, Result, Subscription};
 use events::{OrderId, OrderStatus};
 use futures_util::stream;
 use futures_util::stream::Stream;
@@ -11,6 +10,7 @@ use gateway_core::errors::fault;
 use gateway_core::live::{Change, Watcher};
 use gateway_core::order_view::View;
 use gateway_core::scalars::id_of;
+use graphql::{Adapter, Context, ID, Result, Subscription};
 use orders_client::{OrdersApi, PaymentMethodKind};
 use service::Error;
 

@@ -1,6 +1,6 @@
 //! The types of an order's fields and filters for staff.
 
-use async_graphql::{Enum, ID, SimpleObject};
+use graphql::{Enum, ID, SimpleObject};
 use orders_client::summaries;
 
 /// A list of orders for daily work.

@@ -1,7 +1,7 @@
 //! GraphQL types for orders that wait for the shopper to pay.
 
-use async_graphql::{Enum, SimpleObject};
 use gateway_core::scalars::{DateTime, Money};
+use graphql::{Enum, SimpleObject};
 
 /// The kind of payment method that the shopper chose at checkout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]

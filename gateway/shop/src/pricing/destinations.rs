@@ -1,11 +1,11 @@
 //! Shipping zones (`Destination` in the API): shipping rate and tax per country.
 
-use async_graphql::{Context, Enum, ID, Object, Result};
 use cart_client::markets::MarketsApi;
 use cart_client::zones::ZonesApi;
 use cart_client::{Percent, Region};
 use gateway_core::errors::fault;
 use gateway_core::scalars::{DateTime, Decimal, Money};
+use graphql::{Context, Enum, ID, Object, Result};
 use service::Error;
 
 use crate::pricing::prices::TaxCategory;

@@ -1,11 +1,11 @@
 //! Mutations of the discount codes on a cart.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::discounts::{CartCodesApi, EnteredCode};
 use cart_client::quotes::CodeStatus;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::checkout::cart::Cart;
 use crate::pricing::quotes::CartDiscountCode;

@@ -1,7 +1,7 @@
 //! GraphQL types of a price breakdown, shared by carts and orders.
 
-use async_graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
 use gateway_core::scalars::{Decimal, Money};
+use graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
 
 use crate::settings::shop::translated_name;
 

@@ -1,7 +1,7 @@
 //! The address of a quote, which a client gives whole or in parts.
 
-use async_graphql::InputObject;
 use cart_client::SendTo;
+use graphql::InputObject;
 use service::Error;
 
 use super::destinations::region;

@@ -1,10 +1,10 @@
 //! GraphQL types for the prices of a cart: its charges, discount codes and shipping options.
 
-use async_graphql::{Enum, ID, Object, SimpleObject};
 use cart_client::quotes;
 use cart_client::quotes::CodeStatus;
 use events::{CartItemId, PriceBreakdown, PricedLine};
 use gateway_core::scalars::Money;
+use graphql::{Enum, ID, Object, SimpleObject};
 
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 

@@ -1,10 +1,10 @@
 //! Shipping methods.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
 use cart_client::shipping::ShippingApi;
 use cart_client::{Region, shipping};
 use gateway_core::errors::fault;
 use gateway_core::scalars::Money;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 
 use crate::scope::Scope;
 

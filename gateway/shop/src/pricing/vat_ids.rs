@@ -1,9 +1,9 @@
 //! The VAT ID of a business buyer.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use gateway_core::payload;
 use gateway_core::scalars::{DateTime, id_of};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::checkout::cart::Cart;
 use crate::scope::Scope;

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_graphql::{Context, Object, Result};
 use cache::{Bounds, MemoryCache};
 use events::UserId;
 use futures_util::future::BoxFuture;
+use graphql::{Context, Object, Result};
 use messaging::Poison;
 use service::{Caller, Error, Permission};
 

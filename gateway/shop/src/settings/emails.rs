@@ -1,6 +1,6 @@
 //! The merchant's wording of customer emails.
 
-use async_graphql::{InputObject, SimpleObject};
+use graphql::{InputObject, SimpleObject};
 
 /// The wording of one customer email in one language. Both texts are plain, with the placeholders {name}, {shop} and,
 /// in an email about an order, {order}.

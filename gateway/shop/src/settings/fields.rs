@@ -1,9 +1,9 @@
 //! GraphQL types for custom fields.
 
-use async_graphql::{Enum, SimpleObject};
 use events::{Language, Metadata};
 use gateway_core::field_type::FieldType;
 use gateway_core::scalars::Decimal;
+use graphql::{Enum, SimpleObject};
 use shop_settings::Shop;
 
 use crate::scope::Scope;

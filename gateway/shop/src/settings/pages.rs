@@ -1,10 +1,10 @@
 //! Content pages.
 
-use async_graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 use cart_client::pages;
 use cart_client::pages::PagesApi;
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::{DateTime, id_of};
+use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
 
 use crate::scope::Scope;
 

@@ -1,10 +1,10 @@
 //! Blog posts.
 
-use async_graphql::{Context, ID, Object, Result, SimpleObject};
 use cart_client::posts::{self, PostFilter, PostsApi};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::DateTime;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use service::PageQuery;
 
 use crate::scope::Scope;

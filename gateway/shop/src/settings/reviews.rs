@@ -1,6 +1,6 @@
 //! The settings for product reviews.
 
-use async_graphql::{Enum, SimpleObject};
+use graphql::{Enum, SimpleObject};
 
 /// Settings for product reviews.
 #[derive(SimpleObject)]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use async_graphql::{Context, Object};
+use graphql::{Context, Object};
 use shop_settings::Shop;
 
 use crate::scope::Scope;

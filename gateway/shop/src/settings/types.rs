@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use async_graphql::{ComplexObject, Context, Enum, ID, Object, SimpleObject};
 use events::ExchangeRates;
 use gateway_core::errors::or_null;
 use gateway_core::scalars::Money;
+use graphql::{ComplexObject, Context, Enum, ID, Object, SimpleObject};
 use service::Permission;
 use shop_settings::{BankTransfer, CashOnDelivery, Home, ReturnSettings, Seller, Shop};
 

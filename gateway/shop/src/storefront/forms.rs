@@ -1,7 +1,7 @@
 //! The contact form and the newsletter sign-up.
 
-use async_graphql::{Context, InputObject, Object, Result};
 use gateway_core::payload;
+use graphql::{Context, InputObject, Object, Result};
 use orders_client::forms::{ContactMessage, FormsApi, NewsletterConfirmation, NewsletterSignUp};
 
 use crate::scope::Scope;

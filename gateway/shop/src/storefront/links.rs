@@ -1,10 +1,10 @@
 //! Links in menus and sections. Saving binds one to its target, and reading gives it the target's current name and URL.
 
-use async_graphql::SimpleObject;
 use cart_client::pages::{PageSummary, PagesApi};
 use cart_client::storefront::Link;
 use gateway_core::clients::Clients;
 use gateway_core::paths::{category_path, decoded, page_path, product_path};
+use graphql::SimpleObject;
 use products_client::{Category, GroupsApi, ProductGroup, ProductsApi};
 use service::{Caller, Error, Found};
 

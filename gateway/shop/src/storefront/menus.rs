@@ -1,10 +1,10 @@
 //! Menus.
 
-use async_graphql::{Context, Object, Result, SimpleObject};
 use cart_client::storefront::{self, MenuHandle, StorefrontApi};
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
 use gateway_core::paths::category_path;
+use graphql::{Context, Object, Result, SimpleObject};
 use products_client::{Category, ProductsApi};
 use service::{Caller, Error, Found};
 

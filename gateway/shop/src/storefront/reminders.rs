@@ -1,9 +1,9 @@
 //! Requests for reminders, and their links.
 
-use async_graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::reminders::{CheckoutReminder, RecoverCart, ReminderLink, RemindersApi, StockRequest};
 
 use crate::checkout::cart::Cart;

@@ -1,9 +1,9 @@
 //! Sections of the home page and of content pages.
 
-use async_graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use cart_client::storefront::{self, LayoutQuery, RenderedSection, StorefrontApi};
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
+use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
 use products_client::{ProductFilter, ProductsApi};
 use service::{Caller, Error, Found, PageQuery};
 

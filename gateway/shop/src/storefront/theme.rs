@@ -1,7 +1,7 @@
 //! GraphQL types of the theme and the password page.
 
-use async_graphql::{Context, Enum, Object, SimpleObject};
 use gateway_core::errors::or_null;
+use graphql::{Context, Enum, Object, SimpleObject};
 use service::Permission;
 
 use crate::scope::Scope;

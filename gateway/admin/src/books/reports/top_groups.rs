@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
 use analytics_client::ProductSales;
-use async_graphql::{ID, SimpleObject};
 use gateway_core::scalars::Money;
 use gateway_shop::scope::Scope;
+use graphql::{ID, SimpleObject};
 use products_client::{GroupsApi, ProductsApi};
 use service::Error;
 

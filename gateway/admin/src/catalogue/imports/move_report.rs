@@ -1,7 +1,7 @@
 //! GraphQL types of the report that ends the move of a shop.
 
-use async_graphql::SimpleObject;
 use gateway_core::scalars::{DateTime, Money};
+use graphql::SimpleObject;
 use products_client::imports as client;
 
 use crate::catalogue::import_types::{ImportKind, ImportRecordKind};

@@ -1,7 +1,7 @@
 //! GraphQL types of the proof of a move.
 
-use async_graphql::{Enum, SimpleObject};
 use gateway_core::scalars::Money;
+use graphql::{Enum, SimpleObject};
 use products_client::imports as client;
 
 /// The result of pricing the latest imported orders again, at their own unit prices.

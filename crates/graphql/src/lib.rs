@@ -1,4 +1,4 @@
-//! async-graphql, with derive macros that compile faster. Use it with `extern crate gateway_graphql as async_graphql`.
+//! async-graphql, with derive macros that compile faster.
 //!
 //! The library still parses, validates and executes. Its own derive macros generate about a dozen functions for each
 //! field, and instantiate the executor for each type. The macros here generate a constant description and one `match`
@@ -12,7 +12,7 @@ mod registration;
 
 pub use async_graphql::*;
 pub use execution::Adapter;
-pub use gateway_macros::{ComplexObject, Enum, InputObject, MergedObject, Object, SimpleObject};
+pub use graphql_macros::{ComplexObject, Enum, InputObject, MergedObject, Object, SimpleObject};
 pub use output::Output;
 
 /// Makes types that implement async-graphql's [`ScalarType`] usable in inputs and outputs.

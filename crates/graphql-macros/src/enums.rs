@@ -15,7 +15,7 @@ pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
         }
         let options = Options::of(&variant.attrs, &["name", "deprecation"])?;
         let texts = options.texts(&options.value_name(&variant.ident));
-        values.push(quote!(::gateway_graphql::description::EnumValue { #texts }));
+        values.push(quote!(::graphql::description::EnumValue { #texts }));
         variants.push(&variant.ident);
     }
     // Inline functions are compiled only where they are used.
@@ -39,26 +39,26 @@ pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
     let declaration = options.declaration(ident);
     Ok(quote! {
         const _: () = {
-            use ::gateway_graphql::description::{EnumType, Type};
+            use ::graphql::description::{EnumType, Type};
 
             static ENUM: EnumType = EnumType { declaration: #declaration, values: &[#(#values),*] };
 
-            impl ::gateway_graphql::Output for #ident {
+            impl ::graphql::Output for #ident {
                 const TYPE: Type = Type::Enum(&ENUM);
             }
 
-            impl ::gateway_graphql::output::Resolve for #ident {
-                fn shape(&self) -> ::gateway_graphql::output::Shape<'_> {
-                    ::gateway_graphql::output::Shape::Variant(*self as usize)
+            impl ::graphql::output::Resolve for #ident {
+                fn shape(&self) -> ::graphql::output::Shape<'_> {
+                    ::graphql::output::Shape::Variant(*self as usize)
                 }
             }
 
-            impl ::gateway_graphql::input::Input for #ident {
+            impl ::graphql::input::Input for #ident {
                 const TYPE: Type = Type::Enum(&ENUM);
 
                 #[inline]
-                fn parse(value: Option<::gateway_graphql::Value>) -> ::gateway_graphql::input::Parsed<Self> {
-                    Ok([#(Self::#variants),*][::gateway_graphql::input::variant(value, &ENUM)?])
+                fn parse(value: Option<::graphql::Value>) -> ::graphql::input::Parsed<Self> {
+                    Ok([#(Self::#variants),*][::graphql::input::variant(value, &ENUM)?])
                 }
             }
         };

@@ -27,8 +27,8 @@ pub fn computed(mut item: ItemImpl) -> Result<TokenStream> {
     Ok(quote! {
         #item
 
-        impl ::gateway_graphql::output::ComputedFields for #ty {
-            const FIELDS: &'static [::gateway_graphql::description::ObjectField] = &[#(#fields),*];
+        impl ::graphql::output::ComputedFields for #ty {
+            const FIELDS: &'static [::graphql::description::ObjectField] = &[#(#fields),*];
             #field
         }
     })
@@ -43,7 +43,7 @@ fn take_fields(item: &mut ItemImpl) -> Result<(Vec<TokenStream>, Vec<TokenStream
         fields.push(field);
         arms.push(match method.sig.asyncness {
             Some(_) => quote!(#index => Resolving::Pending(Box::pin(#call))),
-            None => quote!(#index => Resolving::Ready(::gateway_graphql::output::Returned::boxed(#call))),
+            None => quote!(#index => Resolving::Ready(::graphql::output::Returned::boxed(#call))),
         });
     }
     arms.push(no_other_field());
@@ -65,7 +65,7 @@ fn take_field(method: &mut ImplItemFn) -> Result<(TokenStream, TokenStream)> {
         let (name, default) = (argument.field_name(ident), optional(&argument.default));
         if options.complexity.clone().is_some_and(|cost| mentions(cost, ident)) {
             prelude.extend(quote! {
-                let #ident: #ty = ::gateway_graphql::input::cost_argument(__ctx, __variables, __field, #name, #default)?;
+                let #ident: #ty = ::graphql::input::cost_argument(__ctx, __variables, __field, #name, #default)?;
             });
         }
         values.push(quote!(call.argument(#index)?));

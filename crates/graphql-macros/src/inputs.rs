@@ -9,9 +9,9 @@ use crate::options::{OF_FIELD, OF_STRUCT, Options, optional};
 /// Returns an expression of the type `InputValue`.
 pub fn input_value(options: &Options, name: &str, ty: &Type) -> TokenStream {
     let (texts, default, is_secret) = (options.texts(name), optional(&options.default), options.secret);
-    quote!(::gateway_graphql::description::InputValue {
+    quote!(::graphql::description::InputValue {
         #texts,
-        ty: <#ty as ::gateway_graphql::input::Input>::TYPE,
+        ty: <#ty as ::graphql::input::Input>::TYPE,
         default: #default,
         is_secret: #is_secret,
     })
@@ -27,7 +27,7 @@ pub fn object(item: &ItemStruct) -> Result<TokenStream> {
         if options.skip || options.skip_input {
             values.push(quote!(#ident: Default::default()));
         } else if options.flatten {
-            fields.push(quote!(Flattened(<#ty as ::gateway_graphql::input::Input>::TYPE)));
+            fields.push(quote!(Flattened(<#ty as ::graphql::input::Input>::TYPE)));
             values.push(quote!(#ident: fields.flattened()?));
         } else {
             let (name, default) = (options.field_name(ident), optional(&options.default));
@@ -39,24 +39,24 @@ pub fn object(item: &ItemStruct) -> Result<TokenStream> {
     let (ident, declaration) = (&item.ident, options.declaration(&item.ident));
     Ok(quote! {
         impl #ident {
-            fn __input_object_type() -> &'static ::gateway_graphql::description::InputObjectType {
+            fn __input_object_type() -> &'static ::graphql::description::InputObjectType {
                 const {
-                    &::gateway_graphql::description::InputObjectType {
+                    &::graphql::description::InputObjectType {
                         declaration: #declaration,
-                        fields: &[#(::gateway_graphql::description::InputField::#fields),*],
+                        fields: &[#(::graphql::description::InputField::#fields),*],
                     }
                 }
             }
         }
 
-        impl ::gateway_graphql::input::Input for #ident {
-            const TYPE: ::gateway_graphql::description::Type =
-                ::gateway_graphql::description::Type::InputObject(Self::__input_object_type);
+        impl ::graphql::input::Input for #ident {
+            const TYPE: ::graphql::description::Type =
+                ::graphql::description::Type::InputObject(Self::__input_object_type);
 
             #[allow(unused_mut)]
-            fn parse(value: Option<::gateway_graphql::Value>) -> ::gateway_graphql::input::Parsed<Self> {
+            fn parse(value: Option<::graphql::Value>) -> ::graphql::input::Parsed<Self> {
                 let mut fields =
-                    ::gateway_graphql::input::InputFields::of(value, <Self as ::gateway_graphql::input::Input>::TYPE)?;
+                    ::graphql::input::InputFields::of(value, <Self as ::graphql::input::Input>::TYPE)?;
                 Ok(Self { #(#values),* })
             }
         }

@@ -86,7 +86,7 @@ impl Options {
     pub fn declaration(&self, ident: &Ident) -> TokenStream {
         let name = self.name.clone().unwrap_or_else(|| ident.to_string());
         let (description, path) = (optional(&self.description), format!("::{ident}"));
-        quote!(::gateway_graphql::description::Declaration {
+        quote!(::graphql::description::Declaration {
             name: #name,
             description: #description,
             path: concat!(module_path!(), #path),
@@ -136,5 +136,5 @@ fn default_value(value: Expr) -> Result<TokenStream> {
         Expr::Array(list) if list.elems.is_empty() => quote!(EmptyList),
         other => return Err(Error::new_spanned(other, "expected a number, a boolean, a string or []")),
     };
-    Ok(quote!(::gateway_graphql::description::DefaultValue::#variant))
+    Ok(quote!(::graphql::description::DefaultValue::#variant))
 }

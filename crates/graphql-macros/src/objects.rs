@@ -21,14 +21,13 @@ impl Object {
         let Self { declaration, fields, computed, parts, arms } = self;
         let (parameters, _, bounds) = generics.split_for_impl();
         let parameter = generics.type_params().next().map(|parameter| &parameter.ident);
-        let parameter =
-            parameter.map_or_else(|| quote!(None), |ty| quote!(Some(&<#ty as ::gateway_graphql::Output>::TYPE)));
+        let parameter = parameter.map_or_else(|| quote!(None), |ty| quote!(Some(&<#ty as ::graphql::Output>::TYPE)));
         let field = field_method(&arms);
         quote! {
             impl #parameters #ty #bounds {
-                fn __object_type() -> &'static ::gateway_graphql::description::ObjectType {
+                fn __object_type() -> &'static ::graphql::description::ObjectType {
                     const {
-                        &::gateway_graphql::description::ObjectType {
+                        &::graphql::description::ObjectType {
                             declaration: #declaration,
                             parameter: #parameter,
                             fields: &[#(#fields),*],
@@ -39,18 +38,18 @@ impl Object {
                 }
             }
 
-            impl #parameters ::gateway_graphql::Output for #ty #bounds {
-                const TYPE: ::gateway_graphql::description::Type =
-                    ::gateway_graphql::description::Type::Object(Self::__object_type);
+            impl #parameters ::graphql::Output for #ty #bounds {
+                const TYPE: ::graphql::description::Type =
+                    ::graphql::description::Type::Object(Self::__object_type);
             }
 
-            impl #parameters ::gateway_graphql::output::Resolve for #ty #bounds {
-                fn shape(&self) -> ::gateway_graphql::output::Shape<'_> {
-                    ::gateway_graphql::output::Shape::Object(self)
+            impl #parameters ::graphql::output::Resolve for #ty #bounds {
+                fn shape(&self) -> ::graphql::output::Shape<'_> {
+                    ::graphql::output::Shape::Object(self)
                 }
             }
 
-            impl #parameters ::gateway_graphql::output::Fields for #ty #bounds { #field }
+            impl #parameters ::graphql::output::Fields for #ty #bounds { #field }
         }
     }
 }
@@ -62,9 +61,9 @@ pub fn field_method(arms: &[TokenStream]) -> TokenStream {
         fn field<'call>(
             &'call self,
             index: usize,
-            call: &::gateway_graphql::input::Call<'call>,
-        ) -> ::gateway_graphql::ServerResult<::gateway_graphql::output::Resolving<'call>> {
-            use ::gateway_graphql::output::Resolving;
+            call: &::graphql::input::Call<'call>,
+        ) -> ::graphql::ServerResult<::graphql::output::Resolving<'call>> {
+            use ::graphql::output::Resolving;
             Ok(match index { #(#arms,)* })
         }
     }
@@ -90,11 +89,11 @@ pub fn field(
             quote!({
                 #[allow(unused_variables)]
                 fn complexity(
-                    __ctx: &::gateway_graphql::VisitorContext<'_>,
-                    __variables: &[::gateway_graphql::Positioned<::gateway_graphql::parser::types::VariableDefinition>],
-                    __field: &::gateway_graphql::parser::types::Field,
+                    __ctx: &::graphql::VisitorContext<'_>,
+                    __variables: &[::graphql::Positioned<::graphql::parser::types::VariableDefinition>],
+                    __field: &::graphql::parser::types::Field,
                     child_complexity: usize,
-                ) -> ::gateway_graphql::ServerResult<usize> {
+                ) -> ::graphql::ServerResult<usize> {
                     #prelude
                     Ok(#cost)
                 }
@@ -102,9 +101,9 @@ pub fn field(
             })
         },
     );
-    quote!(::gateway_graphql::description::ObjectField {
+    quote!(::graphql::description::ObjectField {
         #texts,
-        ty: <#ty as ::gateway_graphql::output::Returned>::TYPE,
+        ty: <#ty as ::graphql::output::Returned>::TYPE,
         arguments: &[#(#arguments),*],
         complexity: #complexity,
     })
@@ -124,7 +123,7 @@ pub fn simple(item: &ItemStruct) -> Result<TokenStream> {
             fields.push(field(&options, &options.field_name(ident), &member.ty, &[], &quote!()));
         }
     }
-    let (complex, count) = (quote!(<Self as ::gateway_graphql::output::ComputedFields>), fields.len());
+    let (complex, count) = (quote!(<Self as ::graphql::output::ComputedFields>), fields.len());
     let (computed, others) = match options.complex {
         true => (quote!(#complex::FIELDS), quote!(_ => return #complex::field(self, index - #count, call))),
         false => (quote!(&[]), no_other_field()),
@@ -137,7 +136,7 @@ pub fn simple(item: &ItemStruct) -> Result<TokenStream> {
 
 pub fn merged(item: &ItemStruct) -> Result<TokenStream> {
     let (ident, options) = (&item.ident, Options::of(&item.attrs, &["name"])?);
-    let parts = item.fields.iter().map(|syn::Field { ty, .. }| quote!(<#ty as ::gateway_graphql::Output>::TYPE));
+    let parts = item.fields.iter().map(|syn::Field { ty, .. }| quote!(<#ty as ::graphql::Output>::TYPE));
     let arms = (0..item.fields.len()).map(Index::from).map(|index| quote!(#index => Resolving::Borrowed(&self.#index)));
     let object = Object {
         declaration: options.declaration(ident),

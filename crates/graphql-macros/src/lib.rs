@@ -1,4 +1,4 @@
-//! The derive macros of `gateway-graphql`, which says why they replace async-graphql's. They accept a part of its syntax.
+//! The derive macros of `graphql`, which says why they replace async-graphql's. They accept a part of its syntax.
 //!
 //! Doc comments are descriptions. Fields and arguments are named in camel case, and enum values in upper snake case.
 //!
