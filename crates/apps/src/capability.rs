@@ -7,16 +7,17 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// A group of requests that an app handles.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+#[graphql(name = "AppCapability")]
 pub enum Capability {
-    /// `checkout.validate`.
+    /// Allows or refuses each order, with a message for the shopper (`checkout.validate`).
     CheckoutRules,
-    /// `shipping.rates`.
+    /// Offers shipping options beside the shop's own methods (`shipping.rates`).
     ShippingRates,
-    /// `tax.rates`.
+    /// Provides the tax rates in place of the shop's own (`tax.rates`). Only one enabled app can have it.
     Tax,
-    /// `payment.*`.
+    /// Takes payments on a hosted page, and refunds them (`payment.*`).
     Payment,
 }
 

@@ -5,8 +5,8 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// The type of a value. Every value is stored as text.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The type of a custom field or of a shopper's input. Every value is sent and stored as a string.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum FieldType {
     /// Plain text.
@@ -18,7 +18,7 @@ pub enum FieldType {
     Boolean,
     /// A day, e.g. `2026-12-24`.
     Date,
-    /// One of a list of texts.
+    /// One of the choices, in the shop's first language.
     Choice,
     /// HTML, which is sanitised before it is shown.
     RichText,

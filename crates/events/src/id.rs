@@ -32,6 +32,8 @@ macro_rules! id {
             }
         }
 
+        graphql::output_as!($name => graphql::ID);
+
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 self.0.fmt(f)

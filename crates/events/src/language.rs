@@ -120,6 +120,8 @@ impl Language {
     }
 }
 
+graphql::output_as!(Language => String);
+
 impl fmt::Display for Language {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())

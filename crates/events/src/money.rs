@@ -59,6 +59,8 @@ impl From<Currency> for String {
     }
 }
 
+graphql::output_as!(Currency => String);
+
 impl fmt::Display for Currency {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.code())
@@ -131,6 +133,21 @@ impl utoipa::PartialSchema for Money {
 impl ToSchema for Money {
     fn name() -> std::borrow::Cow<'static, str> {
         "Money".into()
+    }
+}
+
+/// An exact amount of money.
+#[graphql::Object]
+impl Money {
+    /// The amount, with all decimal places of the currency.
+    #[graphql(name = "amount")]
+    fn amount_field(&self) -> graphql::Decimal {
+        graphql::Decimal(self.amount())
+    }
+
+    /// ISO 4217 code of the currency, e.g. EUR.
+    fn currency_code(&self) -> Currency {
+        self.currency
     }
 }
 

@@ -6,31 +6,31 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Status of an order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The status of an order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum OrderStatus {
-    /// The order is stored but not yet validated.
+    /// Placed and not yet processed.
     Pending,
-    /// The cart snapshot was accepted, and stock is being reserved.
+    /// The cart is validated, and stock is being reserved.
     CartValidated,
-    /// Stock is reserved for all line items, and payment is in progress.
+    /// Stock is reserved for all line items, and payment is in progress or awaited.
     InventoryReserved,
-    /// Payment was captured. Transient: the order becomes `Confirmed` in the same change.
+    /// Paid. This status is transient: the order is confirmed in the same change.
     PaymentProcessed,
-    /// The order is paid and confirmed, and is waiting to be shipped.
+    /// Ready to ship. It is paid unless it has a balance due.
     Confirmed,
-    /// The order has been shipped.
+    /// Shipped to the customer.
     Shipped,
-    /// The order has been delivered.
+    /// Delivered to the customer.
     Delivered,
-    /// A step failed, and the completed steps are being compensated.
+    /// A step failed, and the completed steps are being reversed.
     Failed,
-    /// The order failed, and compensation is complete.
+    /// Failed, and all completed steps have been reversed.
     Compensated,
     /// The shopper or an admin cancelled the order, and the completed steps are being compensated.
     Cancelling,
-    /// The order was cancelled, and compensation is complete.
+    /// Cancelled, and all completed steps have been reversed.
     Cancelled,
 }
 

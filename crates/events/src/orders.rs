@@ -255,12 +255,12 @@ pub struct ItemRefundRequested {
 event!(ItemRefundRequested, Orders, "order.item_refund_requested", "order", order_id);
 
 /// Destination of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundDestination {
     /// Back to the order's payments, beginning with its gift cards.
     GiftCardsFirst,
-    /// To a new gift card.
+    /// To a new gift card for the customer.
     StoreCredit,
 }
 

@@ -72,6 +72,8 @@ impl FromStr for Percent {
     }
 }
 
+graphql::output_as!(Percent => graphql::Decimal);
+
 impl fmt::Display for Percent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.decimal().normalize().fmt(f)

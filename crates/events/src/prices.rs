@@ -20,8 +20,8 @@ pub fn tax_class_key(class: &str) -> String {
     if key.is_empty() { STANDARD_TAX_CLASS.to_owned() } else { key }
 }
 
-/// A VAT category of EN 16931. Only `standard` has a rate above zero.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+/// A VAT category of EN 16931. Only the standard category has a rate above zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum TaxCategory {
     /// Taxed at a standard or reduced rate (S).
@@ -243,7 +243,7 @@ pub struct ShippingPart {
 }
 
 /// The amount that a discount reduces.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum DiscountTarget {
     /// The eligible line items. These discounts apply first.

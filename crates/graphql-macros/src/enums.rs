@@ -7,7 +7,7 @@ use syn::{Error, ItemEnum, Result};
 use crate::options::Options;
 
 pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
-    let (ident, options) = (&item.ident, Options::of(&item.attrs, &["name", "remote"])?);
+    let (ident, options) = (&item.ident, Options::of(&item.attrs, &["name"])?);
     let (mut variants, mut values) = (Vec::new(), Vec::new());
     for variant in &item.variants {
         if variant.discriminant.is_some() || !variant.fields.is_empty() {
@@ -18,24 +18,6 @@ pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
         values.push(quote!(::graphql::description::EnumValue { #texts }));
         variants.push(&variant.ident);
     }
-    // Inline functions are compiled only where they are used.
-    let conversions = options.remote.as_ref().map(|remote| {
-        quote! {
-            impl From<#ident> for #remote {
-                #[inline]
-                fn from(value: #ident) -> Self {
-                    match value { #(#ident::#variants => Self::#variants),* }
-                }
-            }
-
-            impl From<#remote> for #ident {
-                #[inline]
-                fn from(value: #remote) -> Self {
-                    match value { #(#remote::#variants => Self::#variants),* }
-                }
-            }
-        }
-    });
     let declaration = options.declaration(ident);
     Ok(quote! {
         const _: () = {
@@ -62,7 +44,5 @@ pub fn derive(item: &ItemEnum) -> Result<TokenStream> {
                 }
             }
         };
-
-        #conversions
     })
 }

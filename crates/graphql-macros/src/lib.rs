@@ -7,11 +7,10 @@
 //! | `name = "…"` | Anything | The GraphQL name. For an impl, write `#[Object(name = "…")]` |
 //! | `input_name = "…"` | A struct | Its name as an input object |
 //! | `complex` | A struct | It has further fields, in a `#[ComplexObject]` block |
-//! | `remote = "path"` | An enum | Converts from and to this enum, which has the same variants |
 //! | `deprecation = "…"` | A field or an enum value | The reason why it is deprecated |
 //! | `complexity = 5`, `complexity = "…"` | A field | Its cost. An expression can use arguments and `child_complexity` |
 //! | `skip`, `skip_input` | A struct's field | Not in the schema, or not in the input object. An input gets the default |
-//! | `flatten` | An input field | Stands for the fields of its type |
+//! | `flatten` | A struct's field | Stands for the fields of its type |
 //! | `default = …` | An argument or an input field | A number, a boolean, a string or `[]` |
 //! | `secret` | An argument or an input field | async-graphql hides its value when it prints a document |
 //! | `desc = "…"` | An argument | Its description |

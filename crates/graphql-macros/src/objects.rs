@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::quote;
-use syn::{Error, Generics, Index, ItemStruct, Result, Type};
+use syn::{Error, Generics, Index, ItemStruct, Member, Result, Type};
 
 use crate::options::{OF_FIELD, OF_STRUCT, Options};
 
@@ -111,26 +111,32 @@ pub fn field(
 
 pub fn simple(item: &ItemStruct) -> Result<TokenStream> {
     let options = Options::of(&item.attrs, OF_STRUCT)?;
-    let (mut fields, mut arms) = (Vec::new(), Vec::new());
-    for member in &item.fields {
-        let options = Options::of(&member.attrs, OF_FIELD)?;
-        let Some(ident) = member.ident.as_ref().filter(|_| !options.flatten) else {
-            return Err(Error::new_spanned(member, "expected a named field that is not flattened"));
-        };
-        if !options.skip {
-            let index = fields.len();
-            arms.push(quote!(#index => Resolving::Borrowed(&self.#ident)));
-            fields.push(field(&options, &options.field_name(ident), &member.ty, &[], &quote!()));
+    let (mut parts, mut fields, mut members) = (Vec::new(), Vec::new(), Vec::new());
+    for (syn::Field { attrs, ty, .. }, member) in item.fields.iter().zip(item.fields.members()) {
+        let options = Options::of(attrs, OF_FIELD)?;
+        match &member {
+            _ if options.skip => {}
+            _ if options.flatten => {
+                members.insert(parts.len(), member);
+                parts.push(quote!(<#ty as ::graphql::Output>::TYPE));
+            }
+            Member::Named(ident) => {
+                fields.push(field(&options, &options.field_name(ident), ty, &[], &quote!()));
+                members.push(member);
+            }
+            Member::Unnamed(_) => return Err(Error::new_spanned(ty, "expected a name, `flatten` or `skip`")),
         }
     }
-    let (complex, count) = (quote!(<Self as ::graphql::output::ComputedFields>), fields.len());
+    let arm = |(index, member)| quote!(#index => Resolving::Borrowed(&self.#member));
+    let mut arms: Vec<_> = members.iter().enumerate().map(arm).collect();
+    let (complex, count) = (quote!(<Self as ::graphql::output::ComputedFields>), arms.len());
     let (computed, others) = match options.complex {
         true => (quote!(#complex::FIELDS), quote!(_ => return #complex::field(self, index - #count, call))),
         false => (quote!(&[]), no_other_field()),
     };
     arms.push(others);
     let (ident, (_, arguments, _)) = (&item.ident, item.generics.split_for_impl());
-    let object = Object { declaration: options.declaration(ident), fields, computed, parts: Vec::new(), arms };
+    let object = Object { declaration: options.declaration(ident), fields, computed, parts, arms };
     Ok(object.implement(&item.generics, &quote!(#ident #arguments)))
 }
 

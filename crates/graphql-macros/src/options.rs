@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
 use syn::ext::IdentExt;
 use syn::meta::ParseNestedMeta;
-use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, LitStr, Path, Result};
+use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, LitStr, Result};
 
 /// The options that a struct can have. Its two derives read the same attribute.
 pub const OF_STRUCT: &[&str] = &["name", "input_name", "complex"];
@@ -19,7 +19,6 @@ pub struct Options {
     /// A constant expression of the type `&str`.
     pub description: Option<TokenStream>,
     pub deprecation: Option<String>,
-    pub remote: Option<Path>,
     pub complexity: Option<TokenStream>,
     /// An expression of the type `DefaultValue`.
     pub default: Option<TokenStream>,
@@ -64,7 +63,6 @@ impl Options {
             Some("input_name") => self.input_name = text()?,
             Some("desc") => self.description = Some(text()?.into_token_stream()),
             Some("deprecation") => self.deprecation = text()?,
-            Some("remote") => self.remote = Some(meta.value()?.parse::<LitStr>()?.parse()?),
             Some("complexity") => {
                 self.complexity = Some(match meta.value()?.parse()? {
                     Lit::Str(expression) => expression.parse()?,

@@ -23,11 +23,11 @@ pub fn object(arguments: TokenStream, mut item: ItemImpl) -> Result<TokenStream>
 
 pub fn computed(mut item: ItemImpl) -> Result<TokenStream> {
     let (fields, arms) = take_fields(&mut item)?;
-    let (ty, field) = (&item.self_ty, field_method(&arms));
+    let (generics, ty, field) = (&item.generics, &item.self_ty, field_method(&arms));
     Ok(quote! {
         #item
 
-        impl ::graphql::output::ComputedFields for #ty {
+        impl #generics ::graphql::output::ComputedFields for #ty {
             const FIELDS: &'static [::graphql::description::ObjectField] = &[#(#fields),*];
             #field
         }

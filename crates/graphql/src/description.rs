@@ -89,7 +89,7 @@ pub struct EnumValue {
     pub deprecation: Option<&'static str>,
 }
 
-/// An object type. It has either fields or parts.
+/// An object type. Positions count its parts first, then its fields, and then its computed fields.
 pub struct ObjectType {
     /// Name and description.
     pub declaration: Declaration,
@@ -99,7 +99,7 @@ pub struct ObjectType {
     pub fields: &'static [ObjectField],
     /// The further fields of a `#[ComplexObject]` block.
     pub computed: &'static [ObjectField],
-    /// The objects whose fields a `MergedObject` has.
+    /// The objects whose fields it also has: flattened fields, or the members of a `MergedObject`.
     pub parts: &'static [Type],
 }
 

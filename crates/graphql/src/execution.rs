@@ -88,7 +88,7 @@ impl<'a> Erased<'a> {
         let (Type::Object(of), Shape::Object(object)) = (self.ty.non_null(), self.value.shape()) else { return None };
         let (of, name) = (of(), ctx.item.node.name.node.as_str());
         if let Some((index, field)) = of.fields.iter().chain(of.computed).enumerate().find(|(_, it)| it.name == name) {
-            return Some((field, object, index));
+            return Some((field, object, of.parts.len() + index));
         }
         of.parts.iter().enumerate().find_map(|(index, ty)| match object.field(index, &Call { ctx, arguments: &[] }) {
             Ok(Resolving::Borrowed(value)) => Erased { ty, value }.find(ctx),

@@ -170,6 +170,16 @@ impl<T: Resolve + ?Sized> Resolve for &T {
     }
 }
 
+impl<T: Output> Output for Box<T> {
+    const TYPE: Type = <T as Output>::TYPE;
+}
+
+impl<T: Resolve> Resolve for Box<T> {
+    fn shape(&self) -> Shape<'_> {
+        T::shape(self)
+    }
+}
+
 impl<T: Output> Output for Arc<T> {
     const TYPE: Type = <T as Output>::TYPE;
 }

@@ -44,13 +44,13 @@ fn is_new(name: &str, declaration: &Declaration, registry: &Registry) -> bool {
 }
 
 fn add_fields(object: &ObjectType, fields: &mut IndexMap<String, MetaField>, registry: &mut Registry) {
-    for of in object.fields.iter().chain(object.computed) {
-        let earlier = fields.insert(of.name.to_owned(), field(of, registry));
-        assert!(earlier.is_none(), "{} repeats the field {}", object.declaration.path, of.name);
-    }
     for part in object.parts {
         let Type::Object(part) = part else { panic!("{} can only merge objects", object.declaration.path) };
         add_fields(part(), fields, registry);
+    }
+    for of in object.fields.iter().chain(object.computed) {
+        let earlier = fields.insert(of.name.to_owned(), field(of, registry));
+        assert!(earlier.is_none(), "{} repeats the field {}", object.declaration.path, of.name);
     }
 }
 

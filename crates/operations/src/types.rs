@@ -211,13 +211,13 @@ pub struct OutboxFilter {
     pub about: Option<Uuid>,
 }
 
-/// Status of an unsent event.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The status of an unpublished outbox event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum UnsentStatus {
-    /// Waiting for its next publishing attempt.
+    /// Waiting for the next attempt to publish it.
     Pending,
-    /// No longer retried automatically; an admin can retry it.
+    /// Not attempted again until an admin retries it.
     Failed,
 }
 

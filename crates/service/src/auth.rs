@@ -36,12 +36,12 @@ const MIN_SECRET_BYTES: usize = 32;
 const MAX_TOKEN_BYTES: usize = 4096;
 
 /// A user's role. Staff have the role `user`, and get their permissions from a staff role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
-    /// A customer, with access to their own cart, orders and profile.
+    /// A customer, with access to their own carts, orders and profile.
     User,
-    /// An admin, who manages the shop.
+    /// An administrator, who manages the shop.
     Admin,
 }
 

@@ -16,9 +16,10 @@ pub const MAX_RECORDS: usize = 500;
 pub const MAX_BYTES: usize = 768 * 1024;
 
 /// The shop software that records come from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = ImportSource)]
+#[graphql(name = "ShopSoftware")]
 pub enum Source {
     /// Shopify.
     Shopify,

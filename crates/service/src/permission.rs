@@ -7,8 +7,9 @@ use utoipa::ToSchema;
 
 use crate::error::Error;
 
-/// A permission of a staff role or an API key. A write permission includes the matching read permission.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+/// A permission of a staff role or an API key. A write permission includes the matching read permission, and an ADMIN
+/// has them all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Permission {
     /// Read drafts, stock history, imports and products' private metadata.

@@ -8,7 +8,7 @@ use service::Error;
 use crate::Shop;
 
 /// The kind of object that has a custom field.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum FieldOwner {
     /// Products.

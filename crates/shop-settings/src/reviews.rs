@@ -30,7 +30,7 @@ impl ReviewSettings {
 }
 
 /// The customers who are invited to write a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewInvitees {
     /// No customer.

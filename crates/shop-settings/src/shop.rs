@@ -369,7 +369,7 @@ impl Default for ReturnSettings {
 }
 
 /// When an order gets its invoice.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum InvoiceTiming {
     /// When it is paid and confirmed.

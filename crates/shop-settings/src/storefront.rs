@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::rules;
 
 /// A pair of fonts for headings and text.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum FontPair {
     /// Sans-serif throughout.
@@ -24,7 +24,7 @@ pub enum FontPair {
 }
 
 /// The corners of buttons, fields and images.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum CornerStyle {
     /// Not rounded.

@@ -11,48 +11,49 @@ use serde::{Deserialize, Serialize};
 pub const MAX_CHANGES: usize = 2000;
 
 /// The kind of an object with translatable texts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum TranslatableKind {
-    /// A product group.
+    /// A product with all its variants. Its id is that of the product group.
     Product,
     /// A category.
     Category,
-    /// An option's name or value, in all products.
+    /// An option's name or value, or a tag, in all products. Its id is option:TEXT.
     Option,
-    /// A content page.
+    /// A content page or blog post. Its id is page:SLUG or post:ID.
     Page,
-    /// A menu.
+    /// A menu. Its id is menu:main or menu:footer.
     Menu,
-    /// The sections of one page.
+    /// The sections of one page. Their id is sections:SLUG, or sections for the home page.
     Sections,
-    /// The shipping methods with one name.
+    /// The shipping methods with one name. Their id is shipping:NAME.
     ShippingMethod,
-    /// The texts in the shop's settings.
+    /// The texts in the shop's settings, whose id is shop. Also each name of a discount or tax and each exemption
+    /// reason, with an id such as shop:VAT.
     Shop,
 }
 
 /// The state of a translation. The most urgent one sorts first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum TranslationStatus {
     /// The original has changed since it was translated.
     Outdated,
-    /// There is no translation.
+    /// There is no translation, so shoppers see the original.
     Missing,
     /// The translation was saved for the current original.
     Translated,
 }
 
-/// The format of a text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The format of a translatable text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum TextFormat {
     /// One line of plain text.
     Line,
     /// Plain text with line breaks.
     Text,
-    /// HTML.
+    /// HTML, which is sanitised when it is saved.
     Html,
     /// CommonMark with tables.
     Markdown,

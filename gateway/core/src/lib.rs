@@ -1,11 +1,8 @@
 //! Shared parts of the gateway: clients, errors, scalars, pagination, sessions, the meter and live orders.
 
-extern crate graphql as async_graphql;
-
 pub mod clients;
 pub mod connections;
 pub mod errors;
-pub mod field_type;
 pub mod gate;
 pub mod live;
 pub mod meter;

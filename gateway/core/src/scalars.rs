@@ -1,89 +1,10 @@
-//! Shared GraphQL scalars and value types: decimals, dates and times, money and ids.
+//! Parses the money and the ids of inputs.
 
 use std::str::FromStr;
 
-use chrono::{NaiveDate, SecondsFormat, Utc};
 use events::Currency;
-use graphql::{ID, InputObject, InputValueError, InputValueResult, Object, Scalar, ScalarType, Value};
+use graphql::{Decimal, ID, InputObject};
 use service::Error;
-
-/// The scalar `Decimal`.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Decimal(pub String);
-
-/// An exact decimal number as a string, never a float. Money amounts have all decimal places of their currency, e.g.
-/// "25.00".
-#[Scalar]
-impl ScalarType for Decimal {
-    fn parse(value: Value) -> InputValueResult<Self> {
-        match value {
-            Value::String(text) => Ok(Decimal(text)),
-            other => Err(InputValueError::expected_type(other)),
-        }
-    }
-
-    fn to_value(&self) -> Value {
-        Value::String(self.0.clone())
-    }
-}
-
-/// The scalar `DateTime`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct DateTime(pub chrono::DateTime<Utc>);
-
-/// A timestamp in RFC 3339 format, in UTC, e.g. "2026-03-01T09:30:00.123Z".
-#[Scalar(specified_by_url = "https://www.rfc-editor.org/rfc/rfc3339")]
-impl ScalarType for DateTime {
-    fn parse(value: Value) -> InputValueResult<Self> {
-        match value {
-            Value::String(text) => Ok(DateTime(text.parse()?)),
-            other => Err(InputValueError::expected_type(other)),
-        }
-    }
-
-    fn to_value(&self) -> Value {
-        Value::String(self.0.to_rfc3339_opts(SecondsFormat::AutoSi, true))
-    }
-}
-
-/// The scalar `Date`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Date(pub NaiveDate);
-
-/// A calendar date in the shop's time zone, e.g. "2026-03-01".
-#[Scalar(specified_by_url = "https://www.rfc-editor.org/rfc/rfc3339")]
-impl ScalarType for Date {
-    fn parse(value: Value) -> InputValueResult<Self> {
-        match value {
-            Value::String(text) => Ok(Date(text.parse()?)),
-            other => Err(InputValueError::expected_type(other)),
-        }
-    }
-
-    fn to_value(&self) -> Value {
-        Value::String(self.0.to_string())
-    }
-}
-
-graphql::scalars!(Decimal, DateTime, Date);
-
-/// An exact amount of money.
-#[derive(Debug, Clone, Copy)]
-pub struct Money(pub events::Money);
-
-/// An exact amount of money.
-#[Object]
-impl Money {
-    /// The amount, with all decimal places of the currency.
-    fn amount(&self) -> Decimal {
-        Decimal(self.0.amount())
-    }
-
-    /// ISO 4217 code of the currency, e.g. EUR.
-    fn currency_code(&self) -> &'static str {
-        self.0.currency().code()
-    }
-}
 
 /// An exact amount of money.
 #[derive(Debug, InputObject)]
@@ -112,12 +33,16 @@ pub fn id_of<T: FromStr>(id: &ID, field: &str) -> Result<T, Error> {
 
 #[cfg(test)]
 mod tests {
+    use graphql::input::Input;
+    use graphql::output::{Resolve, Shape};
+    use graphql::{DateTime, Value};
+
     use super::*;
 
     #[test]
     fn a_float_is_not_a_decimal() {
-        assert!(Decimal::parse(Value::from(1.5)).is_err());
-        assert_eq!(Decimal::parse(Value::from("1.50")).unwrap().0, "1.50");
+        assert!(Decimal::parse(Some(Value::from(1.5))).is_err());
+        assert_eq!(Decimal::parse(Some(Value::from("1.50"))).unwrap().0, "1.50");
     }
 
     #[test]
@@ -135,7 +60,7 @@ mod tests {
 
     #[test]
     fn times_are_in_utc() {
-        let time = DateTime::parse(Value::from("2026-03-01T10:30:00+01:00")).unwrap();
-        assert_eq!(time.to_value(), Value::from("2026-03-01T09:30:00Z"));
+        let time = DateTime::parse(Some(Value::from("2026-03-01T10:30:00+01:00"))).unwrap();
+        assert!(matches!(time.shape(), Shape::Leaf(text) if text == Value::from("2026-03-01T09:30:00Z")));
     }
 }

@@ -9,10 +9,11 @@ use std::collections::HashSet;
 
 use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, SelectionSet};
 use async_graphql::registry::{MetaType, MetaTypeName};
-use async_graphql::{Pos, ScalarType, ServerError, Value, Variables};
+use async_graphql::{Pos, ServerError, Value, Variables};
 use async_graphql_value::Value as Argument;
-use gateway_core::scalars::{Date, DateTime, Decimal};
 use gateway_schema::{TYPES, field_of, root_type};
+use graphql::input::Input;
+use graphql::{Date, DateTime, Decimal};
 
 use crate::document::executed::selected;
 use crate::document::uses::Uses;
@@ -129,8 +130,8 @@ fn check_value(value: &Value, name: &str, of_type: &str) -> Result<(), String> {
     Err(format!("{name} must be {expected}"))
 }
 
-fn is<T: ScalarType>(value: &Value) -> bool {
-    T::parse(value.clone()).is_ok()
+fn is<T: Input>(value: &Value) -> bool {
+    T::parse(Some(value.clone())).is_ok()
 }
 
 fn is_list(of_type: &str) -> bool {

@@ -37,6 +37,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("messaging service", "events traces database");
     allow("messaging service", "service-macros");
     allow("graphql", "graphql-macros");
+    allow(&format!("events service apps operations shop-settings translation {clients} {GATEWAY}"), "graphql");
     allow("operations testkit", "events database messaging service");
     allow("testkit", "servers");
     allow("openapi", "service service-macros");
@@ -68,7 +69,6 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
     allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
-    allow("gateway-core gateway-shop gateway-admin", "graphql");
     allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 

@@ -3,10 +3,10 @@
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, or_null, settle};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
-use gateway_shop::accounts::permissions::Permission;
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use service::Permission;
 use users_client::api_keys::{ApiKeysApi, CreateApiKey};
 use users_client::{UsersClient, api_keys};
 
@@ -39,12 +39,12 @@ impl From<api_keys::ApiKey> for ApiKey {
             id: key.id.to_string().into(),
             name: key.name,
             prefix: key.prefix,
-            permissions: key.permissions.into_iter().map(Permission::from).collect(),
-            expires_at: key.expires_at.map(DateTime),
-            created_at: DateTime(key.created_at),
+            permissions: key.permissions.into_iter().collect(),
+            expires_at: key.expires_at,
+            created_at: key.created_at,
             created_by: key.created_by,
-            last_used_at: key.last_used_at.map(DateTime),
-            revoked_at: key.revoked_at.map(DateTime),
+            last_used_at: key.last_used_at,
+            revoked_at: key.revoked_at,
         }
     }
 }
@@ -140,8 +140,8 @@ impl ApiKeyMutations {
             let caller = scope.caller_for(UsersClient::CREATE_API_KEY, input.idempotency_key.as_deref())?;
             let request = CreateApiKey {
                 name: input.name,
-                permissions: input.permissions.into_iter().map(Into::into).collect(),
-                expires_at: input.expires_at.map(|at| at.0),
+                permissions: input.permissions.into_iter().collect(),
+                expires_at: input.expires_at,
             };
             scope.clients.users.create_api_key(&caller, request).await
         };

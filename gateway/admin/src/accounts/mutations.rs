@@ -2,9 +2,10 @@
 
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::accounts::user::{Role, User};
+use gateway_shop::accounts::user::User;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
+use service::Role;
 use users_client::{SetRole, UsersApi, UsersClient};
 
 /// Input for `setUserRole`.
@@ -43,7 +44,7 @@ impl RoleMutations {
         let set = async {
             let caller = scope.caller_for(UsersClient::SET_ROLE, input.idempotency_key.as_deref())?;
             let id = id_of(&input.user_id, "user_id")?;
-            scope.clients.users.set_role(&caller, id, SetRole { role: input.role.into() }).await
+            scope.clients.users.set_role(&caller, id, SetRole { role: input.role }).await
         };
         SetUserRolePayload::new(set.await.map(|user| User::new(user, scope.caller.clone())))
     }

@@ -2,12 +2,12 @@
 
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::accounts::mutations::logged_in;
-use gateway_shop::accounts::permissions::Permission;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use service::Permission;
 use users_client::staff::{
     AcceptInvitation, CreateStaffRole, InvitationToken, InviteStaff, SetStaffRole, StaffApi, UpdateStaffRole,
 };
@@ -31,7 +31,7 @@ impl From<client::StaffRole> for StaffRole {
         Self {
             id: role.id.to_string().into(),
             name: role.name,
-            permissions: role.permissions.iter().map(Into::into).collect(),
+            permissions: role.permissions.iter().collect(),
             member_count: role.member_count,
         }
     }
@@ -88,8 +88,8 @@ impl From<client::StaffInvitation> for StaffInvitation {
             id: invitation.id.to_string().into(),
             email: invitation.email,
             role: invitation.role.into(),
-            expires_at: DateTime(invitation.expires_at),
-            created_at: DateTime(invitation.created_at),
+            expires_at: invitation.expires_at,
+            created_at: invitation.created_at,
         }
     }
 }
@@ -328,8 +328,8 @@ payload! {
     }
 }
 
-fn granted(permissions: Vec<Permission>) -> Vec<service::Permission> {
-    permissions.into_iter().map(Into::into).collect()
+fn granted(permissions: Vec<Permission>) -> Vec<Permission> {
+    permissions.into_iter().collect()
 }
 
 /// Staff mutations.

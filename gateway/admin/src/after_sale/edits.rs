@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use events::payment_method;
+use events::{Money, RefundDestination, payment_method};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;
-use gateway_core::scalars::{Money, MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::edits::{OrderEdit, OrderEditLine};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::integrations::metadata::{self, MetadataInput};
@@ -18,8 +18,6 @@ use orders_client::edits::{self, AddedItem, EditOrder, OrderEditsApi};
 use payments_client::accounts::account_of;
 use payments_client::{Payment, PaymentStatus, PaymentsApi};
 use service::Error;
-
-use crate::after_sale::refunds::RefundDestination;
 
 /// How long an edit waits for the payments service.
 const BILLING_TIMEOUT: Duration = Duration::from_secs(3);
@@ -44,9 +42,9 @@ impl From<edits::OrderEditPreview> for OrderEditPreview {
         OrderEditPreview {
             added: preview.added.into_iter().map(Into::into).collect(),
             removed: preview.removed.into_iter().map(Into::into).collect(),
-            difference: Money(preview.difference),
-            refund: Money(preview.refund),
-            balance_due: Money(preview.balance_due),
+            difference: preview.difference,
+            refund: preview.refund,
+            balance_due: preview.balance_due,
         }
     }
 }
@@ -212,7 +210,7 @@ impl EditMutations {
             let caller = scope.caller_for(OrdersClient::EDIT_ORDER, input.idempotency_key.as_deref())?;
             let request = EditOrder {
                 expected_difference: input.expected_difference.map(|it| it.money("expected_difference")).transpose()?,
-                destination: input.destination.map(Into::into),
+                destination: input.destination,
                 record_later: input.record_later.unwrap_or_default(),
                 notify_customer: input.notify_customer,
                 ..changes(input.add, input.remove, input.return_id)?

@@ -1,28 +1,19 @@
 //! Previews and mutations of refunds by line item.
 
+use events::{Money, RefundDestination};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
-use gateway_core::scalars::{Money, MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::after_sale::refunds::{OrderRefund, OrderRefundItem};
 use gateway_shop::orders::order::{Order, or_zero};
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::refunds::{
     CancelOrderItems, ItemAmount, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi,
 };
 use orders_client::{OrdersClient, refunds};
 use service::{Caller, Error};
-
-/// Destination of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "events::RefundDestination")]
-pub enum RefundDestination {
-    /// Back to the order's payments, beginning with its gift cards.
-    GiftCardsFirst,
-    /// To a new gift card for the customer.
-    StoreCredit,
-}
 
 /// Preview of a refund: its amounts and units.
 #[derive(Debug, SimpleObject)]
@@ -48,10 +39,10 @@ pub struct RefundPreview {
 impl From<refunds::RefundPreview> for RefundPreview {
     fn from(preview: refunds::RefundPreview) -> Self {
         RefundPreview {
-            amount: Money(preview.amount),
-            tax: Money(preview.tax),
-            shipping: Money(preview.shipping),
-            refundable_shipping: Money(preview.refundable_shipping),
+            amount: preview.amount,
+            tax: preview.tax,
+            shipping: preview.shipping,
+            refundable_shipping: preview.refundable_shipping,
             offset: or_zero(preview.offset, preview.amount.currency()),
             items: preview.items.into_iter().map(Into::into).collect(),
             cancelled_quantity: preview.cancelled_quantity,
@@ -245,7 +236,7 @@ impl RefundMutations {
                 only_shipped: input.only_shipped.unwrap_or_default(),
                 reason: input.reason,
                 record_later: input.record_later.unwrap_or_default(),
-                destination: input.destination.map(Into::into),
+                destination: input.destination,
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.refund_items(&caller, id, request).await
@@ -272,7 +263,7 @@ impl RefundMutations {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 reason: input.reason,
                 record_later: input.record_later.unwrap_or_default(),
-                destination: input.destination.map(Into::into),
+                destination: input.destination,
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             };
             scope.clients.orders.cancel_items(&caller, id, request).await

@@ -1,5 +1,6 @@
 //! The steps of a return that staff take.
 
+use events::RefundDestination;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
@@ -11,8 +12,6 @@ use orders_client::returns::{
     ApproveReturn, DeclineReturn, ReceiveReturn, RefundReturn, ReturnMessage, ReturnStep, ReturnsApi,
 };
 use service::{Endpoint, Error};
-
-use crate::after_sale::refunds::RefundDestination;
 
 /// Input for `approveReturn`.
 #[derive(Debug, InputObject)]
@@ -196,7 +195,7 @@ impl ReturnMutations {
             Ok(ReturnStep::Refund(RefundReturn {
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 record_later: input.record_later.unwrap_or_default(),
-                destination: input.destination.map(Into::into),
+                destination: input.destination,
                 notify_customer: input.notify_customer,
                 expected_amount: input.expected_amount.map(|amount| amount.money("expected_amount")).transpose()?,
             }))

@@ -2,11 +2,11 @@
 
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_shop::after_sale::returns::{Return, ReturnStatus};
+use gateway_shop::after_sale::returns::Return;
 use gateway_shop::scope::Scope;
 use graphql::{Context, Object, Result};
 use orders_client::OrdersClient;
-use orders_client::returns::{ReturnFilter, ReturnsApi};
+use orders_client::returns::{ReturnFilter, ReturnStatus, ReturnsApi};
 
 /// Return queries.
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl ReturnQueries {
         let scope = Scope::of(ctx);
         OrdersClient::RETURNS.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let filter = ReturnFilter { status: status.map(Into::into) };
+        let filter = ReturnFilter { status };
         let page = scope.clients.orders.returns(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Return::from))
     }

@@ -2,21 +2,11 @@
 
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
-use orders_client::withdrawals::{WithdrawalFilter, WithdrawalsApi};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::withdrawals::{WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
 use orders_client::{OrdersClient, withdrawals};
-
-/// Whether staff have processed a withdrawal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::withdrawals::WithdrawalStatus")]
-pub enum WithdrawalStatus {
-    /// Not yet processed.
-    Open,
-    /// Marked as done.
-    Done,
-}
 
 /// A statement of withdrawal from a contract, sent through the withdrawal form.
 #[derive(Debug, Clone, SimpleObject)]
@@ -45,14 +35,14 @@ impl From<withdrawals::Withdrawal> for Withdrawal {
     fn from(stored: withdrawals::Withdrawal) -> Self {
         Withdrawal {
             id: stored.id.to_string().into(),
-            received_at: DateTime(stored.received_at),
+            received_at: stored.received_at,
             name: stored.name,
             order_number: stored.order_number,
             email: stored.email,
             emailed: stored.emailed,
             order_id: stored.order_id.map(|id| id.to_string().into()),
             return_id: stored.return_id.map(|id| id.to_string().into()),
-            done_at: stored.done_at.map(DateTime),
+            done_at: stored.done_at,
         }
     }
 }
@@ -75,7 +65,7 @@ impl WithdrawalQueries {
         let scope = Scope::of(ctx);
         OrdersClient::WITHDRAWALS.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let filter = WithdrawalFilter { status: status.map(Into::into) };
+        let filter = WithdrawalFilter { status };
         let page = scope.clients.orders.withdrawals(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Withdrawal::from))
     }

@@ -2,10 +2,10 @@
 
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::{Date, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::books::invoices::Invoice;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Date, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::invoices::{InvoiceFilter, InvoicesApi};
 
@@ -29,7 +29,7 @@ impl InvoiceQueries {
         let scope = Scope::of(ctx);
         OrdersClient::INVOICES.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let filter = InvoiceFilter { from: from.map(|day| day.0), to: to.map(|day| day.0), search };
+        let filter = InvoiceFilter { from, to, search };
         let page = scope.clients.orders.invoices(&scope.caller, filter, arguments.query()).await;
         Ok(arguments.connection(page.map_err(fault)?, Invoice::from))
     }

@@ -1,9 +1,9 @@
 //! The GraphQL query of the margin report.
 
+use events::Money;
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, Money};
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, Object, Result, SimpleObject};
+use graphql::{Context, Date, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::margins::{self, MarginsApi};
 use orders_client::tax_report::TaxPeriod;
@@ -26,7 +26,7 @@ impl MarginQueries {
     ) -> Result<Vec<MarginReport>> {
         let scope = Scope::of(ctx);
         OrdersClient::MARGIN_REPORT.authorise(&scope.caller).map_err(fault)?;
-        let period = TaxPeriod { from: from.0, to: to.0 };
+        let period = TaxPeriod { from, to };
         let reports = scope.clients.orders.margin_report(&scope.caller, period).await.map_err(fault)?;
         let product = |it: margins::ProductMargin| ProductMargin {
             product_id: it.product_id.to_string().into(),
@@ -76,8 +76,7 @@ pub struct Margin {
 
 impl From<margins::Margin> for Margin {
     fn from(it: margins::Margin) -> Self {
-        let [net_sales, cost, profit, sales_without_cost] =
-            [it.net_sales, it.cost, it.profit, it.sales_without_cost].map(Money);
+        let [net_sales, cost, profit, sales_without_cost] = [it.net_sales, it.cost, it.profit, it.sales_without_cost];
         Margin { net_sales, cost, profit, sales_without_cost }
     }
 }

@@ -4,13 +4,13 @@ mod top_groups;
 
 use std::collections::BTreeMap;
 
-use analytics_client::{AnalyticsApi, AnalyticsClient, Report, ReportName, ReportQuery, Rows};
+use analytics_client::{AnalyticsApi, AnalyticsClient, Outcome, Report, ReportName, ReportQuery, Rows};
 use chrono::{Days, Utc};
+use events::Money;
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{Context, Date, DateTime, ID, Object, Result, SimpleObject};
 use service::Error;
 use top_groups::TopProductGroup;
 
@@ -113,7 +113,7 @@ impl Reports {
     async fn as_of(&self, ctx: &Context<'_>) -> Result<Option<DateTime>> {
         let scope = Scope::of(ctx);
         let reports = scope.clients.analytics.reports(&scope.caller).await.map_err(fault)?;
-        Ok(reports.items.into_iter().filter_map(|report| report.updated_at).max().map(DateTime))
+        Ok(reports.items.into_iter().filter_map(|report| report.updated_at).max())
     }
 }
 
@@ -169,8 +169,8 @@ pub struct SalesDay {
 impl From<analytics_client::SalesDay> for SalesDay {
     fn from(day: analytics_client::SalesDay) -> Self {
         let analytics_client::SalesDay { day, orders, gross, refunds, refunded, net, cancelled } = day;
-        let (gross, refunded, revenue) = (Money(gross), Money(refunded), Money(net));
-        Self { day: Date(day), orders, gross, refunds, refunded, revenue, cancelled }
+        let (gross, refunded, revenue) = (gross, refunded, net);
+        Self { day, orders, gross, refunds, refunded, revenue, cancelled }
     }
 }
 
@@ -209,7 +209,7 @@ impl TopProduct {
 
     /// The sum of the product's line totals after discounts, excluding cancelled orders and refunded units.
     fn revenue(&self) -> Money {
-        Money(self.0.revenue)
+        self.0.revenue
     }
 }
 
@@ -272,32 +272,20 @@ pub struct AbandonedDay {
 
 impl AbandonedCarts {
     fn of(days: Vec<analytics_client::AbandonedDay>) -> Result<AbandonedCarts, Error> {
-        let mut values: BTreeMap<&str, events::Money> = BTreeMap::new();
+        let mut values: BTreeMap<&str, Money> = BTreeMap::new();
         for day in &days {
-            let sum = values.entry(day.value.currency().code()).or_insert(events::Money::zero(day.value.currency()));
+            let sum = values.entry(day.value.currency().code()).or_insert(Money::zero(day.value.currency()));
             *sum = sum.plus(day.value).map_err(Error::internal)?;
         }
         Ok(AbandonedCarts {
             carts: days.iter().map(|day| day.carts).sum(),
-            value: values.into_values().map(Money).collect(),
+            value: values.into_values().collect(),
             per_day: days
                 .into_iter()
-                .map(|day| AbandonedDay { day: Date(day.day), carts: day.carts, value: Money(day.value) })
+                .map(|day| AbandonedDay { day: day.day, carts: day.carts, value: day.value })
                 .collect(),
         })
     }
-}
-
-/// The outcome of an order's saga.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "analytics_client::Outcome")]
-pub enum Outcome {
-    /// Confirmed, and not cancelled since.
-    Confirmed,
-    /// Failed, and all completed steps were reversed.
-    Compensated,
-    /// Cancelled, and all completed steps were reversed.
-    Cancelled,
 }
 
 /// The orders that ended with the same outcome on one day.
@@ -318,6 +306,6 @@ pub struct SagaOutcome {
 impl From<analytics_client::OutcomeDay> for SagaOutcome {
     fn from(day: analytics_client::OutcomeDay) -> Self {
         let analytics_client::OutcomeDay { day, outcome, code, sagas, mean_duration_ms } = day;
-        Self { day: Date(day), outcome: outcome.into(), code, sagas, mean_duration_ms }
+        Self { day, outcome, code, sagas, mean_duration_ms }
     }
 }

@@ -1,10 +1,10 @@
 //! The books: the GraphQL query of the sales summary, and the downloads.
 
+use events::Money;
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, DateTime, Money};
 use gateway_shop::orders::order::or_zero;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Object, Result, SimpleObject};
+use graphql::{Context, Date, DateTime, Object, Result, SimpleObject};
 use orders_client::books::{BooksApi, SalesPeriod};
 use orders_client::{OrdersClient, books};
 
@@ -27,7 +27,7 @@ impl BookQueries {
     ) -> Result<Vec<SalesSummary>> {
         let scope = Scope::of(ctx);
         OrdersClient::SALES_SUMMARY.authorise(&scope.caller).map_err(fault)?;
-        let period = SalesPeriod { from: from.0, to: to.0, until: until.map(|time| time.0) };
+        let period = SalesPeriod { from, to, until };
         let summaries = scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)?;
         Ok(summaries.into_iter().map(Into::into).collect())
     }
@@ -60,14 +60,14 @@ impl From<books::SalesSummary> for SalesSummary {
     fn from(summary: books::SalesSummary) -> Self {
         SalesSummary {
             orders: summary.orders,
-            gross_sales: Money(summary.gross_sales),
-            discounts: Money(summary.discounts),
-            refunds: Money(summary.refunds),
+            gross_sales: summary.gross_sales,
+            discounts: summary.discounts,
+            refunds: summary.refunds,
             exchanges: or_zero(summary.exchanges, summary.total.currency()),
-            net_sales: Money(summary.net_sales),
-            shipping: Money(summary.shipping),
-            tax: Money(summary.tax),
-            total: Money(summary.total),
+            net_sales: summary.net_sales,
+            shipping: summary.shipping,
+            tax: summary.tax,
+            total: summary.total,
         }
     }
 }

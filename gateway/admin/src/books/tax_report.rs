@@ -1,10 +1,9 @@
 //! GraphQL types and query of the tax report.
 
+use events::{Money, TaxCategory};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, Decimal, Money};
-use gateway_shop::pricing::prices::TaxCategory;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Object, Result, SimpleObject};
+use graphql::{Context, Date, Decimal, Object, Result, SimpleObject};
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
 use orders_client::{OrdersClient, tax_report};
 
@@ -25,7 +24,7 @@ impl TaxReportQueries {
     ) -> Result<TaxReport> {
         let scope = Scope::of(ctx);
         OrdersClient::TAX_REPORT.authorise(&scope.caller).map_err(fault)?;
-        let period = TaxPeriod { from: from.0, to: to.0 };
+        let period = TaxPeriod { from, to };
         let report = scope.clients.orders.tax_report(&scope.caller, period).await.map_err(fault)?;
         Ok(TaxReport { rows: report.rows.into_iter().map(Into::into).collect(), csv: report.csv })
     }
@@ -73,11 +72,11 @@ impl From<tax_report::TaxReportRow> for TaxReportRow {
             country_code: row.country_code,
             region_code: row.region_code,
             percent: row.percent.map(|percent| Decimal(percent.to_string())),
-            category: row.category.map(Into::into),
+            category: row.category,
             name: row.name,
-            net: Money(row.net),
-            tax: Money(row.tax),
-            gross: Money(row.gross),
+            net: row.net,
+            tax: row.tax,
+            gross: row.gross,
             orders: row.orders,
         }
     }

@@ -2,9 +2,9 @@
 
 use events::CategoryId;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::catalogue::details::{NetContent, ProductOption, StockPolicy, service_options};
+use gateway_shop::catalogue::details::{NetContent, ProductOption, service_options};
 use graphql::{ID, InputObject, MaybeUndefined};
-use products_client::UpdateProduct;
+use products_client::{StockPolicy, UpdateProduct};
 use service::Error;
 
 /// Input fields that creating and updating a product have in common.
@@ -55,7 +55,7 @@ impl DetailsInput {
             draft: self.draft,
             compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
             cost: converted(&self.cost, |cost| cost.money("cost"))?,
-            stock_policy: self.stock_policy.map(Into::into),
+            stock_policy: self.stock_policy,
             weight_grams: self.weight_grams.into(),
             tax_class: self.tax_class.clone().into(),
             shipping_class: self.shipping_class.clone().into(),

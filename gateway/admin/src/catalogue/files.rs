@@ -5,9 +5,9 @@ use events::ProductId;
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use products_client::files::{self, CreateFileUpload, FilesApi, PART_BYTES};
 use products_client::{MAX_LISTS, ProductsClient};
 use service::{Caller, Error};
@@ -37,7 +37,7 @@ impl From<files::ProductFile> for ProductFile {
             name: file.name,
             size_bytes: file.size_bytes,
             url: format!("/downloads/product-files/{}", file.id),
-            updated_at: DateTime(file.updated_at),
+            updated_at: file.updated_at,
         }
     }
 }

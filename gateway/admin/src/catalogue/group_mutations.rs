@@ -1,12 +1,12 @@
 //! Mutations that change all variants of one or several product groups.
 
 use gateway_core::payload;
-use gateway_core::scalars::{Decimal, MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::groups::{ImageAlt, ProductGroup, Swatch};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::integrations::metadata::{MetadataInput, changes};
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
+use graphql::{Context, Decimal, ID, InputObject, MaybeUndefined, Object, Result};
 use products_client::{BulkUpdate, DuplicateGroup, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
 use service::Error;
 

@@ -6,10 +6,10 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::ProductsClient;
-use products_client::imports::{CreateImport, HeadingMapping, ImportOptions, ImportsApi};
+use products_client::imports::{CreateImport, DecimalSeparator, HeadingMapping, ImportOptions, ImportsApi};
 use service::Error;
 
-use crate::catalogue::import_types::{DecimalSeparator, ProductImport};
+use crate::catalogue::import_types::ProductImport;
 
 /// A file that is about to be uploaded.
 #[derive(Debug, InputObject)]
@@ -158,7 +158,7 @@ impl ImportMutations {
                 currency: input.currency_code.map(|code| code.parse()).transpose().map_err(invalid)?,
                 heading_map: input.heading_map.into_iter().flatten().map(mapping).collect(),
                 encoding: input.encoding,
-                decimal_separator: input.decimal_separator.map(Into::into),
+                decimal_separator: input.decimal_separator,
                 reset_stock: input.reset_stock.unwrap_or_default(),
                 download_images: input.download_images.unwrap_or_default(),
                 keep_edits: input.keep_edits.unwrap_or_default(),

@@ -1,8 +1,11 @@
 //! GraphQL types of product imports and the export.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, ID, SimpleObject};
-use products_client::imports::{CHUNK_BYTES, Import, ImportFailure, ImportLine, ImportSummary};
+use events::Money;
+use graphql::{DateTime, ID, SimpleObject};
+use products_client::imports::{
+    CHUNK_BYTES, DecimalSeparator, Import, ImportFailure, ImportKind, ImportLine, ImportStatus, ImportSummary,
+    RecordKind,
+};
 use service::Page;
 
 /// An import of products or other records, from its upload to its report.
@@ -15,11 +18,11 @@ pub struct ProductImport {
     /// The size in bytes of every uploaded chunk except the last.
     chunk_bytes: usize,
     /// The import's status.
-    status: ProductImportStatus,
+    status: ImportStatus,
     /// The records in the file; null until it has been read.
     kind: Option<ImportKind>,
     /// The kind of records, including those that `kind` gives as PRODUCTS.
-    record_kind: Option<ImportRecordKind>,
+    record_kind: Option<RecordKind>,
     /// The currency that was chosen for the last preview; null for the default.
     currency_code: Option<String>,
     /// The heading map of the last preview.
@@ -52,74 +55,22 @@ impl From<Import> for ProductImport {
             id: import.id.into(),
             file_name: import.file_name,
             chunk_bytes: CHUNK_BYTES,
-            status: import.status.into(),
-            kind: import.kind.map(Into::into),
-            record_kind: import.kind.map(|kind| kind.with(import.record_kind).into()),
+            status: import.status,
+            kind: import.kind,
+            record_kind: import.kind.map(|kind| kind.with(import.record_kind)),
             currency_code: options.currency.map(String::from),
             heading_map: heading_map.collect(),
             encoding: options.encoding,
-            decimal_separator: options.decimal_separator.map(Into::into),
+            decimal_separator: options.decimal_separator,
             reset_stock: options.reset_stock,
             download_images: options.download_images,
             keep_edits: options.keep_edits,
             summary: import.summary.map(Into::into),
             failure: import.failure.map(Into::into),
             standard_headings: import.standard_headings,
-            created_at: DateTime(import.created_at),
+            created_at: import.created_at,
         }
     }
-}
-
-/// The records that an import brings.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::imports::ImportKind")]
-pub enum ImportKind {
-    /// Products, counted by variant.
-    Products,
-    /// Stock quantities of variants.
-    Inventory,
-    /// Redirects of old URLs.
-    Redirects,
-    /// Customers.
-    Customers,
-    /// Customers' password hashes.
-    Passwords,
-    /// Past orders.
-    Orders,
-    /// Discount codes.
-    Discounts,
-}
-
-/// The state of a product import.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::imports::ImportStatus")]
-pub enum ProductImportStatus {
-    /// Waits for its file.
-    Uploading,
-    /// The preview is queued or running.
-    Previewing,
-    /// The preview is complete, and nothing has been changed.
-    Ready,
-    /// The import is queued or running.
-    Importing,
-    /// Every row was imported, skipped or refused, and images are being downloaded.
-    Downloading,
-    /// Every row was imported, skipped or refused, and every requested image was downloaded or has failed.
-    Completed,
-    /// The file cannot be read, or the import could not continue. It can be previewed again.
-    Failed,
-    /// Stopped on request.
-    Cancelled,
-}
-
-/// The sign before the fraction of a number in a product file.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::imports::DecimalSeparator")]
-pub enum DecimalSeparator {
-    /// 1,299.50
-    Point,
-    /// 1.299,50
-    Comma,
 }
 
 /// A heading of an imported file and its meaning.
@@ -137,7 +88,7 @@ pub struct ProductImportSummary {
     /// The records that are counted.
     kind: ImportKind,
     /// The kind of records, including those that `kind` gives as PRODUCTS.
-    record_kind: ImportRecordKind,
+    record_kind: RecordKind,
     /// The sum of the orders that are imported, per currency.
     totals: Vec<Money>,
     /// Shopify, WooCommerce, Vendure, Medusa or Prost.
@@ -193,9 +144,9 @@ impl From<ImportSummary> for ProductImportSummary {
             ..ImportLine::default()
         });
         ProductImportSummary {
-            kind: summary.kind.into(),
-            record_kind: summary.kind.with(summary.record_kind).into(),
-            totals: summary.totals.into_iter().map(Money).collect(),
+            kind: summary.kind,
+            record_kind: summary.kind.with(summary.record_kind),
+            totals: summary.totals,
             format: summary.format,
             encoding: summary.encoding,
             headings: summary.headings,
@@ -240,24 +191,6 @@ impl From<ImportFailure> for ProductImportFailure {
     }
 }
 
-/// A section of an import's preview or report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::imports::LineKind")]
-pub enum ProductImportLineKind {
-    /// New variants or other records.
-    Created,
-    /// Changed variants or other records.
-    Changed,
-    /// Valid rows that are left out.
-    Skipped,
-    /// Invalid rows.
-    Refused,
-    /// Notices about rows that are imported.
-    Notice,
-    /// Images that could not be downloaded.
-    ImageFailed,
-}
-
 /// A page of an import's preview or report.
 #[derive(Debug, SimpleObject)]
 pub struct ProductImportLineList {
@@ -294,7 +227,7 @@ impl From<ImportLine> for ProductImportLine {
     fn from(ImportLine { line, sku, name, price, changes, message }: ImportLine) -> Self {
         let changes =
             changes.into_iter().map(|one| ProductImportChange { field: one.field, from: one.from, to: one.to });
-        ProductImportLine { line, sku, name, price: price.map(Money), changes: changes.collect(), message }
+        ProductImportLine { line, sku, name, price, changes: changes.collect(), message }
     }
 }
 
@@ -318,34 +251,4 @@ pub struct ProductExport {
     pub variant_count: u32,
     /// The `after` of the next part; null in the last.
     pub next_cursor: Option<String>,
-}
-
-/// The records that an import brings.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::imports::RecordKind")]
-pub enum ImportRecordKind {
-    /// Products, counted by variant.
-    Products,
-    /// Stock quantities of variants.
-    Inventory,
-    /// Redirects of old URLs.
-    Redirects,
-    /// Customers.
-    Customers,
-    /// Customers' password hashes.
-    Passwords,
-    /// Past orders.
-    Orders,
-    /// Discount codes.
-    Discounts,
-    /// Shop details, shipping zones, tax rates and payment instructions.
-    Settings,
-    /// Pages, posts, menus and collections.
-    Content,
-    /// Product reviews.
-    Reviews,
-    /// Gift card balances.
-    GiftCards,
-    /// Translations.
-    Translations,
 }

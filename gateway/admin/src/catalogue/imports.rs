@@ -7,14 +7,12 @@ use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, Object, Result};
 use products_client::ProductsClient;
-use products_client::imports::{ExportQuery, ImportsApi};
+use products_client::imports::{DecimalSeparator, ExportQuery, ImportsApi, LineKind};
 use service::PageQuery;
 
 use self::move_report::MoveReport;
 use self::proof::MoveProof;
-use crate::catalogue::import_types::{
-    DecimalSeparator, ProductExport, ProductImport, ProductImportLineKind, ProductImportLineList,
-};
+use crate::catalogue::import_types::{ProductExport, ProductImport, ProductImportLineList};
 
 /// Queries about imports and the export.
 #[derive(Default)]
@@ -46,7 +44,7 @@ impl ImportQueries {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The import's id.")] id: ID,
-        #[graphql(desc = "The section.")] kind: ProductImportLineKind,
+        #[graphql(desc = "The section.")] kind: LineKind,
         #[graphql(desc = "Page size, 1 to 100; 20 by default.")] first: Option<i32>,
         #[graphql(desc = "nextCursor of the previous page.")] after: Option<String>,
     ) -> Result<Option<ProductImportLineList>> {
@@ -54,7 +52,7 @@ impl ImportQueries {
         ProductsClient::IMPORT_LINES.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         let page = PageQuery { limit: first.map(i64::from), cursor: after, with_cursors: None };
-        let lines = scope.clients.products.import_lines(&scope.caller, id, kind.into(), &page).await;
+        let lines = scope.clients.products.import_lines(&scope.caller, id, kind, &page).await;
         Ok(found(ctx, lines).map(ProductImportLineList::from))
     }
 
@@ -84,7 +82,7 @@ impl ImportQueries {
     ) -> Result<ProductExport> {
         let scope = Scope::of(ctx);
         ProductsClient::EXPORT.authorise(&scope.caller).map_err(fault)?;
-        let query = ExportQuery { cursor: after, decimal_separator: decimal_separator.map(Into::into) };
+        let query = ExportQuery { cursor: after, decimal_separator };
         let part = scope.clients.products.export(&scope.caller, &query).await.map_err(fault)?;
         Ok(ProductExport { csv: part.csv, variant_count: part.variants, next_cursor: part.next_cursor })
     }

@@ -4,13 +4,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use events::ProductGroupId;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::catalogue::category_rules::CategorySort;
 use gateway_shop::integrations::metadata;
 use gateway_shop::integrations::metadata::MetadataInput;
 use graphql::{ID, InputObject, MaybeUndefined};
 use products_client::{
-    CategoryRules, CreateCategory, CreateProduct, NewPicture, Precondition, StockAdjustment, UpdateCategory,
-    UpdateProduct,
+    CategoryRules, CategorySort, CreateCategory, CreateProduct, NewPicture, Precondition, StockAdjustment,
+    UpdateCategory, UpdateProduct,
 };
 use service::Error;
 
@@ -255,7 +254,7 @@ impl CreateCategoryInput {
             slug: self.slug,
             image_url: self.image_url,
             description_html: self.description_html,
-            sort: self.sort.map(Into::into),
+            sort: self.sort,
             product_order: product_order(self.product_order)?,
             rules: self.rules.map(CategoryRulesInput::rules),
         })
@@ -302,7 +301,7 @@ impl UpdateCategoryInput {
             slug: self.slug.into(),
             image_url: self.image_url.into(),
             description_html: self.description_html.into(),
-            sort: self.sort.map_value(products_client::CategorySort::from).into(),
+            sort: self.sort.map_value(CategorySort::from).into(),
             product_order: product_order(replaced_list(self.product_order))?,
             rules: self.rules.map_value(CategoryRulesInput::rules).into(),
         })

@@ -1,9 +1,8 @@
 //! Searches that found no product.
 
 use gateway_core::errors::fault;
-use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::missed_searches::MissedSearchesApi;
 
@@ -30,8 +29,6 @@ impl MissedSearchQueries {
         let scope = Scope::of(ctx);
         ProductsClient::MISSED_SEARCHES.authorise(&scope.caller).map_err(fault)?;
         let found = scope.clients.products.missed_searches(&scope.caller).await.map_err(fault)?.items.into_iter();
-        Ok(found
-            .map(|s| MissedSearch { text: s.text, count: s.count, last_searched_at: DateTime(s.last_searched_at) })
-            .collect())
+        Ok(found.map(|s| MissedSearch { text: s.text, count: s.count, last_searched_at: s.last_searched_at }).collect())
     }
 }

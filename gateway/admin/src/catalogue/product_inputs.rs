@@ -1,13 +1,12 @@
 //! The mutation that sets the inputs of a product.
 
 use cart_client::metadata::{CartMetadataApi, RefreshProducts};
-use events::{FieldLimits, ProductGroupId, ProductInput};
-use gateway_core::field_type::FieldType;
+use events::{FieldLimits, FieldType, ProductGroupId, ProductInput};
 use gateway_core::payload;
-use gateway_core::scalars::{Decimal, MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::groups::ProductGroup;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result};
+use graphql::{Context, Decimal, ID, InputObject, Object, Result};
 use products_client::{GroupsApi, ProductsClient, UpdateGroup};
 use service::Error;
 
@@ -51,7 +50,7 @@ fn definition((at, input): (usize, InputDefinitionInput)) -> Result<ProductInput
     Ok(ProductInput {
         key: input.key,
         label: input.label,
-        kind: input.kind.into(),
+        kind: input.kind,
         required: input.required.unwrap_or_default(),
         limits: FieldLimits {
             max_length: input.max_length.map(i32::cast_unsigned),

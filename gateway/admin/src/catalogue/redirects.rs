@@ -3,9 +3,9 @@
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::redirects::{self, CreateRedirect, RedirectFilter, RedirectId, RedirectsApi};
 
@@ -29,7 +29,7 @@ impl From<redirects::Redirect> for Redirect {
             id: redirect.id.to_string().into(),
             old_path: redirect.from,
             to: redirect.to,
-            created_at: DateTime(redirect.created_at),
+            created_at: redirect.created_at,
         }
     }
 }

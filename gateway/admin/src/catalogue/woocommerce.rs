@@ -2,25 +2,13 @@
 
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
-use products_client::woocommerce::{self as client, FetchShop, FetchWooCommerce, WooCommerceApi};
+use products_client::imports::RecordKind;
+use products_client::woocommerce::{self as client, FetchShop, FetchWooCommerce, WooCommerceApi, WooCommerceKind};
+use service::imports::Source;
 
-use crate::catalogue::import_types::{ImportRecordKind, ProductImport};
-
-/// The records that one import fetches from WooCommerce.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::woocommerce::WooCommerceKind")]
-pub enum WooCommerceKind {
-    /// Products with their variations and categories.
-    Products,
-    /// Registered users.
-    Customers,
-    /// Orders.
-    Orders,
-    /// Coupons.
-    Discounts,
-}
+use crate::catalogue::import_types::ProductImport;
 
 /// A WooCommerce shop, and the records to fetch from it.
 #[derive(InputObject)]
@@ -37,24 +25,14 @@ pub struct FetchWooCommerceInput {
     consumer_secret: String,
 }
 
-/// The software of a shop that moves to Prost.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "service::imports::Source")]
-pub enum ShopSoftware {
-    /// Shopify.
-    Shopify,
-    /// WooCommerce.
-    WooCommerce,
-}
-
 /// A shop, and the records to fetch from it.
 #[derive(InputObject)]
 pub struct FetchShopInput {
     /// The shop's software.
-    source: ShopSoftware,
+    source: Source,
     /// The records to fetch. WooCommerce has SETTINGS, PRODUCTS, CUSTOMERS, ORDERS, DISCOUNTS, REVIEWS and CONTENT, which
     /// are best imported in this order. Shopify has CONTENT.
-    records: ImportRecordKind,
+    records: RecordKind,
     /// The URL of the site's home page, with `https://`; up to 200 characters.
     url: String,
     /// The consumer key of a WooCommerce API key with read access. It is not stored.
@@ -117,7 +95,7 @@ impl WooCommerceMutations {
         let FetchWooCommerceInput { kind, url, consumer_key, consumer_secret } = input;
         let step = async {
             let caller = scope.caller_for(ProductsClient::FETCH_WOOCOMMERCE, None)?;
-            let request = FetchWooCommerce { kind: kind.into(), url, consumer_key, consumer_secret };
+            let request = FetchWooCommerce { kind, url, consumer_key, consumer_secret };
             scope.clients.products.fetch_woocommerce(&caller, request).await
         };
         FetchWooCommercePayload::new(step.await.map(Into::into))
@@ -135,8 +113,7 @@ impl WooCommerceMutations {
         let FetchShopInput { source, records, url, consumer_key, consumer_secret } = input;
         let step = async {
             let caller = scope.caller_for(ProductsClient::FETCH_SHOP, None)?;
-            let request =
-                FetchShop { source: source.into(), records: records.into(), url, consumer_key, consumer_secret };
+            let request = FetchShop { source, records, url, consumer_key, consumer_secret };
             scope.clients.products.fetch_shop(&caller, request).await
         };
         FetchShopPayload::new(step.await.map(Into::into))

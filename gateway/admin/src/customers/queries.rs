@@ -1,15 +1,14 @@
 //! The type and the queries of customer records.
 
 use cart_client::CartApi;
-use events::{CustomerId, Metadata, OrderId};
+use events::{CustomerId, Metadata, Money, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::{DateTime, Money};
 use gateway_shop::accounts::export::{purchases, reviews_by};
 use gateway_shop::checkout::address::Address;
 use gateway_shop::integrations::metadata::{MetadataItem, items};
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, ID, Object, Result, SimpleObject};
 use orders_client::customers::{self, CustomerFilter, CustomersApi};
 use orders_client::notes::OrderNotesApi;
 use orders_client::summaries::OrderSummariesApi;
@@ -113,22 +112,22 @@ impl From<customers::Customer> for Customer {
             tags: customer.tags,
             saved_addresses: customer.saved_addresses.into_iter().map(Into::into).collect(),
             addresses: customer.addresses.into_iter().map(Into::into).collect(),
-            newsletter_consent_at: customer.newsletter_consent_at.map(DateTime),
+            newsletter_consent_at: customer.newsletter_consent_at,
             account_id: customer.account_id.map(Into::into),
             order_count: customer.order_count,
-            total_spent: customer.total_spent.into_iter().map(Money).collect(),
+            total_spent: customer.total_spent,
             last_order: customer.last_order.map(|order| LastOrder {
                 id: order.id.into(),
                 number: order.number,
-                created_at: DateTime(order.created_at),
+                created_at: order.created_at,
             }),
             imported_order_count: customer.imported.as_ref().map_or(0, |history| history.order_count),
             last_imported_order: customer.imported.map(|history| LastOrder {
                 id: history.last_id.into(),
                 number: history.last_number,
-                created_at: DateTime(history.last_placed_at),
+                created_at: history.last_placed_at,
             }),
-            created_at: DateTime(customer.created_at),
+            created_at: customer.created_at,
             public_list: customer.metadata,
             private_list: customer.private_metadata,
         }

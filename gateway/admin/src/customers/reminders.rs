@@ -1,30 +1,12 @@
 //! Abandoned checkouts, and the orders that their reminders recovered.
 
+use events::Money;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{DateTime, Money};
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
-use orders_client::reminders::RemindersApi;
-
-/// The state of a checkout's reminder.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::reminders::ReminderStatus")]
-pub enum ReminderStatus {
-    /// Not yet sent.
-    Scheduled,
-    /// The mail server accepted it.
-    Sent,
-    /// An order followed it.
-    Recovered,
-    /// The address has unsubscribed.
-    Unsubscribed,
-    /// The address has another reminder within 7 days.
-    Limited,
-    /// The cart has nothing left to buy, or the email failed or was too late.
-    NotSent,
-}
+use orders_client::reminders::{ReminderStatus, RemindersApi};
 
 /// A checkout whose shopper agreed to a reminder, and did not order before it.
 #[derive(Clone, SimpleObject)]
@@ -79,12 +61,12 @@ impl ReminderQueries {
         Ok(arguments.connection(page.map_err(fault)?, |it| AbandonedCheckout {
             id: it.id.to_string().into(),
             email: it.email,
-            created_at: DateTime(it.created_at),
+            created_at: it.created_at,
             items: it.items,
-            total: Money(it.total),
-            status: it.status.into(),
+            total: it.total,
+            status: it.status,
             order_id: it.order_id.map(|id| id.to_string().into()),
-            order_total: it.order_total.map(Money),
+            order_total: it.order_total,
         }))
     }
 
@@ -92,7 +74,7 @@ impl ReminderQueries {
     async fn abandoned_checkout_summary(&self, ctx: &Context<'_>) -> Result<AbandonedCheckoutSummary> {
         let scope = Scope::of(ctx);
         let summary = scope.clients.orders.abandoned_checkout_summary(&scope.caller).await.map_err(fault)?;
-        let recovered_totals = summary.recovered_totals.into_iter().map(Money).collect();
+        let recovered_totals = summary.recovered_totals;
         Ok(AbandonedCheckoutSummary { sent: summary.sent, recovered: summary.recovered, recovered_totals })
     }
 }

@@ -2,11 +2,11 @@
 
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms};
 use events::Language;
-use gateway_core::scalars::{Decimal, MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::checkout::address::Address;
 use gateway_shop::checkout::markets;
 use gateway_shop::integrations::metadata::{self, MetadataInput};
-use graphql::{ID, InputObject};
+use graphql::{Decimal, ID, InputObject};
 use orders_client::drafts::DraftContent;
 use service::Error;
 

@@ -2,20 +2,19 @@
 
 use cart_client::CartClient;
 use cart_client::staff_orders::{EnteredItem, PriceDraft, PricedOrder, StaffOrdersApi};
-use events::OrderLine;
+use events::{Money, OrderLine, OrderStatus};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::checkout::address::Address;
 use gateway_shop::integrations::metadata::{self, MetadataItem};
-use gateway_shop::orders::order::OrderStatus;
 use gateway_shop::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use gateway_shop::pricing::shipping::ShippingMethod;
 use gateway_shop::pricing::vat_ids::VatIdCheck;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, Decimal, ID, Object, Result, SimpleObject};
 use orders_client::drafts::{self, DraftOrdersApi};
 use service::Error;
 
@@ -150,19 +149,19 @@ pub struct DraftOrderPrices {
 impl From<PricedOrder> for DraftOrderPrices {
     fn from(PricedOrder { snapshot, breakdown, shipping_methods, .. }: PricedOrder) -> Self {
         DraftOrderPrices {
-            unit_prices: snapshot.lines.iter().map(|line| Money(line.unit_price)).collect(),
-            items_total: Money(breakdown.items_total),
+            unit_prices: snapshot.lines.iter().map(|line| line.unit_price).collect(),
+            items_total: breakdown.items_total,
             discounts: breakdown.discounts.into_iter().map(Into::into).collect(),
-            subtotal: Money(breakdown.subtotal),
+            subtotal: breakdown.subtotal,
             requires_shipping: breakdown.lines.iter().any(|line| !line.needs_no_shipping),
             shipping_method: breakdown.shipping_method.map(Into::into),
             shipping_methods: shipping_methods.into_iter().map(Into::into).collect(),
-            shipping_total: Money(breakdown.charges.shipping_total),
+            shipping_total: breakdown.charges.shipping_total,
             tax_lines: events::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
-            tax_total: Money(breakdown.charges.tax_total),
-            included_tax: Money(breakdown.charges.included_tax),
+            tax_total: breakdown.charges.tax_total,
+            included_tax: breakdown.charges.included_tax,
             vat_id_check: snapshot.vat.buyer.map(Into::into),
-            total: Money(breakdown.total),
+            total: breakdown.total,
         }
     }
 }
@@ -175,9 +174,9 @@ impl From<drafts::DraftOrder> for DraftOrder {
             name: line.name.clone(),
             sku: line.sku.clone(),
             quantity: item.quantity,
-            unit_price: Money(line.unit_price),
+            unit_price: line.unit_price,
             manual_price: item.unit_price.is_some(),
-            manual_unit_price: item.unit_price.map(Money),
+            manual_unit_price: item.unit_price,
             metadata: lists.line(line.line_key()).map(metadata::items).unwrap_or_default(),
             tax_class: item.tax_class,
             requires_shipping: item.requires_shipping,
@@ -192,10 +191,10 @@ impl From<drafts::DraftOrder> for DraftOrder {
             shipping_address: terms.shipping_address.tidy().into(),
             billing_address: terms.billing_address.map(|address| address.tidy().into()),
             shipping_method_id: terms.shipping_method_id.map(Into::into),
-            shipping_price: terms.shipping_price.map(Money),
+            shipping_price: terms.shipping_price,
             discount: terms.discount.map(|discount| ManualDiscount {
                 percent: discount.percent.map(|percent| Decimal(percent.to_string())),
-                amount: discount.amount.map(Money),
+                amount: discount.amount,
                 name: discount.name,
             }),
             discount_codes: terms.discount_codes,
@@ -203,13 +202,13 @@ impl From<drafts::DraftOrder> for DraftOrder {
             vat_id: terms.vat_id,
             currency_code: terms.currency_code.map(|currency| currency.code().to_owned()),
             note: terms.note,
-            total: Money(draft.priced.breakdown.total),
+            total: draft.priced.breakdown.total,
             prices: draft.priced.into(),
             order_id: draft.order_id.map(Into::into),
             order_number: draft.order_number,
-            order_status: draft.order_status.map(Into::into),
-            created_at: DateTime(draft.created_at),
-            updated_at: DateTime(draft.updated_at),
+            order_status: draft.order_status,
+            created_at: draft.created_at,
+            updated_at: draft.updated_at,
         }
     }
 }

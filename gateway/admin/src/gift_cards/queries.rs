@@ -1,11 +1,11 @@
 //! The list of gift cards, and their report.
 
+use events::Money;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::{Date, Money};
 use gateway_shop::gift_cards::types::GiftCard;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, Object, Result, SimpleObject};
+use graphql::{Context, Date, ID, Object, Result, SimpleObject};
 use payments_client::gift_cards::{self, GiftCardFilter, GiftCardPeriod, GiftCardsApi};
 
 /// The movements of all gift cards of one currency in a period. No amount is negative.
@@ -32,14 +32,14 @@ pub struct GiftCardTotals {
 impl From<gift_cards::GiftCardTotals> for GiftCardTotals {
     fn from(totals: gift_cards::GiftCardTotals) -> Self {
         GiftCardTotals {
-            opening: Money(totals.opening),
-            sold: Money(totals.sold),
-            given: Money(totals.given),
-            store_credit: Money(totals.store_credit),
-            spent: Money(totals.spent),
-            refunded: Money(totals.refunded),
-            withdrawn: Money(totals.withdrawn),
-            outstanding: Money(totals.outstanding),
+            opening: totals.opening,
+            sold: totals.sold,
+            given: totals.given,
+            store_credit: totals.store_credit,
+            spent: totals.spent,
+            refunded: totals.refunded,
+            withdrawn: totals.withdrawn,
+            outstanding: totals.outstanding,
         }
     }
 }
@@ -97,7 +97,7 @@ impl GiftCardQueries {
         #[graphql(desc = "The first day, in the shop's time zone.")] from: Date,
         #[graphql(desc = "The last day, inclusive.")] to: Date,
     ) -> Result<Vec<GiftCardTotals>> {
-        let (scope, period) = (Scope::of(ctx), GiftCardPeriod { from: from.0, to: to.0 });
+        let (scope, period) = (Scope::of(ctx), GiftCardPeriod { from, to });
         let totals = scope.clients.payments.gift_card_report(&scope.caller, period).await.map_err(fault)?;
         Ok(totals.into_iter().map(Into::into).collect())
     }

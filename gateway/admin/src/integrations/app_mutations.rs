@@ -1,5 +1,6 @@
 //! GraphQL mutations of apps.
 
+use apps::Capability;
 use apps::api::{AppsApi, AppsClient, CreateApp, UpdateApp};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
@@ -7,7 +8,7 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
-use crate::integrations::apps::{App, AppCapability};
+use crate::integrations::apps::App;
 
 /// Input for `createApp`.
 #[derive(Debug, InputObject)]
@@ -17,7 +18,7 @@ pub struct CreateAppInput {
     /// The http or https URL to post requests to: at most 2,000 characters, without a username or password.
     url: String,
     /// The requests that the app handles; at least one.
-    capabilities: Vec<AppCapability>,
+    capabilities: Vec<Capability>,
     /// Whether new purchases use the app; true by default. In a live shop, enable it once it has its secret.
     enabled: Option<bool>,
     /// Whether the app's payments are tests; by default true unless the shop is live.
@@ -38,7 +39,7 @@ pub struct UpdateAppInput {
     /// The new URL, which unfinished payments also use.
     url: Option<String>,
     /// The requests that the app handles; at least one. PAYMENT cannot be removed.
-    capabilities: Option<Vec<AppCapability>>,
+    capabilities: Option<Vec<Capability>>,
     /// Whether new purchases use the app.
     enabled: Option<bool>,
     /// Whether the app's payments are tests. It cannot be turned on while a payment or refund is unfinished.
@@ -121,7 +122,7 @@ impl AppMutations {
         let change = async {
             let caller = scope.caller_for(AppsClient::CREATE_APP, input.idempotency_key.as_deref())?;
             let CreateAppInput { name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let capabilities = capabilities.into_iter().map(Into::into).collect();
+            let capabilities = capabilities.into_iter().collect();
             let new = CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
             scope.clients.apps.create_app(&caller, new).await.inspect(|_| scope.forget_payment_offer())
         };
@@ -141,7 +142,7 @@ impl AppMutations {
         let change = async {
             let caller = scope.caller_for(AppsClient::UPDATE_APP, input.idempotency_key.as_deref())?;
             let UpdateAppInput { id, name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let capabilities = capabilities.map(|all| all.into_iter().map(Into::into).collect());
+            let capabilities = capabilities.map(|all| all.into_iter().collect());
             let update = UpdateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
             scope.clients.apps.update_app(&caller, id_of(&id, "id")?, update).await
         };

@@ -1,26 +1,12 @@
 //! GraphQL types and queries of apps.
 
+use apps::Capability;
 use apps::api::{AppActivity, AppDetails, AppsApi};
 use events::AppId;
 use gateway_core::errors::fault;
-use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, ID, Object, Result, SimpleObject};
 use tokio::sync::OnceCell;
-
-/// A group of requests that an app handles.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "apps::Capability")]
-pub enum AppCapability {
-    /// Allows or refuses each order, with a message for the shopper.
-    CheckoutRules,
-    /// Offers shipping options beside the shop's own methods.
-    ShippingRates,
-    /// Provides the tax rates in place of the shop's own. Only one enabled app can have it.
-    Tax,
-    /// Takes payments on a hosted page, and refunds them.
-    Payment,
-}
 
 /// An HTTP service that adds checkout rules, shipping rates, tax rates or a payment method.
 #[derive(Debug, SimpleObject)]
@@ -33,7 +19,7 @@ pub struct App {
     /// The URL that requests are posted to.
     url: String,
     /// The requests that the app handles.
-    capabilities: Vec<AppCapability>,
+    capabilities: Vec<Capability>,
     /// Whether new purchases use the app. A disabled app still finishes and refunds its payments.
     enabled: bool,
     /// Whether the app's payments are tests. A live shop does not offer those.
@@ -62,9 +48,7 @@ impl App {
     /// The last 25 calls of each type, newest first.
     async fn calls(&self, ctx: &Context<'_>) -> Result<Vec<AppCall>> {
         let calls = self.load_activity(ctx).await?.calls.iter().cloned();
-        Ok(calls
-            .map(|it| AppCall { kind: it.kind, at: DateTime(it.at), duration_ms: it.duration_ms, error: it.error })
-            .collect())
+        Ok(calls.map(|it| AppCall { kind: it.kind, at: it.at, duration_ms: it.duration_ms, error: it.error }).collect())
     }
 }
 
@@ -82,13 +66,13 @@ impl From<AppDetails> for App {
             id: ID(app.id.to_string()),
             name: app.name,
             url: app.url,
-            capabilities: app.capabilities.into_iter().map(AppCapability::from).collect(),
+            capabilities: app.capabilities.into_iter().collect(),
             enabled: app.enabled,
             test_mode: app.test_mode,
             allow_on_failure: app.allow_on_failure,
             payment_method: app.payment_method,
             pending: app.pending,
-            created_at: DateTime(app.created_at),
+            created_at: app.created_at,
             app_id: app.id,
             activity: OnceCell::new(),
         }

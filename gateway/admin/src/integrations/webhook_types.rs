@@ -1,9 +1,8 @@
 //! GraphQL types of webhooks.
 
-use gateway_core::scalars::DateTime;
-use gateway_shop::accounts::permissions::Permission;
-use graphql::{Enum, ID, SimpleObject};
-use webhooks_client as api;
+use graphql::{DateTime, ID, SimpleObject};
+use service::Permission;
+use webhooks_client::{self as api, WebhookDeliveryStatus};
 
 /// Converts a count to a GraphQL Int, saturating.
 pub fn int(count: impl TryInto<i32>) -> i32 {
@@ -46,11 +45,11 @@ impl From<api::Webhook> for Webhook {
             events: webhook.events,
             enabled: webhook.enabled,
             disabled_reason: webhook.disabled_reason,
-            created_at: DateTime(webhook.created_at),
-            previous_secret_expires_at: webhook.previous_secret_expires_at.map(DateTime),
+            created_at: webhook.created_at,
+            previous_secret_expires_at: webhook.previous_secret_expires_at,
             pending_count: int(webhook.pending_count),
             failed_count: int(webhook.failed_count),
-            last_success_at: webhook.last_success_at.map(DateTime),
+            last_success_at: webhook.last_success_at,
         }
     }
 }
@@ -68,20 +67,8 @@ pub struct WebhookEventType {
 
 impl From<api::WebhookEventType> for WebhookEventType {
     fn from(kind: api::WebhookEventType) -> Self {
-        WebhookEventType { name: kind.name, description: kind.description, permission: kind.permission.into() }
+        WebhookEventType { name: kind.name, description: kind.description, permission: kind.permission }
     }
-}
-
-/// The status of a webhook delivery.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "api::WebhookDeliveryStatus")]
-pub enum WebhookDeliveryStatus {
-    /// Waits for its first attempt or a retry.
-    Pending,
-    /// The endpoint responded with a 2xx status.
-    Succeeded,
-    /// All retries failed.
-    Failed,
 }
 
 /// One event for one webhook, with its attempts.
@@ -119,9 +106,9 @@ impl From<api::WebhookDelivery> for WebhookDelivery {
             message_id: delivery.message_id,
             event_type: delivery.event_type,
             object_id: Some(delivery.object_id.to_string().into()),
-            status: delivery.status.into(),
-            created_at: DateTime(delivery.created_at),
-            next_attempt_at: delivery.next_attempt_at.map(DateTime),
+            status: delivery.status,
+            created_at: delivery.created_at,
+            next_attempt_at: delivery.next_attempt_at,
             waiting_reason: delivery.waiting_reason,
             payload: delivery.payload,
             attempts: delivery.attempts.into_iter().map(WebhookAttempt::from).collect(),
@@ -147,7 +134,7 @@ pub struct WebhookAttempt {
 impl From<api::WebhookAttempt> for WebhookAttempt {
     fn from(attempt: api::WebhookAttempt) -> Self {
         WebhookAttempt {
-            at: DateTime(attempt.at),
+            at: attempt.at,
             status_code: attempt.status_code.map(i32::from),
             duration_ms: int(attempt.duration_ms),
             error: attempt.error,

@@ -4,9 +4,9 @@ use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, Object, Result};
-use webhooks_client::{DeliveryFilter, WebhooksApi, WebhooksClient};
+use webhooks_client::{DeliveryFilter, WebhookDeliveryStatus, WebhooksApi, WebhooksClient};
 
-use crate::integrations::webhook_types::{Webhook, WebhookDelivery, WebhookDeliveryStatus, WebhookEventType};
+use crate::integrations::webhook_types::{Webhook, WebhookDelivery, WebhookEventType};
 
 /// Queries about webhooks.
 #[derive(Default)]
@@ -66,7 +66,7 @@ impl WebhookQueries {
         WebhooksClient::DELIVERIES.authorise(&scope.caller).map_err(fault)?;
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let Ok(id) = webhook_id.parse() else { return Ok(arguments.nothing()) };
-        let filter = DeliveryFilter { status: status.map(Into::into) };
+        let filter = DeliveryFilter { status };
         match scope.clients.webhooks.deliveries(&scope.caller, id, filter, arguments.query()).await {
             Ok(page) => Ok(arguments.connection(page, WebhookDelivery::from)),
             Err(error) if error.is_not_found() => Ok(arguments.nothing()),

@@ -8,34 +8,12 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::orders::order::{Order, Tracking};
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::batch::OrderBatchApi;
 use orders_client::summaries::{OrderSummariesApi, TagOrders};
-use orders_client::tracking_files::{self, TrackingFilesApi, TrackingOptions};
+use orders_client::tracking_files::{self, TrackingFilesApi, TrackingOptions, TrackingRowStatus};
 use service::Error;
-
-/// Whether a row's order can be shipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "tracking_files::TrackingRowStatus")]
-pub enum TrackingRowStatus {
-    /// It can be shipped.
-    Ready,
-    /// It already has a parcel with this tracking number.
-    AlreadyShipped,
-    /// No order has this number.
-    UnknownOrder,
-    /// It is unpaid, cancelled, or shipped with another tracking number.
-    NotShippable,
-    /// It has an open withdrawal or a flagged payment, or is a test order of a live shop. Ship it from its page.
-    NeedsReview,
-    /// An earlier row has the same order.
-    Duplicate,
-    /// Neither the row nor the request names a carrier.
-    NoCarrier,
-    /// The tracking number is missing or was rounded by a spreadsheet, a text is too long, or the URL is not HTTPS.
-    InvalidTracking,
-}
 
 /// A row of a tracking file.
 #[derive(SimpleObject)]
@@ -103,7 +81,7 @@ impl BulkOrderQueries {
             order_id: row.order_id.map(Into::into),
             recipient: row.recipient,
             tracking: row.tracking.map(Into::into),
-            status: row.status.into(),
+            status: row.status,
         };
         TrackingFilePreview::new(preview.await.map(|rows| rows.into_iter().map(row).collect()))
     }

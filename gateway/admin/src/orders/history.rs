@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use events::{ApiKeyId, OrderId, UserId};
+use events::{ApiKeyId, Money, OrderId, UserId};
 use gateway_core::errors::found;
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, Money, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use operations::{Act, ActFilter, OperationsApi};
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};
@@ -70,12 +70,12 @@ async fn history(scope: &Scope, id: OrderId) -> Result<Vec<OrderHistoryEntry>, E
     let ids = entries.iter().filter_map(|entry| id_in(entry.actor.as_deref()?)).collect();
     let names = optional(names(scope, &service, ids).await);
     let named = |entry: HistoryEntry| OrderHistoryEntry {
-        at: DateTime(entry.at),
+        at: entry.at,
         kind: entry.kind,
         by_staff: entry.actor.is_some(),
         actor: entry.actor.and_then(|actor| id_in(&actor).map_or(Some(actor), |id| names.get(&id).cloned())),
         text: entry.text,
-        amount: entry.amount.map(Money),
+        amount: entry.amount,
         email_id: entry.email_id.map(Into::into),
     };
     Ok(entries.into_iter().map(named).collect())

@@ -1,11 +1,12 @@
 //! Staff queries of the orders from the shop's previous software.
 
+use events::Money;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::{Date, Money, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::orders::imported::ImportedOrder;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, Object, Result, SimpleObject};
+use graphql::{Context, Date, ID, Object, Result, SimpleObject};
 use orders_client::imported::{self, ImportedApi, ImportedOrderFilter, ImportedPeriod};
 use service::Found;
 
@@ -38,12 +39,12 @@ pub struct ImportedSales {
 impl From<imported::ImportedSales> for ImportedSales {
     fn from(sales: imported::ImportedSales) -> Self {
         ImportedSales {
-            month: sales.month.map(Date),
+            month: sales.month,
             orders: sales.orders,
-            total: Money(sales.total),
+            total: sales.total,
             paid_orders: sales.paid_orders,
-            net: Money(sales.net),
-            refunded: Money(sales.refunded),
+            net: sales.net,
+            refunded: sales.refunded,
         }
     }
 }
@@ -97,7 +98,7 @@ impl ImportedOrderQueries {
         #[graphql(desc = "The last day, inclusive. Default: no limit.")] to: Option<Date>,
     ) -> Result<ImportedOrderReport> {
         let scope = Scope::of(ctx);
-        let period = ImportedPeriod { from: from.map(|day| day.0), to: to.map(|day| day.0) };
+        let period = ImportedPeriod { from, to };
         let report = scope.clients.orders.imported_report(&scope.caller, period).await.map_err(fault)?;
         let [totals, months] =
             [report.totals, report.months].map(|rows| rows.into_iter().map(ImportedSales::from).collect());

@@ -4,18 +4,8 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, InputObject, Object, Result};
-use payments_client::{PaymentsApi, PaymentsClient, ResolveRefund, StalledRefundsApi};
-
-/// What to do with a stalled refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::RefundResolution")]
-pub enum RefundResolution {
-    /// Send it to the provider again, as a new request.
-    Resend,
-    /// Mark it as failed, so that its amount can be refunded another way.
-    Abandon,
-}
+use graphql::{Context, ID, InputObject, Object, Result};
+use payments_client::{PaymentsApi, PaymentsClient, RefundResolution, ResolveRefund, StalledRefundsApi};
 
 /// Input for `resolveRefund`.
 #[derive(Debug, InputObject)]
@@ -58,7 +48,7 @@ impl StalledRefundMutations {
         let resolve = async {
             let caller = scope.caller_for(PaymentsClient::RESOLVE_REFUND, input.idempotency_key.as_deref())?;
             let (id, refund) = (id_of(&input.payment_id, "payment_id")?, id_of(&input.refund_id, "refund_id")?);
-            let request = ResolveRefund { resolution: input.resolution.into(), reason: input.reason };
+            let request = ResolveRefund { resolution: input.resolution, reason: input.reason };
             scope.clients.payments.resolve_refund(&caller, id, refund, request).await?;
             scope.clients.payments.payment(&scope.caller, id).await
         };

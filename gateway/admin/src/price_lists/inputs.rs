@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::str::FromStr;
 
-use gateway_core::scalars::{DateTime, Decimal, id_of};
-use graphql::{ID, InputObject, MaybeUndefined};
+use gateway_core::scalars::id_of;
+use graphql::{DateTime, Decimal, ID, InputObject, MaybeUndefined};
 use products_client::price_lists::{PriceChange, PriceListFields};
 use service::Error;
 
@@ -108,8 +108,8 @@ impl PriceListOptions {
             category_ids: replaced_list(self.category_ids).map(categories).transpose()?,
             min_quantity: self.min_quantity.as_opt_ref().map(|quantity| quantity.copied().unwrap_or(1)),
             customer_group_id: converted(&self.customer_group_id, |id| id_of(id, "customer_group_id"))?,
-            starts_at: self.starts_at.map_value(|at| at.0).into(),
-            ends_at: self.ends_at.map_value(|at| at.0).into(),
+            starts_at: self.starts_at.into(),
+            ends_at: self.ends_at.into(),
             percent_off: converted(&self.percent_off, |number| parsed(&number.0, "percent_off"))?,
             exchange_rate: converted(&self.exchange_rate, |number| parsed(&number.0, "exchange_rate"))?,
             all_currencies: self.all_currencies,

@@ -1,11 +1,12 @@
 //! Queries about price lists.
 
 use chrono::Utc;
+use events::Money;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, Decimal, Enum, ID, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::price_lists::{self, Number, PriceExportQuery, PriceListsApi};
 
@@ -83,8 +84,8 @@ impl From<price_lists::PriceList> for PriceList {
             category_ids: terms.category_ids.into_iter().map(ID::from).collect(),
             min_quantity: terms.min_quantity,
             customer_group_id: terms.customer_group_id.map(ID::from),
-            starts_at: terms.starts_at.map(DateTime),
-            ends_at: terms.ends_at.map(DateTime),
+            starts_at: terms.starts_at,
+            ends_at: terms.ends_at,
             percent_off: terms.percent_off.map(|percent| Decimal(percent.into())),
             exchange_rate: terms.exchange_rate.map(decimal),
             all_currencies: terms.all_currencies,
@@ -93,8 +94,8 @@ impl From<price_lists::PriceList> for PriceList {
             price_ending: terms.price_ending.map(decimal),
             status,
             price_count: list.price_count,
-            created_at: DateTime(list.created_at),
-            updated_at: DateTime(list.updated_at),
+            created_at: list.created_at,
+            updated_at: list.updated_at,
         }
     }
 }
@@ -166,8 +167,8 @@ impl PriceListQueries {
             product_id: ID::from(fixed.product_id),
             sku: fixed.sku,
             name: fixed.name,
-            base_price: Money(fixed.base_price),
-            price: Money(fixed.price),
+            base_price: fixed.base_price,
+            price: fixed.price,
         }))
     }
 

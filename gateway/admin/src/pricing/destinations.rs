@@ -1,13 +1,13 @@
 //! Mutations of shipping zones (`Destination` in the API).
 
 use cart_client::zones::{CountryTax, SetZone, ZonesApi};
-use cart_client::{CartClient, Rate, Region};
+use cart_client::{CartClient, Rate, Region, ShippingTax};
+use events::TaxCategory;
 use gateway_core::errors::{UserError, settle};
-use gateway_core::scalars::{Decimal, MoneyInput, id_of};
-use gateway_shop::pricing::destinations::{Destination, ShippingTax, region};
-use gateway_shop::pricing::prices::TaxCategory;
+use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_shop::pricing::destinations::{Destination, region};
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Decimal, ID, InputObject, Object, Result, SimpleObject};
 use service::Error;
 
 use super::zone_warnings::{ZoneWarning, kept_apart, warnings};
@@ -83,10 +83,10 @@ impl RateInput {
             free_from: self.free_from.map(|limit| limit.money("free_from")).transpose()?,
             tax_percent: self.tax_percent.0.parse().map_err(invalid)?,
             tax_included: self.tax_included,
-            shipping_tax: self.shipping_tax.map(Into::into),
+            shipping_tax: self.shipping_tax,
             shipping_excludes_tax: self.shipping_excludes_tax,
             shipping_tax_class: self.shipping_tax_class,
-            tax_category: self.tax_category.map(Into::into),
+            tax_category: self.tax_category,
             exemption_reason: self.exemption_reason,
         })
     }

@@ -3,10 +3,9 @@
 use std::str::FromStr;
 
 use cart_client::discounts::{self, DiscountTerms, UpdateDiscount};
-use events::Percent;
-use gateway_core::scalars::{Date, Decimal, MoneyInput, id_of};
-use gateway_shop::pricing::prices::DiscountTarget;
-use graphql::{ID, InputObject, MaybeUndefined, SimpleObject};
+use events::{DiscountTarget, Percent};
+use gateway_core::scalars::{MoneyInput, id_of};
+use graphql::{Date, Decimal, ID, InputObject, MaybeUndefined, SimpleObject};
 use service::Error;
 
 use crate::catalogue::details::converted;
@@ -65,7 +64,7 @@ pub struct CreateDiscountInput {
 impl CreateDiscountInput {
     /// Converts the input to the cart service's request.
     pub fn terms(self) -> Result<DiscountTerms, Error> {
-        let default = DiscountTerms::new(self.target.into());
+        let default = DiscountTerms::new(self.target);
         Ok(DiscountTerms {
             target: default.target,
             percent: self.percent.as_ref().map(percent).transpose()?,
@@ -73,8 +72,8 @@ impl CreateDiscountInput {
             name: self.name,
             code: self.code,
             requires_code: self.requires_code.unwrap_or(default.requires_code),
-            starts_on: self.starts_on.map(|day| day.0),
-            ends_on: self.ends_on.map(|day| day.0),
+            starts_on: self.starts_on,
+            ends_on: self.ends_on,
             product_ids: ids(&self.product_ids.unwrap_or_default(), "product_ids")?,
             product_group_ids: ids(&self.product_group_ids.unwrap_or_default(), "product_group_ids")?,
             category_ids: ids(&self.category_ids.unwrap_or_default(), "category_ids")?,
@@ -151,14 +150,14 @@ impl UpdateDiscountInput {
     /// Converts the input to the cart service's request.
     pub fn changes(self) -> Result<UpdateDiscount, Error> {
         Ok(UpdateDiscount {
-            target: self.target.map(Into::into),
+            target: self.target,
             percent: converted(&self.percent, percent)?,
             amount: converted(&self.amount, |amount| amount.money("amount"))?,
             name: self.name.into(),
             code: self.code.into(),
             requires_code: self.requires_code,
-            starts_on: self.starts_on.map_value(|day| day.0).into(),
-            ends_on: self.ends_on.map_value(|day| day.0).into(),
+            starts_on: self.starts_on.into(),
+            ends_on: self.ends_on.into(),
             product_ids: changed_ids(&self.product_ids, "product_ids")?,
             product_group_ids: changed_ids(&self.product_group_ids, "product_group_ids")?,
             category_ids: changed_ids(&self.category_ids, "category_ids")?,

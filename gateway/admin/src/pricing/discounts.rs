@@ -1,33 +1,15 @@
 //! GraphQL types and queries for discounts.
 
-use cart_client::discounts::{CodePageQuery, DiscountFilter, DiscountsApi, MAX_CODES_PER_PAGE};
+use cart_client::discounts::{CodePageQuery, DiscountFilter, DiscountStatus, DiscountsApi, MAX_CODES_PER_PAGE};
 use cart_client::{CartClient, discounts};
-use events::DiscountId;
+use events::{DiscountId, DiscountTarget, Money};
 use gateway_core::connections::{Connection, Edge, PageArguments, PageInfo, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::{Date, DateTime, Decimal, Money};
-use gateway_shop::pricing::prices::DiscountTarget;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, Date, DateTime, Decimal, ID, Object, Result, SimpleObject};
 use service::{Error, pagination};
 
 use super::discount_inputs::BuyXGetY;
-
-/// Whether a discount can be used today.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::discounts::DiscountStatus")]
-pub enum DiscountStatus {
-    /// It can be used.
-    Active,
-    /// Its first day is in the future.
-    Scheduled,
-    /// Its last day has passed.
-    Expired,
-    /// It has reached its usage limit.
-    Exhausted,
-    /// An admin has disabled it.
-    Disabled,
-}
 
 /// A discount with its conditions and usage.
 #[derive(Debug, Clone, SimpleObject)]
@@ -104,17 +86,17 @@ impl From<discounts::Discount> for Discount {
             automatic: terms.is_automatic(),
             name: terms.name,
             code: terms.code,
-            target: terms.target.into(),
+            target: terms.target,
             percent: terms.percent.map(|percent| Decimal(percent.to_string())),
-            amount: terms.amount.map(Money),
-            starts_on: terms.starts_on.map(Date),
-            ends_on: terms.ends_on.map(Date),
+            amount: terms.amount,
+            starts_on: terms.starts_on,
+            ends_on: terms.ends_on,
             product_ids: ids(&terms.product_ids),
             product_group_ids: ids(&terms.product_group_ids),
             category_ids: ids(&terms.category_ids),
             exclude_sale_items: terms.exclude_sale_items,
             country_codes: terms.country_codes,
-            min_subtotal: terms.min_subtotal.map(Money),
+            min_subtotal: terms.min_subtotal,
             min_quantity: terms.min_quantity,
             buy_x_get_y: terms.buy_x_get_y.map(|offer| BuyXGetY {
                 buy_quantity: offer.buy_quantity,
@@ -128,13 +110,13 @@ impl From<discounts::Discount> for Discount {
             per_customer_limit: terms.per_customer_limit,
             combinable: terms.combinable,
             priority: terms.priority,
-            status: discount.status.into(),
+            status: discount.status,
             generated_code_count: discount.generated_code_count,
             usage_count: discount.usage_count,
-            revenue: discount.revenue.into_iter().map(Money).collect(),
-            discounted: discount.discounted.into_iter().map(Money).collect(),
-            created_at: DateTime(discount.created_at),
-            updated_at: DateTime(discount.updated_at),
+            revenue: discount.revenue,
+            discounted: discount.discounted,
+            created_at: discount.created_at,
+            updated_at: discount.updated_at,
         }
     }
 }

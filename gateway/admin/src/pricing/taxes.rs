@@ -2,12 +2,12 @@
 
 use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRateFilter, TaxesApi};
 use cart_client::{CartClient, Region, taxes};
+use events::TaxCategory;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::{Decimal, id_of};
-use gateway_shop::pricing::prices::TaxCategory;
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Decimal, ID, InputObject, Object, Result, SimpleObject};
 use service::Error;
 
 /// A tax rate. For each priority the most specific matching rate applies, and the priorities add up.
@@ -52,7 +52,7 @@ impl From<taxes::TaxRate> for TaxRate {
             cities: rate.cities,
             priority: rate.priority.into(),
             taxes_shipping: rate.taxes_shipping,
-            category: rate.category.into(),
+            category: rate.category,
             exemption_reason: rate.exemption_reason,
         }
     }
@@ -205,7 +205,7 @@ impl TaxMutations {
                     .parse()
                     .map_err(|error: String| Error::invalid("percent", "invalid", error))?,
                 name: input.name,
-                category: input.category.map(Into::into),
+                category: input.category,
                 exemption_reason: input.exemption_reason,
                 taxes_shipping: input.taxes_shipping,
             };

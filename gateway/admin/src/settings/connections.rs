@@ -2,28 +2,15 @@
 
 use gateway_core::errors::fault;
 use gateway_core::payload;
-use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, Enum, InputObject, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::connections::{
     ConnectPayPal, ConnectStripe, DisconnectProvider, ProviderConnectionsApi, ProviderKind,
 };
 use service::Error;
-use users_client::connections::{self, Confirmation, ConnectEmail, EmailConnectionApi};
+use users_client::connections::{self, Confirmation, ConnectEmail, ConnectionSource, EmailConnectionApi, MailSecurity};
 use users_client::{Secret, UsersClient};
-
-/// The source of a connection's settings.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "connections::ConnectionSource")]
-pub enum ConnectionSource {
-    /// Nowhere.
-    None,
-    /// In the console.
-    Console,
-    /// In the server's environment, which takes precedence and cannot be changed through the API.
-    Environment,
-}
 
 /// A service that can be connected in the console.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -34,18 +21,6 @@ pub enum ConnectionKind {
     Paypal,
     /// The mail server.
     Email,
-}
-
-/// The encryption of the connection to a mail server.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "connections::MailSecurity")]
-pub enum MailSecurity {
-    /// TLS from the start, by default on port 465.
-    Tls,
-    /// STARTTLS, by default on port 587.
-    Starttls,
-    /// None, by default on port 25. A login is then allowed only for a server on the same machine.
-    None,
 }
 
 /// The state of a connection, without its values.
@@ -64,7 +39,7 @@ pub struct ConnectionStatus {
 impl From<connections::ConnectionStatus> for ConnectionStatus {
     fn from(status: connections::ConnectionStatus) -> Self {
         let connections::ConnectionStatus { source, unreadable, disconnecting, saved_at } = status;
-        Self { source: source.into(), unreadable, disconnecting, saved_at: saved_at.map(DateTime) }
+        Self { source, unreadable, disconnecting, saved_at }
     }
 }
 
@@ -273,7 +248,7 @@ impl ConnectionMutations {
                 password: Secret::new(input.password),
                 host: input.host,
                 port: input.port,
-                security: input.security.into(),
+                security: input.security,
                 username: input.username,
                 smtp_password: input.smtp_password.map(Secret::new),
                 sender: input.sender,

@@ -1,15 +1,13 @@
 //! The definitions of custom fields.
 
-use events::FieldLimits;
+use events::{FieldLimits, FieldType};
 use gateway_core::errors::fault;
-use gateway_core::field_type::FieldType;
 use gateway_core::payload;
-use gateway_core::scalars::Decimal;
 use gateway_shop::scope::Scope;
-use gateway_shop::settings::fields::{FieldDefinition, FieldOwner};
-use graphql::{Context, InputObject, Object, Result};
+use gateway_shop::settings::fields::FieldDefinition;
+use graphql::{Context, Decimal, InputObject, Object, Result};
 use service::{Caller, Error, Permission};
-use shop_settings::{FieldKey, SettingsApi, SettingsClient, ShopChanges};
+use shop_settings::{FieldKey, FieldOwner, SettingsApi, SettingsClient, ShopChanges};
 
 use crate::settings::inputs::count;
 
@@ -88,7 +86,7 @@ impl FieldQueries {
         if !scope.caller.is_staff() {
             scope.caller.require(Permission::SettingsRead).map_err(fault)?;
         }
-        let (shop, owner) = (scope.shop(), owner.map(shop_settings::FieldOwner::from));
+        let (shop, owner) = (scope.shop(), owner);
         let fields = shop.fields.iter().filter(|field| owner.is_none_or(|owner| field.owner == owner));
         Ok(fields.map(|field| FieldDefinition::new(&shop, None, field)).collect())
     }
@@ -121,12 +119,7 @@ impl FieldMutations {
                 filterable: input.filterable.unwrap_or_default(),
                 ask_at_checkout: input.ask_at_checkout.unwrap_or_default(),
                 required: input.required.unwrap_or_default(),
-                ..shop_settings::FieldDefinition::new(
-                    input.owner.into(),
-                    &input.key,
-                    input.kind.into(),
-                    input.label.trim(),
-                )
+                ..shop_settings::FieldDefinition::new(input.owner, &input.key, input.kind, input.label.trim())
             };
             let defined = FieldDefinition::new(&scope.shop(), None, &field);
             save(scope, &caller, ShopChanges { define_fields: vec![field], ..ShopChanges::default() })
@@ -145,7 +138,7 @@ impl FieldMutations {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
             let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
-            let remove_fields = vec![FieldKey { owner: input.owner.into(), key: input.key.clone() }];
+            let remove_fields = vec![FieldKey { owner: input.owner, key: input.key.clone() }];
             save(scope, &caller, ShopChanges { remove_fields, ..ShopChanges::default() }).await.map(|()| input.key)
         };
         RemoveFieldPayload::new(Box::pin(remove).await)

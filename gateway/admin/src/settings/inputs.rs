@@ -4,14 +4,12 @@ use std::str::FromStr;
 
 use gateway_core::scalars::MoneyInput;
 use gateway_shop::settings::emails::EmailText;
-use gateway_shop::settings::reviews::ReviewInvitees;
-use gateway_shop::settings::types::InvoiceTiming;
-use gateway_shop::storefront::theme::{CornerStyle, FontPair};
 use graphql::{ID, InputObject, MaybeUndefined};
 use service::Error;
 use shop_settings::{
-    BankTransferChanges, CashOnDeliveryChanges, FilterChanges, HomeChanges, InvoiceChanges, PasswordPageChanges,
-    ReturnChanges, ReviewChanges, SellerChanges, ShopChanges, ThemeChanges, TrackingChanges,
+    BankTransferChanges, CashOnDeliveryChanges, CornerStyle, FilterChanges, FontPair, HomeChanges, InvoiceChanges,
+    InvoiceTiming, PasswordPageChanges, ReturnChanges, ReviewChanges, ReviewInvitees, SellerChanges, ShopChanges,
+    ThemeChanges, TrackingChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -281,8 +279,8 @@ impl UpdateShopInput {
             returns: self.returns.map(ReturnSettingsInput::changes).transpose()?,
             invoices: self.invoices.map(InvoiceSettingsInput::changes),
             theme: self.theme.map(|theme| ThemeChanges {
-                fonts: theme.fonts.map(Into::into),
-                corners: theme.corners.map(Into::into),
+                fonts: theme.fonts,
+                corners: theme.corners,
                 announcement: text(theme.announcement),
                 announcement_url: text(theme.announcement_url),
                 custom_css: text(theme.custom_css),
@@ -365,7 +363,7 @@ struct ReviewSettingsInput {
 impl ReviewSettingsInput {
     fn changes(self) -> Result<ReviewChanges, Error> {
         let invitation_days = count("reviews.invitation_days", self.invitation_days)?;
-        Ok(ReviewChanges { enabled: self.enabled, invite: self.invite.map(Into::into), invitation_days })
+        Ok(ReviewChanges { enabled: self.enabled, invite: self.invite, invitation_days })
     }
 }
 
@@ -378,7 +376,7 @@ impl ReturnSettingsInput {
 impl InvoiceSettingsInput {
     fn changes(self) -> InvoiceChanges {
         InvoiceChanges {
-            timing: self.timing.map(Into::into),
+            timing: self.timing,
             invoice_prefix: self.invoice_prefix,
             credit_note_prefix: self.credit_note_prefix,
             footer: text(self.footer),

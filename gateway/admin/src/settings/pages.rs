@@ -1,12 +1,12 @@
 //! Previews and mutations of content pages.
 
 use cart_client::CartClient;
-use cart_client::pages::{PagesApi, PreviewPage, SavePage};
+use cart_client::pages::{PageKind, PagesApi, PreviewPage, SavePage};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use gateway_shop::settings::pages::{Page, PageKind};
+use gateway_shop::settings::pages::Page;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 /// The preview of a content page.
@@ -91,7 +91,7 @@ impl PageMutations {
             let caller = scope.caller_for(CartClient::SAVE_PAGE, input.idempotency_key.as_deref())?;
             let page = SavePage {
                 title: input.title,
-                kind: input.kind.into(),
+                kind: input.kind,
                 markdown: input.markdown,
                 published: input.published,
                 expected_version: input.expected_version.map(|id| id_of(&id, "expected_version")).transpose()?,

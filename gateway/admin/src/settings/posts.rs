@@ -3,10 +3,10 @@
 use cart_client::CartClient;
 use cart_client::posts::{PostsApi, SavePost};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::posts::Post;
-use graphql::{Context, ID, InputObject, Object, Result};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result};
 
 use crate::settings::shop::check_upload;
 
@@ -85,7 +85,7 @@ impl PostMutations {
                 markdown: input.markdown,
                 published: input.published,
                 expected_revision: input.expected_revision,
-                published_at: input.published_at.map(|at| at.0),
+                published_at: input.published_at,
             };
             scope.clients.cart.save_post(&caller, post).await
         };

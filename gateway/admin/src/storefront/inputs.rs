@@ -1,7 +1,6 @@
 //! GraphQL inputs of menus and sections.
 
-use cart_client::storefront::{Link, MenuItem, Question, Section};
-use gateway_shop::storefront::sections::SectionKind;
+use cart_client::storefront::{Link, MenuItem, Question, Section, SectionKind};
 use graphql::{ID, InputObject};
 use service::Error;
 
@@ -80,7 +79,7 @@ pub fn sections(inputs: Vec<SectionInput>) -> Result<Vec<Section>, Error> {
     let question = |QuestionInput { question, answer }| Question { question, answer };
     let convert = |(index, input): (usize, SectionInput)| {
         Ok(Section {
-            kind: input.kind.into(),
+            kind: input.kind,
             hidden: input.hidden.unwrap_or_default(),
             heading: input.heading,
             text: input.text,

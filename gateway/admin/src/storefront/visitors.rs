@@ -4,9 +4,8 @@ use analytics_client::visits::{self, VisitsApi};
 use analytics_client::{AnalyticsClient, ReportQuery};
 use cart_client::pages::PagesApi;
 use gateway_core::errors::fault;
-use gateway_core::scalars::{Date, DateTime};
 use gateway_shop::scope::Scope;
-use graphql::{Context, Object, Result, SimpleObject};
+use graphql::{Context, Date, DateTime, Object, Result, SimpleObject};
 use products_client::redirects::{RedirectsApi, ResolveRedirects, split_locale};
 
 /// Number of sources or paths in a report.
@@ -81,10 +80,10 @@ impl VisitorQueries {
         let scope = Scope::of(ctx);
         AnalyticsClient::VISITOR_REPORT.authorise(&scope.caller).map_err(fault)?;
         scope.visitors.send().await;
-        let query = ReportQuery { from: Some(from.0), to: Some(to.0), limit: Some(LISTED.into()) };
+        let query = ReportQuery { from: Some(from), to: Some(to), limit: Some(LISTED.into()) };
         let report = scope.clients.analytics.visitor_report(&scope.caller, query).await.map_err(fault)?;
         let (visits, orders) = report.days.iter().fold((0, 0), |sum, day| (sum.0 + day.visits, sum.1 + day.orders));
-        let day = |visits::VisitorDay { day, visits, orders }| VisitorDay { day: Date(day), visits, orders };
+        let day = |visits::VisitorDay { day, visits, orders }| VisitorDay { day, visits, orders };
         let source = |visits::VisitorSource { source, visits, orders }| {
             let [source, medium, campaign] =
                 [source.name, source.medium, source.campaign].map(|text| (!text.is_empty()).then_some(text));
@@ -123,7 +122,7 @@ impl VisitorQueries {
                 missing.push(MissingPath {
                     path: one.path.clone(),
                     requests: one.requests,
-                    last_requested_at: DateTime(one.last_requested_at),
+                    last_requested_at: one.last_requested_at,
                 });
                 if missing.len() == usize::from(LISTED) {
                     return Ok(missing);

@@ -1,9 +1,8 @@
 //! The state of scheduled backups.
 
 use gateway_core::errors::fault;
-use gateway_core::scalars::DateTime;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, Object, Result, SimpleObject};
 use users_client::UsersClient;
 use users_client::backups::BackupsApi;
 
@@ -50,15 +49,15 @@ impl BackupQueries {
         Ok(backups.schedule.map(|schedule| BackupStatus {
             destination: schedule.destination,
             encrypted: schedule.encrypted,
-            next_at: DateTime(schedule.next_at),
+            next_at: schedule.next_at,
             overdue: schedule.overdue,
-            last_success_at: schedule.last_success_at.map(DateTime),
+            last_success_at: schedule.last_success_at,
             last_name: schedule.last_name,
             last_size_bytes: schedule.last_size_bytes.map(|bytes| bytes as f64),
             failure: schedule.failure,
             continuous: schedule.continuous,
-            recoverable_from: schedule.recoverable_from.map(DateTime),
-            recoverable_until: schedule.recoverable_until.map(DateTime),
+            recoverable_from: schedule.recoverable_from,
+            recoverable_until: schedule.recoverable_until,
             continuous_failure: schedule.continuous_failure,
         }))
     }

@@ -1,9 +1,9 @@
 //! Admin mutations: replay or discard dead letters, retry or discard outbox events, and retry sagas.
 
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
+use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use operations::{DiscardDeadLetters, DiscardEvent, OperationsApi, OperationsClient, Selection};
 use orders_client::{OrdersApi, OrdersClient};
 use service::Error;
@@ -37,8 +37,7 @@ pub struct Letters {
 impl Letters {
     fn selection(&self) -> Result<Selection, Error> {
         let ids = self.ids.as_ref().map(|ids| ids.iter().map(|id| id_of(id, "ids")).collect()).transpose()?;
-        let until = self.until.as_ref().map(|until| until.0);
-        Ok(Selection { queue: self.queue.clone(), ids, all: self.all, until, dry_run: self.dry_run })
+        Ok(Selection { queue: self.queue.clone(), ids, all: self.all, until: self.until, dry_run: self.dry_run })
     }
 }
 
@@ -110,7 +109,7 @@ impl From<operations::Handled> for HandledDeadLetters {
             items: handled.items.into_iter().map(DeadLetter::from).collect(),
             missing: handled.missing.iter().map(|id| id.to_string().into()).collect(),
             more: handled.more,
-            until: DateTime(handled.until),
+            until: handled.until,
         }
     }
 }

@@ -10,7 +10,7 @@ use gateway_core::connections::cost;
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::{Scope, parse_language};
 use graphql::{Context, ID, Object, Result};
-use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter};
+use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter, UnsentStatus};
 use orders_client::{OrdersApi, OrdersClient, SagaFilter};
 use service::{Error, PageQuery};
 
@@ -19,9 +19,7 @@ use crate::system::problems::ShopProblem;
 use crate::system::search;
 use crate::system::search::Findings;
 use crate::system::trace::{Saga, SagaList};
-use crate::system::types::{
-    DeadLetter, DeadLetterList, OperatorAct, Outbox, Queue, UnsentEvent, UnsentEventList, UnsentStatus,
-};
+use crate::system::types::{DeadLetter, DeadLetterList, OperatorAct, Outbox, Queue, UnsentEvent, UnsentEventList};
 
 /// Admin queries.
 #[derive(Default)]
@@ -113,7 +111,7 @@ impl OperationQueries {
     ) -> Result<UnsentEventList> {
         let scope = Scope::of(ctx);
         let page = PageQuery { limit: first.map(Into::into), cursor: after, with_cursors: None };
-        let filter = OutboxFilter { status: status.map(Into::into), about: None };
+        let filter = OutboxFilter { status, about: None };
         list_unsent_events(scope, service.as_deref(), filter, page).await.map_err(fault)
     }
 

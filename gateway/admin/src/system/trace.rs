@@ -2,11 +2,10 @@
 
 use events::UserId;
 use gateway_core::errors::{fault, or_null};
-use gateway_core::scalars::DateTime;
 use gateway_shop::accounts::permissions::is_own_or;
 use gateway_shop::orders::order::TimelineEntry;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, ID, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, ID, Result, SimpleObject};
 use operations::{ActFilter, OperationsApi, TracedEvent};
 use service::{Error, Permission};
 use uuid::Uuid;
@@ -95,9 +94,9 @@ impl From<orders_client::Saga> for Saga {
             status: saga.status,
             owed: saga.owed,
             asked: saga.asked,
-            created_at: DateTime(saga.created_at),
-            updated_at: DateTime(saga.updated_at),
-            expires_at: saga.expires_at.map(DateTime),
+            created_at: saga.created_at,
+            updated_at: saga.updated_at,
+            expires_at: saga.expires_at,
             timeline: None,
             compensations: None,
             correlation: saga.correlation_id.uuid(),
@@ -111,8 +110,8 @@ impl From<orders_client::SagaDetail> for Saga {
         let compensation = |undo: orders_client::Compensation| Compensation {
             event: undo.event,
             status: undo.status,
-            created_at: DateTime(undo.created_at),
-            completed_at: undo.completed_at.map(DateTime),
+            created_at: undo.created_at,
+            completed_at: undo.completed_at,
         };
         Saga {
             timeline: Some(detail.timeline.into_iter().map(TimelineEntry::from).collect()),
@@ -184,9 +183,9 @@ impl SagaEvent {
             service: event.service,
             aggregate_type: event.aggregate_type,
             aggregate_id: event.aggregate_id.to_string().into(),
-            recorded_at: DateTime(event.recorded_at),
+            recorded_at: event.recorded_at,
             published: event.published,
-            published_at: traced.published_at.map(DateTime),
+            published_at: traced.published_at,
             last_error: event.last_error,
             causation_id: event.causation_id.map(|id| id.to_string().into()),
             payload: serde_json::to_string(&event.payload).map_err(Error::internal)?,
@@ -228,7 +227,7 @@ impl From<operations::Delivery> for Delivery {
             handler: delivery.handler,
             outcome: delivery.outcome.as_str().to_owned(),
             attempts: delivery.attempts,
-            handled_at: delivery.handled_at.map(DateTime),
+            handled_at: delivery.handled_at,
             delay_ms: delivery.delay_ms,
             last_error: delivery.last_error,
             dead_letter_id: delivery.dead_letter_id.map(|id| id.to_string().into()),

@@ -1,7 +1,7 @@
 //! GraphQL types for dead letters, outboxes, queues and audit entries.
 
-use gateway_core::scalars::DateTime;
-use graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, ID, SimpleObject};
+use operations::UnsentStatus;
 
 use crate::accounts::api_keys::ApiKey;
 
@@ -47,7 +47,7 @@ impl From<operations::DeadLetter> for DeadLetter {
             routing_key: letter.routing_key,
             reason: letter.reason,
             attempts: letter.attempts,
-            dead_at: DateTime(letter.dead_at),
+            dead_at: letter.dead_at,
             body: None,
         }
     }
@@ -110,10 +110,10 @@ impl From<operations::UnsentEvent> for UnsentEvent {
             exchange: event.exchange,
             routing_key: event.routing_key,
             correlation_id: event.correlation_id.to_string().into(),
-            failed: event.status == operations::UnsentStatus::Failed,
+            failed: event.status == UnsentStatus::Failed,
             attempts: event.attempts,
-            recorded_at: DateTime(event.recorded_at),
-            next_attempt_at: event.next_attempt_at.map(DateTime),
+            recorded_at: event.recorded_at,
+            next_attempt_at: event.next_attempt_at,
             last_error: event.last_error,
             body: None,
         }
@@ -129,16 +129,6 @@ pub struct UnsentEventList {
     pub next_cursor: Option<String>,
     /// Services that did not respond, and whose events are missing.
     pub unreachable: Vec<&'static str>,
-}
-
-/// The status of an unpublished outbox event.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "operations::UnsentStatus")]
-pub enum UnsentStatus {
-    /// Waiting for the next attempt to publish it.
-    Pending,
-    /// Not attempted again until an admin retries it.
-    Failed,
 }
 
 /// The status of a service's outbox.
@@ -229,7 +219,7 @@ impl From<operations::Act> for OperatorAct {
         OperatorAct {
             id: act.id.to_string().into(),
             service: act.service,
-            acted_at: DateTime(act.acted_at),
+            acted_at: act.acted_at,
             actor: act.actor,
             action: act.action,
             subject_id: act.subject_id.to_string().into(),

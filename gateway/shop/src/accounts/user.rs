@@ -4,30 +4,18 @@ use events::UserId;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::meter::MAX_COMPLEXITY;
-use gateway_core::scalars::DateTime;
-use graphql::{Context, Enum, ID, Object, Result};
-use service::Caller;
+use graphql::{Context, DateTime, ID, Object, Result};
+use service::{Caller, Permission, Role};
 use users_client::totp::TotpApi;
 use users_client::{UserFilter, UsersApi, UsersClient};
 
 use crate::accounts::export;
-use crate::accounts::permissions::Permission;
 use crate::accounts::totp::TwoFactorStatus;
 use crate::checkout::cart::Cart;
 use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::order::Order;
 use crate::scope::Scope;
-
-/// A user's role, which determines their permissions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "service::Role")]
-pub enum Role {
-    /// A customer, with access to their own carts, orders and profile.
-    User,
-    /// An administrator, who manages the shop.
-    Admin,
-}
 
 /// An account, with the caller whose permissions apply to its nested fields. After a login, that is the user who has
 /// just logged in.
@@ -64,17 +52,17 @@ impl User {
 
     /// The user's role; USER for staff.
     fn role(&self) -> Role {
-        self.user.role.into()
+        self.user.role
     }
 
     /// The user's permissions, including implied ones: all for an admin, those of their staff role for staff, and none
     /// for a customer.
     fn permissions(&self) -> Vec<Permission> {
         let permissions = match self.user.role {
-            service::Role::Admin => service::Permissions::ALL,
-            service::Role::User => self.user.permissions.effective(),
+            Role::Admin => service::Permissions::ALL,
+            Role::User => self.user.permissions.effective(),
         };
-        permissions.iter().map(Into::into).collect()
+        permissions.iter().collect()
     }
 
     /// The state of two-factor authentication; null unless this is the caller's own account.
@@ -102,7 +90,7 @@ impl User {
 
     /// When the account was created.
     fn created_at(&self) -> DateTime {
-        DateTime(self.user.created_at)
+        self.user.created_at
     }
 
     /// Public metadata, sorted by key.
@@ -115,14 +103,14 @@ impl User {
     /// Private metadata, sorted by key (CUSTOMERS_READ).
     #[graphql(complexity = "5 + child_complexity")]
     async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
-        or_null(ctx, self.caller.require(service::Permission::CustomersRead))?;
+        or_null(ctx, self.caller.require(Permission::CustomersRead))?;
         let lists = or_null(ctx, Scope::of(ctx).loaders.customer_metadata(&self.caller, self.user.id).await)?;
         Some(metadata::items(&lists.and_then(|lists| lists.private_metadata).unwrap_or_default()))
     }
 
     /// The user's latest active cart; null if there is none. Another user's needs ORDERS_READ.
     async fn cart(&self, ctx: &Context<'_>) -> Result<Option<Cart>> {
-        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, service::Permission::OrdersRead) {
+        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, Permission::OrdersRead) {
             return Ok(None);
         }
         let scope = Scope::of(ctx);
@@ -140,7 +128,7 @@ impl User {
     ) -> Result<Connection<Order>> {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
-        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, service::Permission::OrdersRead) {
+        if !crate::accounts::permissions::is_own_or(&self.caller, self.user.id, Permission::OrdersRead) {
             return Ok(page.nothing());
         }
         scope.loaders.orders_of_user(&self.caller, self.user.id, page).await.map_err(fault)
@@ -190,7 +178,7 @@ impl UserQueries {
         let scope = Scope::of(ctx);
         UsersClient::USERS.authorise(&scope.caller).map_err(fault)?;
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
-        let filter = UserFilter { q, role: role.map(Into::into) };
+        let filter = UserFilter { q, role };
         let users = scope.clients.users.users(&scope.caller, filter, page.query()).await.map_err(fault)?;
         Ok(page.connection(users, |user| User::new(user, scope.caller.clone())))
     }

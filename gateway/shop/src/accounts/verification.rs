@@ -1,16 +1,15 @@
 //! Email verification, and the guest orders that it gives access to.
 
+use events::{Money, OrderStatus};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::customers::CustomersApi;
 use users_client::verification::{RequestVerification, VerificationApi, VerifyEmail};
 use users_client::{Secret, UsersClient};
 
 use crate::accounts::user::User;
-use crate::orders::order::OrderStatus;
 use crate::scope::Scope;
 
 /// An order that was placed as a guest with the caller's email address.
@@ -54,11 +53,11 @@ impl GuestOrderQueries {
         Ok(page.connection(orders, |order| GuestOrder {
             id: order.id.into(),
             number: order.number,
-            status: order.status.into(),
+            status: order.status,
             awaiting_payment: order.awaiting_payment,
-            total: Money(order.total),
-            current_total: Money(order.current_total.unwrap_or(order.total)),
-            created_at: DateTime(order.created_at),
+            total: order.total,
+            current_total: order.current_total.unwrap_or(order.total),
+            created_at: order.created_at,
             token: order.token,
         }))
     }

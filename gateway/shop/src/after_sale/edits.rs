@@ -1,7 +1,7 @@
 //! An order's edits.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{ID, SimpleObject};
+use events::Money;
+use graphql::{DateTime, ID, SimpleObject};
 use orders_client::edits;
 
 /// A change that staff made to a confirmed order's line items.
@@ -27,9 +27,9 @@ impl From<edits::OrderEdit> for OrderEdit {
             id: edit.id.into(),
             added: edit.added.into_iter().map(Into::into).collect(),
             removed: edit.removed.into_iter().map(Into::into).collect(),
-            difference: Money(edit.difference),
+            difference: edit.difference,
             return_id: edit.return_id.map(Into::into),
-            created_at: DateTime(edit.created_at),
+            created_at: edit.created_at,
         }
     }
 }
@@ -59,10 +59,10 @@ impl From<edits::OrderEditLine> for OrderEditLine {
             item_id: line.item_id.into(),
             name: line.name,
             quantity: line.quantity,
-            amount: Money(line.amount),
-            tax: Money(line.tax),
-            unit_price: line.unit_price.map(Money),
-            discount: line.discount.map(Money),
+            amount: line.amount,
+            tax: line.tax,
+            unit_price: line.unit_price,
+            discount: line.discount,
         }
     }
 }

@@ -1,31 +1,10 @@
 //! An order's fulfilments.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, ID, SimpleObject};
+use events::Money;
+use graphql::{DateTime, ID, SimpleObject};
 use orders_client::fulfillments;
 
 use crate::orders::order::Tracking;
-
-/// How much of an order has been shipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::fulfillments::FulfillmentStatus")]
-pub enum FulfillmentStatus {
-    /// No unit has been shipped yet.
-    Unfulfilled,
-    /// Some units have been shipped, and others are still to come.
-    PartiallyFulfilled,
-    /// Every unit that was not cancelled has been shipped.
-    Fulfilled,
-    /// Every unit was cancelled, or the order failed or was cancelled.
-    NothingToShip,
-}
-
-impl FulfillmentStatus {
-    /// Derives the status from an order's status and line items.
-    pub fn of(status: events::OrderStatus, items: &[orders_client::OrderItem]) -> Self {
-        fulfillments::FulfillmentStatus::of(status, items).into()
-    }
-}
 
 /// One parcel of an order.
 #[derive(Debug, SimpleObject)]
@@ -73,10 +52,10 @@ impl Fulfillment {
             id: parcel.id.to_string().into(),
             number: parcel.number,
             items: parcel.items.into_iter().map(item).collect(),
-            amount_to_collect: parcel.amount_to_collect.map(Money),
+            amount_to_collect: parcel.amount_to_collect,
             tracking: parcel.tracking.map(|tracking| Tracking::linked(tracking, to)),
-            created_at: DateTime(parcel.created_at),
-            cancelled_at: parcel.cancelled_at.map(DateTime),
+            created_at: parcel.created_at,
+            cancelled_at: parcel.cancelled_at,
         }
     }
 }

@@ -1,24 +1,13 @@
 //! An order's refunds by line item.
 
+use events::Money;
 use gateway_core::errors::fault;
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, ID, Result, SimpleObject};
+use graphql::{DateTime, ID, Result, SimpleObject};
 use orders_client::refunds;
+use orders_client::refunds::OrderRefundStatus;
 use service::Error;
 
 use crate::orders::order::or_zero;
-
-/// The status of an order's refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::refunds::OrderRefundStatus")]
-pub enum RefundStatus {
-    /// Requested, and not yet completed.
-    Pending,
-    /// The money was returned to the customer.
-    Succeeded,
-    /// No money was returned.
-    Failed,
-}
 
 /// A line item's share of a refund.
 #[derive(Debug, Clone, SimpleObject)]
@@ -41,8 +30,8 @@ impl From<refunds::OrderRefundItem> for OrderRefundItem {
             item_id: item.item_id.to_string().into(),
             name: item.name,
             quantity: item.quantity,
-            amount: Money(item.amount),
-            tax: Money(item.tax),
+            amount: item.amount,
+            tax: item.tax,
         }
     }
 }
@@ -53,7 +42,7 @@ pub struct OrderRefund {
     /// The refund's id. In an order with one payment and no balance, the payment's `Refund` has it too.
     id: ID,
     /// The refund's status.
-    status: RefundStatus,
+    status: OrderRefundStatus,
     /// Whether staff chose the units; false for a plain amount, such as one of `refundPayment`.
     by_item: bool,
     /// The amount, including shipping and tax.
@@ -89,28 +78,28 @@ impl From<refunds::OrderRefund> for OrderRefund {
         let offset = or_zero(refund.offset, refund.amount.currency());
         OrderRefund {
             id: refund.id.to_string().into(),
-            status: refund.status.into(),
+            status: refund.status,
             by_item: refund.by_item,
-            amount: Money(refund.amount),
-            tax: Money(refund.tax),
-            shipping: Money(refund.shipping),
+            amount: refund.amount,
+            tax: refund.tax,
+            shipping: refund.shipping,
             items: refund.items.into_iter().map(Into::into).collect(),
             reason: refund.reason,
             failure_reason: refund.failure_reason,
             return_id: refund.return_id.map(|id| id.to_string().into()),
             edit_id: refund.edit_id.map(Into::into),
-            paid_out: Money(refund.amount.minus(offset.0).expect("the offset is a part of the amount")),
+            paid_out: refund.amount.minus(offset).expect("the offset is a part of the amount"),
             offset,
             exchange: refund.exchange,
             store_credit: refund.store_credit,
-            created_at: DateTime(refund.created_at),
+            created_at: refund.created_at,
         }
     }
 }
 
 /// Returns an order's total less its pending and succeeded refunds.
-pub(crate) fn current_total(total: events::Money, all: &[refunds::OrderRefund]) -> Result<Money> {
-    let mut counted = all.iter().filter(|refund| refund.status != refunds::OrderRefundStatus::Failed);
+pub(crate) fn current_total(total: Money, all: &[refunds::OrderRefund]) -> Result<Money> {
+    let mut counted = all.iter().filter(|refund| refund.status != OrderRefundStatus::Failed);
     let rest = counted.try_fold(total, |rest, refund| rest.minus(refund.amount));
-    rest.map(Money).map_err(|error| fault(Error::internal(error)))
+    rest.map_err(|error| fault(Error::internal(error)))
 }

@@ -3,10 +3,10 @@
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result};
-use orders_client::returns::{RequestReturn, ReturnsApi};
+use orders_client::returns::{RequestReturn, ReturnReason, ReturnsApi};
 
 use crate::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
-use crate::after_sale::returns::{Return, ReturnReason};
+use crate::after_sale::returns::Return;
 use crate::scope::Scope;
 
 /// Input for `requestReturn`.
@@ -56,7 +56,7 @@ impl ReturnRequestMutations {
             let order = id_of(&input.order_id, "order_id")?;
             let request = RequestReturn {
                 items: item_quantities(input.items, "items")?,
-                reason: input.reason.into(),
+                reason: input.reason,
                 comment: input.comment,
                 token: input.token,
                 notify_customer: input.notify_customer,

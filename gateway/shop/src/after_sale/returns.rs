@@ -1,44 +1,8 @@
 //! An order's returns.
 
-use gateway_core::scalars::DateTime;
-use graphql::{Enum, ID, SimpleObject};
+use graphql::{DateTime, ID, SimpleObject};
 use orders_client::returns;
-
-/// The status of a return.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::returns::ReturnStatus")]
-pub enum ReturnStatus {
-    /// Staff have not decided yet.
-    Requested,
-    /// The shopper may send the items.
-    Approved,
-    /// Staff declined the request. Final.
-    Declined,
-    /// The items have arrived, and are not refunded yet.
-    Received,
-    /// Ended, with or without a refund. Final.
-    Closed,
-}
-
-/// Why items are returned.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::returns::ReturnReason")]
-pub enum ReturnReason {
-    /// The shopper no longer wants them.
-    ChangedMind,
-    /// They do not fit.
-    WrongSize,
-    /// They are damaged or faulty.
-    Damaged,
-    /// The shop sent something else.
-    WrongItem,
-    /// They differ from their description.
-    NotAsDescribed,
-    /// The shopper withdraws from the contract.
-    Withdrawal,
-    /// Any other reason.
-    Other,
-}
+use orders_client::returns::{ReturnReason, ReturnStatus};
 
 /// Shipped units of an order that the shopper sends back.
 #[derive(Debug, Clone, SimpleObject)]
@@ -103,15 +67,15 @@ impl From<returns::Return> for Return {
             number: stored.number,
             order_id: stored.order_id.to_string().into(),
             order_number: stored.order_number,
-            status: stored.status.into(),
-            reason: stored.reason.into(),
+            status: stored.status,
+            reason: stored.reason,
             comment: stored.comment,
             staff_message: stored.staff_message,
             items: stored.items.into_iter().map(item).collect(),
             refund_id: stored.refund_id.map(|id| id.to_string().into()),
             withdrawal_id: stored.withdrawal_id.map(|id| id.to_string().into()),
-            created_at: DateTime(stored.created_at),
-            updated_at: DateTime(stored.updated_at),
+            created_at: stored.created_at,
+            updated_at: stored.updated_at,
         }
     }
 }

@@ -1,8 +1,7 @@
 //! The withdrawal form.
 
 use gateway_core::payload;
-use gateway_core::scalars::DateTime;
-use graphql::{Context, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, InputObject, Object, Result, SimpleObject};
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
 
 use crate::scope::Scope;
@@ -65,9 +64,7 @@ impl WithdrawalFormMutations {
             scope.clients.orders.submit_withdrawal(&caller, statement).await
         };
         SubmitWithdrawalPayload::new(
-            submit
-                .await
-                .map(|done| WithdrawalReceipt { received_at: DateTime(done.received_at), emailed: done.emailed }),
+            submit.await.map(|done| WithdrawalReceipt { received_at: done.received_at, emailed: done.emailed }),
         )
     }
 }

@@ -1,19 +1,9 @@
 //! An order's invoices and credit notes.
 
-use gateway_core::scalars::{Date, Money};
-use graphql::{Enum, ID, SimpleObject};
+use events::Money;
+use graphql::{Date, ID, SimpleObject};
 use orders_client::invoices;
-use orders_client::invoices::InvoiceFormat;
-
-/// The type of an issued document.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::invoices::InvoiceKind")]
-pub enum InvoiceKind {
-    /// The invoice of an order, or one that cancels the credit note of a reversed refund.
-    Invoice,
-    /// The credit note of a refund.
-    CreditNote,
-}
+use orders_client::invoices::{InvoiceFormat, InvoiceKind};
 
 /// An issued invoice or credit note. It never changes, and its amounts are never negative.
 #[derive(Debug, Clone, SimpleObject)]
@@ -56,16 +46,16 @@ impl From<invoices::Invoice> for Invoice {
         let url = |format: InvoiceFormat| format!("/downloads/invoices/{id}.{}", format.extension());
         Invoice {
             id: id.to_string().into(),
-            kind: stored.kind.into(),
+            kind: stored.kind,
             number: stored.number,
             test: stored.test,
-            issued_on: Date(stored.issued_on),
+            issued_on: stored.issued_on,
             order_id: stored.order_id.to_string().into(),
             order_number: stored.order_number,
             buyer_name: stored.buyer_name,
-            net: Money(stored.net),
-            tax: Money(stored.tax),
-            total: Money(stored.total),
+            net: stored.net,
+            tax: stored.tax,
+            total: stored.total,
             refund_id: stored.refund_id.map(|id| id.to_string().into()),
             corrects_number: stored.corrects_number,
             pdf_url: url(InvoiceFormat::Pdf),

@@ -1,22 +1,6 @@
 //! The rules that fill a category, and the order of its products.
 
-use graphql::{Enum, SimpleObject};
-
-/// The default order of a category's products.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::CategorySort")]
-pub enum CategorySort {
-    /// The products in Category.productOrder, then the others, newest first.
-    Manual,
-    /// Newest first.
-    Newest,
-    /// Alphabetically by name.
-    Name,
-    /// Price: low to high.
-    PriceAsc,
-    /// Price: high to low.
-    PriceDesc,
-}
+use graphql::SimpleObject;
 
 /// Conditions that fill a category. A product must meet each one that is set. Case and accents are ignored.
 #[derive(SimpleObject)]

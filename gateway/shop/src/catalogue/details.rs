@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use gateway_core::scalars::{DateTime, Decimal, Money};
-use graphql::{Enum, InputObject, SimpleObject};
+use events::Money;
+use graphql::{DateTime, Decimal, InputObject, SimpleObject};
+use products_client::ContentUnit;
 use service::Error;
 
 /// The quantities of a variant that a shopper can order, counted over all its lines in a cart.
@@ -15,39 +16,6 @@ pub struct QuantityRule {
     pub max: Option<u32>,
     /// Quantities must be multiples of this.
     pub step: u32,
-}
-
-/// Whether stock limits the sales of a variant.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::StockPolicy")]
-pub enum StockPolicy {
-    /// Stock is counted, and sales stop at zero.
-    Tracked,
-    /// Stock is not counted: orders neither need nor change it.
-    Untracked,
-    /// Stock is counted, and sales continue when it runs out.
-    Backorder,
-}
-
-/// A unit of net content.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::ContentUnit")]
-pub enum ContentUnit {
-    /// Grams.
-    G,
-    /// Kilograms.
-    Kg,
-    /// Millilitres.
-    Ml,
-    /// Litres.
-    L,
-    /// Metres.
-    M,
-    /// Square metres.
-    #[graphql(name = "M2")]
-    M2,
-    /// Items in a pack.
-    Item,
 }
 
 /// One choice that distinguishes a variant, such as Size: M.
@@ -90,7 +58,7 @@ impl NetContent {
     /// Converts the input. Errors: 422 if a quantity is invalid.
     pub fn content(&self) -> Result<products_client::NetContent, Error> {
         let invalid = |_| Error::invalid("net_content.amount", "invalid", "must be a decimal number");
-        Ok(products_client::NetContent { amount: self.amount.0.parse().map_err(invalid)?, unit: self.unit.into() })
+        Ok(products_client::NetContent { amount: self.amount.0.parse().map_err(invalid)?, unit: self.unit })
     }
 }
 

@@ -1,7 +1,7 @@
 //! The values of a product's custom fields.
 
 use catalogue_values::html;
-use gateway_core::field_type::FieldType;
+use events::FieldType;
 use graphql::{ComplexObject, SimpleObject};
 use shop_settings::{FieldDefinition, FieldOwner};
 
@@ -43,16 +43,16 @@ impl ProductField {
         let (shop, language) = (scope.shop(), scope.caller.language);
         let shown = |FieldDefinition { key, kind, label, limits, .. }: &FieldDefinition| {
             let value = product.metadata.get(key).filter(|value| !value.trim().is_empty())?;
-            let translated = match FieldType::from(*kind) {
+            let translated = match *kind {
                 FieldType::Choice => shop.translate(language, value),
                 FieldType::Text | FieldType::RichText => product.field_texts.get(key).map_or(value, String::as_str),
                 _ => value,
             };
-            let fits = *kind == events::FieldType::RichText || kind.check(limits, value).is_ok();
+            let fits = *kind == FieldType::RichText || kind.check(limits, value).is_ok();
             Some(ProductField {
                 key: key.clone(),
                 label: shop.translate(language, label).to_owned(),
-                kind: if fits { (*kind).into() } else { FieldType::Text },
+                kind: if fits { *kind } else { FieldType::Text },
                 value: value.to_owned(),
                 translated: translated.to_owned(),
             })

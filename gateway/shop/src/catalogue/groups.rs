@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use events::Money;
 use futures_util::future::try_join_all;
 use gateway_core::errors::{fault, found, or_null};
-use gateway_core::scalars::Money;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::GroupsApi;
 use service::Error;
@@ -128,12 +128,12 @@ impl ProductGroup {
 
     /// The price of the cheapest variant.
     fn min_price(&self) -> Money {
-        Money(self.0.min_price)
+        self.0.min_price
     }
 
     /// The price of the most expensive variant.
     fn max_price(&self) -> Money {
-        Money(self.0.max_price)
+        self.0.max_price
     }
 
     /// Whether any variant can be bought now.

@@ -3,13 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use events::{CategoryId, Currency, Language, Market, MetadataItem};
+use events::{CategoryId, Currency, FieldType, Language, Market, MetadataItem, Money};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
-use gateway_core::field_type::FieldType;
-use gateway_core::scalars::{Decimal, Money};
-use graphql::{Context, Enum, ID, InputObject, Object, Result};
-use products_client::{AttributeFacets, CategoryCount};
+use graphql::{Context, Decimal, ID, InputObject, Object, Result};
+use products_client::{AttributeFacets, CategoryCount, ProductSort};
 use service::{Caller, Error};
 use shop_settings::FieldOwner;
 
@@ -118,7 +116,7 @@ impl ProductFilter {
             max_price: self.max_price.map(|price| price.0),
             currency,
             in_stock: self.in_stock,
-            sort: sort.map(Into::into),
+            sort,
             grouped: self.grouped,
             include_drafts: self.include_drafts,
             draft: self.draft,
@@ -130,22 +128,6 @@ impl ProductFilter {
             max_stock: self.max_stock,
         })
     }
-}
-
-/// The sort order of a product list.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "products_client::ProductSort")]
-pub enum ProductSort {
-    /// Newest first. The default without a search.
-    Newest,
-    /// Alphabetically by name.
-    Name,
-    /// Price: low to high.
-    PriceAsc,
-    /// Price: high to low.
-    PriceDesc,
-    /// Best match first. The default with a search.
-    Relevance,
 }
 
 /// One page of a product list, with the counts and facets of the whole list.
@@ -256,8 +238,7 @@ impl ProductFacets {
         let (shop, language) = (scope.shop(), scope.caller.language);
         let facet = |facet: &products_client::OptionFacet| {
             let field = shop.field(FieldOwner::Product, &facet.name)?;
-            let (kind, mut values) =
-                (FieldType::from(field.kind), value_counts(&facet.values, &attributes.option_labels));
+            let (kind, mut values) = (field.kind, value_counts(&facet.values, &attributes.option_labels));
             for counted in values.iter_mut().filter(|_| kind == FieldType::Choice) {
                 counted.label = String::from(shop.translate(language, &counted.value));
             }
@@ -308,12 +289,12 @@ impl ProductFacets {
 
     /// The lowest price; null if no product matches.
     fn min_price(&self) -> Option<Money> {
-        self.0.min_price.map(Money)
+        self.0.min_price
     }
 
     /// The highest price; null if no product matches.
     fn max_price(&self) -> Option<Money> {
-        self.0.max_price.map(Money)
+        self.0.max_price
     }
 }
 

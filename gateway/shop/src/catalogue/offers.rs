@@ -1,9 +1,8 @@
 //! The advertised terms of variants. They depend on tax rates and settings, so the cached `Product` cannot have them.
 
-use events::ProductGroupId;
+use events::{Money, ProductGroupId};
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
-use gateway_core::scalars::{Date, Money};
-use graphql::{Context, ID, SimpleObject};
+use graphql::{Context, Date, ID, SimpleObject};
 use service::Error;
 
 use crate::catalogue::types::Product;
@@ -51,8 +50,8 @@ pub async fn of_group(
         let tax = rates.get(&taxed(variant)).copied().unwrap_or_default();
         ProductOffer {
             product_id: variant.id.into(),
-            price_with_added_tax: advertised(variant.price, &tax).map(Money),
-            backorder_date: backorder_date(variant, &shop).map(Date),
+            price_with_added_tax: advertised(variant.price, &tax),
+            backorder_date: backorder_date(variant, &shop),
             shipping: estimates
                 .as_ref()
                 .filter(|_| variant.requires_shipping)

@@ -1,9 +1,7 @@
 //! The inputs of a product, and their values on the lines of carts and orders.
 
-use events::{ChoiceLabel, Language, LineInput, Metadata};
-use gateway_core::field_type::FieldType;
-use gateway_core::scalars::{Decimal, Money};
-use graphql::SimpleObject;
+use events::{ChoiceLabel, FieldType, Language, LineInput, Metadata, Money};
+use graphql::{Decimal, SimpleObject};
 
 /// An input that shoppers fill in, such as an engraving. Send its value in the metadata of `addToCart`.
 #[derive(SimpleObject)]
@@ -37,7 +35,7 @@ impl From<events::ProductInput> for ShopperInput {
         Self {
             key,
             label,
-            kind: kind.into(),
+            kind,
             required,
             max_length: limits.max_length,
             min: limits.min.map(Decimal),
@@ -48,7 +46,7 @@ impl From<events::ProductInput> for ShopperInput {
                 .map(|value| ChoiceLabel::of(&choice_labels, value).to_owned())
                 .collect(),
             choices: limits.choices,
-            surcharge: surcharge.map(Money),
+            surcharge,
         }
     }
 }
@@ -75,7 +73,7 @@ pub fn details(inputs: &[LineInput], metadata: &Metadata, language: Language) ->
         value: detail.value.to_owned(),
         label: detail.label.to_owned(),
         text: detail.text,
-        surcharge: detail.input.and_then(|input| input.surcharge).map(Money),
+        surcharge: detail.input.and_then(|input| input.surcharge),
     };
     LineInput::details(inputs, metadata, language).into_iter().map(detail).collect()
 }

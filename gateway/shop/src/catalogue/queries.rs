@@ -4,9 +4,9 @@ use events::{CategoryId, Currency, ProductId};
 use gateway_core::connections::{PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use graphql::{Context, ID, Object, Result};
-use products_client::{ProductsApi, SuggestionQuery};
+use products_client::{ProductSort, ProductsApi, SuggestionQuery};
 
-use crate::catalogue::list::{ListSource, ProductConnection, ProductFilter, ProductSort};
+use crate::catalogue::list::{ListSource, ProductConnection, ProductFilter};
 use crate::catalogue::types::{Category, Product};
 use crate::scope::Scope;
 

@@ -3,25 +3,13 @@
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use gateway_core::scalars::id_of;
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi};
-use products_client::reviews::{self, ReviewFilter, ReviewsApi};
+use products_client::reviews::{self, ReviewFilter, ReviewStatus, ReviewsApi};
 
 use crate::catalogue::groups::ProductGroup;
 use crate::scope::Scope;
-
-/// The moderation status of a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "reviews::ReviewStatus")]
-pub enum ReviewStatus {
-    /// It waits for staff.
-    Pending,
-    /// Shoppers see it.
-    Published,
-    /// Staff have rejected it.
-    Rejected,
-}
 
 /// A review of a product.
 #[derive(Debug, Clone)]
@@ -68,7 +56,7 @@ impl Review {
 
     /// The moderation status.
     fn status(&self) -> ReviewStatus {
-        self.0.status.into()
+        self.0.status
     }
 
     /// The reason why staff rejected the review.
@@ -83,7 +71,7 @@ impl Review {
 
     /// When the review was written.
     fn created_at(&self) -> DateTime {
-        DateTime(self.0.created_at)
+        self.0.created_at
     }
 }
 
@@ -144,7 +132,7 @@ impl ReviewQueries {
     ) -> Result<Connection<Review>> {
         let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
         let Ok(group_id) = group_id.map(|id| id.parse()).transpose() else { return Ok(page.nothing()) };
-        let filter = ReviewFilter { group_id, status: status.map(Into::into) };
+        let filter = ReviewFilter { group_id, status };
         let reviews = scope.clients.products.reviews(&scope.caller, &filter, &page.query()).await;
         Ok(page.connection(reviews.map_err(fault)?, Review))
     }

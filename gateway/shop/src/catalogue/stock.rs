@@ -1,7 +1,6 @@
 //! GraphQL type for the entries of a product's stock history.
 
-use gateway_core::scalars::DateTime;
-use graphql::{ID, SimpleObject};
+use graphql::{DateTime, ID, SimpleObject};
 use products_client::StockEntry;
 
 /// A manual stock adjustment. Reservations and sales are not included.
@@ -29,7 +28,7 @@ impl From<StockEntry> for StockChange {
             stock_quantity: entry.stock_quantity,
             reason: entry.reason,
             actor: Some(entry.actor),
-            at: DateTime(entry.created_at),
+            at: entry.created_at,
         }
     }
 }

@@ -2,17 +2,16 @@
 
 use std::sync::Arc;
 
+use events::Money;
 use futures_util::future::try_join_all;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, or_null};
-use gateway_core::scalars::{DateTime, Decimal, Money};
-use graphql::{Context, ID, Object, Result};
+use graphql::{Context, DateTime, Decimal, ID, Object, Result};
+use products_client::{CategorySort, StockPolicy};
 use service::Permission;
 
-use crate::catalogue::category_rules::{CategoryRules, CategorySort};
-use crate::catalogue::details::{
-    NetContent, PastPrice, PriceTier, ProductOption, QuantityRule, StockPolicy, UnitPrice, label,
-};
+use crate::catalogue::category_rules::CategoryRules;
+use crate::catalogue::details::{NetContent, PastPrice, PriceTier, ProductOption, QuantityRule, UnitPrice, label};
 use crate::catalogue::fields::ProductField;
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
@@ -56,7 +55,7 @@ impl Product {
 
     /// The price per unit, after the price lists of the caller's country, currency and customer group.
     fn price(&self) -> Money {
-        Money(self.0.price)
+        self.0.price
     }
 
     /// The unit price without included tax; null unless the caller's customer group sees net prices.
@@ -65,31 +64,27 @@ impl Product {
         ctx: &Context<'_>,
         #[graphql(default = 1, desc = "The quantity that selects the price tier.")] quantity: i32,
     ) -> Option<Money> {
-        or_null(ctx, net_prices::of(&Scope::of_catalogue(ctx), &self.0, quantity).await).flatten().map(Money)
+        or_null(ctx, net_prices::of(&Scope::of_catalogue(ctx), &self.0, quantity).await).flatten()
     }
 
     /// Lower unit prices for larger quantities, smallest quantity first.
     fn price_tiers(&self) -> Vec<PriceTier> {
-        self.0
-            .price_tiers
-            .iter()
-            .map(|tier| PriceTier { min_quantity: tier.min_quantity, price: Money(tier.price) })
-            .collect()
+        self.0.price_tiers.iter().map(|tier| PriceTier { min_quantity: tier.min_quantity, price: tier.price }).collect()
     }
 
     /// The price without price lists, which `updateProduct` sets.
     fn base_price(&self) -> Money {
-        Money(self.0.base_prices().price)
+        self.0.base_prices().price
     }
 
     /// The struck-out price without price lists, which `updateProduct` sets.
     fn base_compare_at_price(&self) -> Option<Money> {
-        self.0.base_prices().compare_at_price.map(Money)
+        self.0.base_prices().compare_at_price
     }
 
     /// The lowest base price of the 30 days before the current one began. Null without baseCompareAtPrice.
     fn base_lowest_prior_price(&self) -> Option<Money> {
-        self.0.base_prices().lowest_prior_price.map(Money)
+        self.0.base_prices().lowest_prior_price
     }
 
     /// Units in stock that are not reserved; never negative. It limits sales only if stockPolicy is TRACKED.
@@ -165,18 +160,18 @@ impl Product {
             scope.caller.require(Permission::CatalogueRead)?;
             scope.loaders.cost(&scope.caller, self.0.id).await
         };
-        or_null(ctx, load.await).flatten().map(Money)
+        or_null(ctx, load.await).flatten()
     }
 
     /// The struck-out price; always higher than the price.
     fn compare_at_price(&self) -> Option<Money> {
-        self.0.compare_at_price.map(Money)
+        self.0.compare_at_price
     }
 
     /// The lowest price of the 30 days before the current price began, which EU shops must show beside a reduction. Null
     /// without a compare-at price, or if the price has never changed.
     fn lowest_prior_price(&self) -> Option<Money> {
-        self.0.lowest_prior_price.map(Money)
+        self.0.lowest_prior_price
     }
 
     /// Its last 100 prices before the current one, newest first (CATALOGUE_READ).
@@ -184,29 +179,24 @@ impl Product {
     async fn price_history(&self, ctx: &Context<'_>) -> Option<Vec<PastPrice>> {
         let scope = Scope::of_catalogue(ctx);
         let prices = or_null(ctx, scope.loaders.past_prices(&scope.caller, self.0.id).await)?;
-        Some(
-            prices
-                .iter()
-                .map(|past| PastPrice { price: Money(past.price), ended_at: DateTime(past.ended_at) })
-                .collect(),
-        )
+        Some(prices.iter().map(|past| PastPrice { price: past.price, ended_at: past.ended_at }).collect())
     }
 
     /// The quantity in one unit, such as 750 ml.
     fn net_content(&self) -> Option<NetContent> {
         let content = self.0.net_content?;
-        Some(NetContent { amount: Decimal(content.amount.to_string()), unit: content.unit.into() })
+        Some(NetContent { amount: Decimal(content.amount.to_string()), unit: content.unit })
     }
 
     /// The price per kilogram, litre, metre, square metre or item; null without a net content.
     fn unit_price(&self) -> Option<UnitPrice> {
         let (price, unit) = self.0.net_content?.unit_price(self.0.price)?;
-        Some(UnitPrice { price: Money(price), unit: unit.into() })
+        Some(UnitPrice { price, unit })
     }
 
     /// Whether stock limits its sales.
     fn stock_policy(&self) -> StockPolicy {
-        self.0.stock_policy.into()
+        self.0.stock_policy
     }
 
     /// Units sold beyond the stock.
@@ -329,12 +319,12 @@ impl Product {
 
     /// When the product was created.
     fn created_at(&self) -> DateTime {
-        DateTime(self.0.created_at)
+        self.0.created_at
     }
 
     /// When the product was last changed.
     fn updated_at(&self) -> DateTime {
-        DateTime(self.0.updated_at)
+        self.0.updated_at
     }
 }
 
@@ -403,7 +393,7 @@ impl Category {
 
     /// The order of the category's products in a list without a sort order or search text.
     fn sort(&self) -> Option<CategorySort> {
-        self.0.sort.map(Into::into)
+        self.0.sort
     }
 
     /// The ids of the product groups that come first if the sort is MANUAL.

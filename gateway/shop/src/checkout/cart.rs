@@ -5,12 +5,12 @@ use std::sync::Arc;
 use cart_client::markets::{MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::CartPrice;
-use cart_client::{AddItem, CartApi, SendTo, UpdateItem};
-use events::{CartId, CartItemId, ProductId};
+use cart_client::{AddItem, CartApi, CartStatus, SendTo, UpdateItem};
+use events::{CartId, CartItemId, Money, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
-use gateway_core::scalars::{Money, id_of};
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
+use gateway_core::scalars::id_of;
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::problems::CheckoutStep;
 use service::{Error, Found};
 
@@ -24,20 +24,6 @@ use crate::pricing::quote_address::{QuoteAddressInput, send_to};
 use crate::pricing::quotes::{CartDiscountCode, Charges, ShippingOption};
 use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
-
-/// The status of a cart.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::CartStatus")]
-pub enum CartStatus {
-    /// Open for changes and checkout.
-    Active,
-    /// Locked while its order is being processed.
-    CheckingOut,
-    /// Checked out successfully.
-    Ordered,
-    /// Unchanged for a long time. Any change makes it active again.
-    Abandoned,
-}
 
 /// A shopping cart with its line items.
 #[derive(Debug)]
@@ -53,7 +39,7 @@ impl Cart {
 
     /// The cart's status.
     fn status(&self) -> CartStatus {
-        self.0.status.into()
+        self.0.status
     }
 
     /// The line items, in the order in which they were first added.
@@ -63,7 +49,7 @@ impl Cart {
 
     /// The sum of the line totals before discounts, without shipping or added tax.
     fn total(&self) -> Money {
-        Money(self.0.total)
+        self.0.total
     }
 
     /// The country whose prices the cart has; null if the shopper has chosen none.
@@ -107,20 +93,20 @@ impl Cart {
     /// The sum of the product and order discounts.
     #[graphql(complexity = "5 + child_complexity")]
     async fn discount_total(&self, ctx: &Context<'_>) -> Result<Money> {
-        Ok(Money(self.price(ctx).await?.discount_total))
+        Ok(self.price(ctx).await?.discount_total)
     }
 
     /// The sum of the line totals after discounts, without shipping or added tax.
     #[graphql(complexity = "5 + child_complexity")]
     async fn subtotal(&self, ctx: &Context<'_>) -> Result<Money> {
-        Ok(Money(self.price(ctx).await?.subtotal))
+        Ok(self.price(ctx).await?.subtotal)
     }
 
     /// Null unless `subtotal` is below the shop's minimum order value. Checkout then fails with BELOW_MINIMUM_ORDER.
     #[graphql(complexity = "5 + child_complexity")]
     async fn below_minimum(&self, ctx: &Context<'_>) -> Result<Option<BelowMinimum>> {
         let below = self.price(ctx).await?.below_minimum;
-        Ok(below.map(|it| BelowMinimum { minimum: Money(it.minimum), missing: Money(it.missing) }))
+        Ok(below.map(|it| BelowMinimum { minimum: it.minimum, missing: it.missing }))
     }
 
     /// The product and order discounts, in the order in which they apply. Shipping discounts are in `charges`.
@@ -279,12 +265,12 @@ impl CartItem<'_> {
 
     /// The price per unit that the shopper was shown and will pay, including the surcharges of inputs.
     fn unit_price(&self) -> Money {
-        Money(self.0.unit_price)
+        self.0.unit_price
     }
 
     /// The unit price multiplied by the quantity.
     fn line_total(&self) -> Money {
-        Money(self.0.line_total)
+        self.0.line_total
     }
 }
 

@@ -2,7 +2,7 @@
 
 use events::{Currency, ExchangeRates};
 use gateway_core::payload;
-use gateway_core::scalars::{Money, id_of};
+use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard};
 use payments_client::gift_cards::{CheckGiftCard, GiftCardCode, GiftCardsApi};
@@ -114,7 +114,7 @@ async fn minimum_charges(scope: &Scope, currency: Currency) -> Result<Vec<Minimu
     let converts = currency != payout && !methods.is_empty();
     let rates = if converts { rates::of_market(scope).await? } else { ExchangeRates::default() };
     let minimum = |MinimumCharges { payment_method, amounts, .. }| {
-        Some(MinimumCharge { payment_method, amount: Money(rates.minimum_charge(&amounts, payout, currency)?) })
+        Some(MinimumCharge { payment_method, amount: rates.minimum_charge(&amounts, payout, currency)? })
     };
     Ok(methods.into_iter().filter_map(minimum).collect())
 }

@@ -1,8 +1,9 @@
 //! GraphQL types for gift cards.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, ID, SimpleObject};
+use events::Money;
+use graphql::{DateTime, ID, SimpleObject};
 use payments_client::gift_cards;
+use payments_client::gift_cards::{GiftCardSource, GiftCardTransactionKind};
 
 /// A gift card, without its code.
 #[derive(SimpleObject)]
@@ -38,30 +39,18 @@ impl From<gift_cards::GiftCard> for GiftCard {
         GiftCard {
             id: card.id.into(),
             last_characters: card.last_characters,
-            amount: Money(card.amount),
-            balance: Money(card.balance),
+            amount: card.amount,
+            balance: card.balance,
             disabled: card.disabled,
             test: card.test,
-            source: card.source.into(),
+            source: card.source,
             replaces: card.replaces,
             order_id: card.order_id.map(Into::into),
             note: card.note,
-            created_at: DateTime(card.created_at),
+            created_at: card.created_at,
             transactions: card.transactions.map(|all| all.into_iter().map(Into::into).collect()),
         }
     }
-}
-
-/// How a gift card was issued.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "gift_cards::GiftCardSource")]
-enum GiftCardSource {
-    /// Staff created or imported it.
-    Staff,
-    /// A customer bought it.
-    Sold,
-    /// It pays a refund.
-    StoreCredit,
 }
 
 /// A change of a gift card's balance.
@@ -80,26 +69,12 @@ struct GiftCardTransaction {
 impl From<gift_cards::GiftCardTransaction> for GiftCardTransaction {
     fn from(entry: gift_cards::GiftCardTransaction) -> Self {
         GiftCardTransaction {
-            kind: entry.kind.into(),
-            amount: Money(entry.amount),
+            kind: entry.kind,
+            amount: entry.amount,
             order_id: entry.order_id.map(Into::into),
-            created_at: DateTime(entry.created_at),
+            created_at: entry.created_at,
         }
     }
-}
-
-/// Why a gift card's balance changed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "gift_cards::GiftCardTransactionKind")]
-enum GiftCardTransactionKind {
-    /// The card was issued.
-    Issued,
-    /// It paid for an order.
-    Spent,
-    /// An order that it paid for was refunded, was cancelled or failed.
-    Refunded,
-    /// Its purchase was refunded, or an imported card was spent in the previous shop.
-    Withdrawn,
 }
 
 /// Gift card details that are visible to the holder of its code.
@@ -116,7 +91,7 @@ pub struct GiftCardBalance {
 
 impl GiftCardBalance {
     pub(crate) fn new(card: gift_cards::GiftCardBalance, minimum_charges: Vec<MinimumCharge>) -> Self {
-        GiftCardBalance { last_characters: card.last_characters, balance: Money(card.balance), minimum_charges }
+        GiftCardBalance { last_characters: card.last_characters, balance: card.balance, minimum_charges }
     }
 }
 

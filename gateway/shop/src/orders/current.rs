@@ -2,8 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::OrderId;
-use gateway_core::scalars::Money;
+use events::{Money, OrderId};
 use graphql::Object;
 use orders_client::current::{self, CurrentItem};
 
@@ -54,72 +53,72 @@ impl CurrentOrder<'_> {
 
     /// The sum of the line totals of `items`, before discounts.
     fn items_total(&self) -> Money {
-        Money(self.current.items_total)
+        self.current.items_total
     }
 
     /// The sum of the product and order discounts on `items`.
     fn discount_total(&self) -> Money {
-        Money(self.current.discount_total)
+        self.current.discount_total
     }
 
     /// `itemsTotal` minus `discountTotal`.
     fn subtotal(&self) -> Money {
-        Money(self.current.subtotal)
+        self.current.subtotal
     }
 
     /// The shipping cost after discounts; zero once it is refunded.
     fn shipping_total(&self) -> Money {
-        Money(self.current.shipping_total)
+        self.current.shipping_total
     }
 
     /// The sum of the shipping discounts, which `shippingTotal` already reflects.
     fn shipping_discount(&self) -> Money {
-        Money(self.current.shipping_discount)
+        self.current.shipping_discount
     }
 
     /// Refunds without units, such as goodwill. Includes tax only if the prices do.
     fn adjustment(&self) -> Money {
-        Money(self.current.adjustment)
+        self.current.adjustment
     }
 
     /// Tax added on top of the prices, after `adjustment`.
     fn tax_total(&self) -> Money {
-        Money(self.current.tax_total)
+        self.current.tax_total
     }
 
     /// Tax included in the prices, after `adjustment`.
     fn included_tax(&self) -> Money {
-        Money(self.current.included_tax)
+        self.current.included_tax
     }
 
     /// `subtotal + shippingTotal - adjustment + taxTotal`, which equals `paid - refunded - refundPending + due`.
     fn total(&self) -> Money {
-        Money(self.current.total)
+        self.current.total
     }
 
     /// Money received, including gift cards. Zero for an order that ended before it was confirmed; see its `payments`.
     fn paid(&self) -> Money {
-        Money(self.current.paid)
+        self.current.paid
     }
 
     /// Money paid back, including store credit. Amounts deducted from the balance due do not count.
     fn refunded(&self) -> Money {
-        Money(self.current.refunded)
+        self.current.refunded
     }
 
     /// Money that the shop has yet to pay back, including failed refunds of units.
     fn refund_pending(&self) -> Money {
-        Money(self.current.refund_pending)
+        self.current.refund_pending
     }
 
     /// Money that the customer has yet to pay.
     fn due(&self) -> Money {
-        Money(self.current.due)
+        self.current.due
     }
 
     /// The amount to collect on delivery or at pickup for a parcel with all unshipped units; null if there is none.
     fn amount_to_collect(&self) -> Option<Money> {
-        self.current.amount_to_collect.map(Money)
+        self.current.amount_to_collect
     }
 
     /// Whether an edit or an exchange replaced units with others.
@@ -150,21 +149,21 @@ impl CurrentOrderItem<'_> {
 
     /// The price of the units before discounts.
     fn line_total(&self) -> Money {
-        Money(self.units.line_total)
+        self.units.line_total
     }
 
     /// The units' share of the product and order discounts.
     fn discount(&self) -> Money {
-        Money(self.units.discount)
+        self.units.discount
     }
 
     /// The tax in `total`.
     fn tax(&self) -> Money {
-        Money(self.units.tax)
+        self.units.tax
     }
 
     /// The price of the units after discounts, including tax.
     fn total(&self) -> Money {
-        Money(self.units.total)
+        self.units.total
     }
 }

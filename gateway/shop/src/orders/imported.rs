@@ -1,44 +1,14 @@
 //! Orders from the shop's previous software, and the shopper's list of them.
 
+use events::Money;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
-use orders_client::imported::{self, ImportedApi, ImportedItem};
+use graphql::{Context, DateTime, ID, Object, Result, SimpleObject};
+use orders_client::imported::{self, ImportedApi, ImportedFulfillment, ImportedItem, ImportedPayment};
 use service::Found;
 
 use crate::checkout::address::Address;
 use crate::scope::Scope;
-
-/// How much of an imported order was paid.
-#[derive(Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "imported::ImportedPayment")]
-pub enum ImportedPaymentStatus {
-    /// The payment is pending, or only authorised.
-    Pending,
-    /// Part of the total was paid.
-    PartiallyPaid,
-    /// The total was paid.
-    Paid,
-    /// Part of the payment was refunded.
-    PartiallyRefunded,
-    /// The whole payment was refunded.
-    Refunded,
-    /// The payment failed, expired or was voided.
-    Voided,
-}
-
-/// How much of an imported order was shipped.
-#[derive(Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "imported::ImportedFulfillment")]
-pub enum ImportedFulfillmentStatus {
-    /// No item.
-    Unfulfilled,
-    /// Some items.
-    PartiallyFulfilled,
-    /// All items.
-    Fulfilled,
-}
 
 /// A read-only order from the shop's previous software. It is not in `orders` or in the books.
 #[derive(SimpleObject)]
@@ -60,9 +30,9 @@ pub struct ImportedOrder {
     /// The buyer's phone number.
     phone: Option<String>,
     /// The payment status at the last import.
-    payment_status: ImportedPaymentStatus,
+    payment_status: ImportedPayment,
     /// The fulfilment status at the last import.
-    fulfillment_status: ImportedFulfillmentStatus,
+    fulfillment_status: ImportedFulfillment,
     /// Whether it was cancelled.
     is_cancelled: bool,
     /// The items and fees.
@@ -108,31 +78,27 @@ pub struct ImportedOrderItem {
 
 impl From<imported::ImportedOrder> for ImportedOrder {
     fn from(imported::ImportedOrder { id, source, customer_id, record }: imported::ImportedOrder) -> Self {
-        let item = |ImportedItem { name, sku, quantity, total }| ImportedOrderItem {
-            name,
-            sku,
-            quantity,
-            line_total: Money(total),
-        };
+        let item =
+            |ImportedItem { name, sku, quantity, total }| ImportedOrderItem { name, sku, quantity, line_total: total };
         ImportedOrder {
             id: id.into(),
             customer_id: customer_id.map(Into::into),
             customer_name: record.customer_name().map(str::to_owned),
             number: record.number,
             source_name: source.name().to_owned(),
-            placed_at: DateTime(record.placed_at),
+            placed_at: record.placed_at,
             email: record.email,
             phone: record.phone,
-            payment_status: record.payment.into(),
-            fulfillment_status: record.fulfillment.into(),
+            payment_status: record.payment,
+            fulfillment_status: record.fulfillment,
             is_cancelled: record.is_cancelled,
             items: record.items.into_iter().map(item).collect(),
-            discount_total: Money(record.discount),
-            shipping_total: Money(record.shipping),
-            tax_total: Money(record.tax),
+            discount_total: record.discount,
+            shipping_total: record.shipping,
+            tax_total: record.tax,
             tax_included: record.tax_included,
-            total: Money(record.total),
-            refunded_total: Money(record.refunded),
+            total: record.total,
+            refunded_total: record.refunded,
             discount_codes: record.discount_codes,
             shipping_method: record.shipping_method,
             payment_method: record.payment_method,

@@ -1,9 +1,9 @@
 //! GraphQL query for the signed links in order emails.
 
-use events::OrderId;
+use events::{Money, OrderId, OrderStatus};
 use gateway_core::errors::{found, or_null};
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Context, ID, Object, Result};
+use graphql::{Context, DateTime, ID, Object, Result};
+use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{OpenLink, OrderLinksApi};
 use payments_client::PaymentsApi;
 use payments_client::gift_cards::{self, GiftCardsApi};
@@ -11,7 +11,7 @@ use payments_client::hosted::HostedPaymentsApi;
 use service::{Caller, Error};
 
 use crate::after_sale::edits::OrderEdit;
-use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
+use crate::after_sale::fulfillments::Fulfillment;
 use crate::after_sale::refunds::{OrderRefund, current_total};
 use crate::after_sale::returns::Return;
 use crate::books::invoices::Invoice;
@@ -21,7 +21,7 @@ use crate::integrations::metadata;
 use crate::integrations::metadata::MetadataItem;
 use crate::orders::current::CurrentOrder;
 use crate::orders::downloads::{self, Download};
-use crate::orders::order::{OrderItem, OrderStatus, Tracking, or_zero};
+use crate::orders::order::{OrderItem, Tracking, or_zero};
 use crate::orders::payments::{Payment, name_of_method, open_page};
 use crate::orders::waiting::BankTransferInstructions;
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
@@ -57,7 +57,7 @@ pub struct LinkedOrder(orders_client::LinkedOrder, OpenLink);
 
 impl LinkedOrder {
     fn has_balance(&self) -> bool {
-        use events::OrderStatus::{Confirmed, Delivered, Shipped};
+        use OrderStatus::{Confirmed, Delivered, Shipped};
         matches!(self.0.status, Confirmed | Shipped | Delivered) && self.0.balance_due.is_some_and(|due| !due.is_zero())
     }
 
@@ -92,7 +92,7 @@ impl LinkedOrder {
 
     /// The order's status.
     fn status(&self) -> OrderStatus {
-        self.0.status.into()
+        self.0.status
     }
 
     /// How much of the order has been shipped.
@@ -117,7 +117,7 @@ impl LinkedOrder {
 
     /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
     fn payment_due_at(&self) -> Option<DateTime> {
-        self.0.payment_due_at.map(DateTime)
+        self.0.payment_due_at
     }
 
     /// How to pay; null unless a bank transfer is awaited.
@@ -167,7 +167,7 @@ impl LinkedOrder {
 
     /// The sum of the line totals, before discounts.
     fn items_total(&self) -> Money {
-        Money(self.0.items_total.unwrap_or(self.0.subtotal))
+        self.0.items_total.unwrap_or(self.0.subtotal)
     }
 
     /// The sum of the product and order discounts.
@@ -204,27 +204,27 @@ impl LinkedOrder {
 
     /// The sum of the line totals, after product and order discounts.
     fn subtotal(&self) -> Money {
-        Money(self.0.subtotal)
+        self.0.subtotal
     }
 
     /// The shipping cost after discounts; zero if shipping was free.
     fn shipping_total(&self) -> Money {
-        Money(self.0.shipping_total)
+        self.0.shipping_total
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
     fn tax_total(&self) -> Money {
-        Money(self.0.tax_total)
+        self.0.tax_total
     }
 
     /// Tax included in the prices; zero if tax was added on top.
     fn included_tax(&self) -> Money {
-        Money(self.0.included_tax)
+        self.0.included_tax
     }
 
     /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
     fn total(&self) -> Money {
-        Money(self.0.total)
+        self.0.total
     }
 
     /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
@@ -279,7 +279,7 @@ impl LinkedOrder {
 
     /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
     fn download_consent_at(&self) -> Option<DateTime> {
-        self.0.download_consent_at.map(DateTime)
+        self.0.download_consent_at
     }
 
     /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
@@ -316,7 +316,7 @@ impl LinkedOrder {
 
     /// The end of the return period; null unless the shopper can request a return now.
     fn returnable_until(&self) -> Option<DateTime> {
-        self.0.returnable_until.map(DateTime)
+        self.0.returnable_until
     }
 
     /// The billing address; null if the shopper gave none, or once it is erased.
@@ -338,6 +338,6 @@ impl LinkedOrder {
 
     /// When the order was placed.
     fn created_at(&self) -> DateTime {
-        DateTime(self.0.created_at)
+        self.0.created_at
     }
 }

@@ -1,7 +1,6 @@
 //! The type of a staff note on an order.
 
-use gateway_core::scalars::DateTime;
-use graphql::{ID, SimpleObject};
+use graphql::{DateTime, ID, SimpleObject};
 use orders_client::notes;
 
 /// A staff note on an order, which the shopper never sees.
@@ -20,6 +19,6 @@ pub struct OrderNote {
 impl From<notes::OrderNote> for OrderNote {
     fn from(note: notes::OrderNote) -> Self {
         let notes::OrderNote { id, text, author, created_at, .. } = note;
-        OrderNote { id: id.to_string().into(), text, author, created_at: DateTime(created_at) }
+        OrderNote { id: id.to_string().into(), text, author, created_at }
     }
 }

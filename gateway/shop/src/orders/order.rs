@@ -1,17 +1,19 @@
 //! GraphQL types and queries for orders.
 
-use events::{Currency, OrderId, OrderItemId};
+use events::{Currency, Money, OrderId, OrderItemId, OrderStatus};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
-use gateway_core::scalars::{DateTime, Decimal, Money, id_of};
-use graphql::{Context, Enum, ID, InputObject, Object, Result, SimpleObject};
-use orders_client::{OrderFilter, OrdersApi};
+use gateway_core::scalars::id_of;
+use graphql::{Context, DateTime, Decimal, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::fulfillments::FulfillmentStatus;
+use orders_client::summaries::{OrderPaymentStatus, OrderView};
+use orders_client::{OrderFilter, OrdersApi, PaymentMethodKind};
 use service::{Caller, Error, Page, PageQuery, Permission};
 
 use crate::accounts::permissions::is_own_or;
 use crate::accounts::user::User;
 use crate::after_sale::edits::OrderEdit;
-use crate::after_sale::fulfillments::{Fulfillment, FulfillmentStatus};
+use crate::after_sale::fulfillments::Fulfillment;
 use crate::after_sale::refunds::{OrderRefund, current_total};
 use crate::after_sale::returns::Return;
 use crate::books::invoices::Invoice;
@@ -26,40 +28,12 @@ use crate::orders::current::CurrentOrder;
 use crate::orders::downloads::{self, Download};
 use crate::orders::notes::OrderNote;
 use crate::orders::payments::{Payment, name_of_method, open_page};
-use crate::orders::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
-use crate::orders::waiting::{BankTransferInstructions, PaymentMethodKind};
+use crate::orders::summaries::CustomerSummary;
+use crate::orders::waiting::BankTransferInstructions;
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 use crate::pricing::vat_ids::VatIdCheck;
 use crate::scope::Scope;
 use crate::settings::fields::OrderField;
-
-/// The status of an order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "events::OrderStatus")]
-pub enum OrderStatus {
-    /// Placed and not yet processed.
-    Pending,
-    /// The cart is validated, and stock is being reserved.
-    CartValidated,
-    /// Stock is reserved for all line items, and payment is in progress or awaited.
-    InventoryReserved,
-    /// Paid. A transient status that becomes CONFIRMED immediately.
-    PaymentProcessed,
-    /// Ready to ship. It is paid unless it has a `balanceDue`.
-    Confirmed,
-    /// Shipped to the customer.
-    Shipped,
-    /// Delivered to the customer.
-    Delivered,
-    /// A step failed, and the completed steps are being reversed.
-    Failed,
-    /// Failed, and all completed steps have been reversed.
-    Compensated,
-    /// Cancelled, and the completed steps are being reversed.
-    Cancelling,
-    /// Cancelled, and all completed steps have been reversed.
-    Cancelled,
-}
 
 /// An order, with the caller whose permissions apply to its nested fields.
 #[derive(Debug, Clone)]
@@ -75,7 +49,7 @@ impl Order {
 
     /// Whether the order is not confirmed yet, so that it has no parcels, refunds, returns or invoices to load.
     fn is_in_checkout(&self) -> bool {
-        use events::OrderStatus::{CartValidated, InventoryReserved, Pending};
+        use OrderStatus::{CartValidated, InventoryReserved, Pending};
         matches!(self.order.status, Pending | CartValidated | InventoryReserved)
     }
 
@@ -114,7 +88,7 @@ impl Order {
 
     /// When the shopper agreed at checkout to receive the newsletter; null without consent.
     fn newsletter_consent_at(&self) -> Option<DateTime> {
-        self.order.newsletter_consent_at.map(DateTime)
+        self.order.newsletter_consent_at
     }
 
     /// The buyer's VAT ID and its check; null if there is none.
@@ -129,7 +103,7 @@ impl Order {
 
     /// The order's status.
     fn status(&self) -> OrderStatus {
-        self.order.status.into()
+        self.order.status
     }
 
     /// Whether no real money moved: a provider's test mode or a test gift card paid, or staff used `markOrderAsTest`.
@@ -162,7 +136,7 @@ impl Order {
 
     /// Whether the order is paid or refunded.
     async fn payment_status(&self, ctx: &Context<'_>) -> Option<OrderPaymentStatus> {
-        Some(self.summary(ctx).await?.payment_status.into())
+        Some(self.summary(ctx).await?.payment_status)
     }
 
     /// The tags that staff gave the order, in alphabetical order (ORDERS_READ).
@@ -214,7 +188,7 @@ impl Order {
 
     /// The sum of the line totals, before discounts.
     fn items_total(&self) -> Money {
-        Money(self.order.items_total.unwrap_or(self.order.subtotal))
+        self.order.items_total.unwrap_or(self.order.subtotal)
     }
 
     /// The sum of the product and order discounts.
@@ -251,39 +225,39 @@ impl Order {
 
     /// The sum of the line totals, after product and order discounts.
     fn subtotal(&self) -> Money {
-        Money(self.order.subtotal)
+        self.order.subtotal
     }
 
     /// The shipping cost after discounts; zero if shipping was free.
     fn shipping_total(&self) -> Money {
-        Money(self.order.shipping_total)
+        self.order.shipping_total
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
     fn tax_total(&self) -> Money {
-        Money(self.order.tax_total)
+        self.order.tax_total
     }
 
     /// Tax included in the prices; zero if tax was added on top.
     fn included_tax(&self) -> Money {
-        Money(self.order.included_tax.unwrap_or_else(|| events::Money::zero(self.order.total.currency())))
+        self.order.included_tax.unwrap_or_else(|| Money::zero(self.order.total.currency()))
     }
 
     /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
     fn total(&self) -> Money {
-        Money(self.order.total)
+        self.order.total
     }
 
     /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
     fn balance_due(&self) -> Money {
-        Money(self.order.amount_due())
+        self.order.amount_due()
     }
 
     /// The total less the pending and succeeded refunds, which include the units that edits removed.
     #[graphql(deprecation = "Use `current.total`.")]
     async fn current_total(&self, ctx: &Context<'_>) -> Result<Money> {
         if self.is_in_checkout() {
-            return Ok(Money(self.order.total));
+            return Ok(self.order.total);
         }
         let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
         current_total(self.order.total, &refunds)
@@ -340,7 +314,7 @@ impl Order {
 
     /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
     fn download_consent_at(&self) -> Option<DateTime> {
-        self.order.download_consent_at.map(DateTime)
+        self.order.download_consent_at
     }
 
     /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
@@ -396,7 +370,7 @@ impl Order {
 
     /// The kind of payment method chosen at checkout.
     fn payment_method_kind(&self) -> PaymentMethodKind {
-        self.order.payment_method_kind.into()
+        self.order.payment_method_kind
     }
 
     /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
@@ -406,7 +380,7 @@ impl Order {
 
     /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
     fn payment_due_at(&self) -> Option<DateTime> {
-        self.order.payment_due_at.map(DateTime)
+        self.order.payment_due_at
     }
 
     /// How to pay; null unless a bank transfer is awaited.
@@ -461,14 +435,14 @@ impl Order {
             return Ok(None);
         }
         let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(found.and_then(|found| found.returnable_until).map(DateTime))
+        Ok(found.and_then(|found| found.returnable_until))
     }
 
     /// The URL of the open page on which the shopper pays the order or its balance. It appears shortly after the stock
     /// is reserved, without a change of status. Without BACKEND_URL, the test provider's is relative to the gateway.
     #[graphql(complexity = 5)]
     async fn payment_url(&self, ctx: &Context<'_>) -> Option<String> {
-        if self.order.status != events::OrderStatus::InventoryReserved && !self.has_balance() {
+        if self.order.status != OrderStatus::InventoryReserved && !self.has_balance() {
             return None;
         }
         let payments = Scope::of(ctx).loaders.payments(&self.caller, self.order.id).await;
@@ -477,17 +451,17 @@ impl Order {
 
     /// When the order was placed.
     fn created_at(&self) -> DateTime {
-        DateTime(self.order.created_at)
+        self.order.created_at
     }
 
     /// When the order last changed.
     fn updated_at(&self) -> DateTime {
-        DateTime(self.order.updated_at)
+        self.order.updated_at
     }
 
     /// When the order became SHIPPED, with no unit left to ship.
     fn shipped_at(&self) -> Option<DateTime> {
-        self.order.shipped_at.map(DateTime)
+        self.order.shipped_at
     }
 
     /// The tracking details of the newest parcel, if any were given.
@@ -498,7 +472,7 @@ impl Order {
 
     /// When the order was delivered.
     fn delivered_at(&self) -> Option<DateTime> {
-        self.order.delivered_at.map(DateTime)
+        self.order.delivered_at
     }
 
     /// The order's invoice and credit notes, oldest first.
@@ -520,8 +494,8 @@ impl Order {
 }
 
 /// Returns an amount that responses from the previous release lack.
-pub fn or_zero(amount: Option<events::Money>, currency: Currency) -> Money {
-    Money(amount.unwrap_or_else(|| events::Money::zero(currency)))
+pub fn or_zero(amount: Option<Money>, currency: Currency) -> Money {
+    amount.unwrap_or_else(|| Money::zero(currency))
 }
 
 /// A line item, with the id of its order.
@@ -637,18 +611,18 @@ impl OrderItem<'_> {
 
     /// The price per unit when the order was placed.
     fn unit_price(&self) -> Money {
-        Money(self.0.unit_price)
+        self.0.unit_price
     }
 
     /// The struck-out price per unit at checkout, such as the regular price during a sale. Null if there was none, if
     /// the shop had no price lists, or if staff added the line.
     fn compare_at_price(&self) -> Option<Money> {
-        self.0.compare_at_price.map(Money)
+        self.0.compare_at_price
     }
 
     /// The unit price multiplied by the quantity, before discounts.
     fn line_total(&self) -> Money {
-        Money(self.0.line_total)
+        self.0.line_total
     }
 
     /// The line's share of the product and order discounts.
@@ -663,7 +637,7 @@ impl OrderItem<'_> {
 
     /// The amount paid for the line: after discounts, including tax.
     fn total(&self) -> Money {
-        Money(self.0.total.unwrap_or(self.0.line_total))
+        self.0.total.unwrap_or(self.0.line_total)
     }
 
     /// The line's tax rate in percent, e.g. "19"; null if no rate was recorded.
@@ -692,7 +666,7 @@ pub struct TimelineEntry {
 
 impl From<orders_client::TimelineEntry> for TimelineEntry {
     fn from(entry: orders_client::TimelineEntry) -> Self {
-        Self { event: entry.event, at: DateTime(entry.at), service: entry.service, detail: entry.detail }
+        Self { event: entry.event, at: entry.at, service: entry.service, detail: entry.detail }
     }
 }
 
@@ -783,18 +757,18 @@ impl OrderQueries {
         let user_id = if own == Some(true) { Some(scope.caller.user().map_err(fault)?.user_id) } else { None };
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = OrderFilter {
-            status: status.map(Into::into),
+            status,
             awaiting_payment,
             test,
             balance_due,
             user_id,
             tag,
-            view: view.map(Into::into),
-            payment_status: payment_status.map(Into::into),
-            fulfillment_status: fulfillment_status.map(Into::into),
+            view,
+            payment_status,
+            fulfillment_status,
             customer_id: customer_id.map(|id| id_of(&id, "customer_id")).transpose().map_err(fault)?,
-            from: from.map(|DateTime(at)| at),
-            to: to.map(|DateTime(at)| at),
+            from,
+            to,
             ..OrderFilter::default()
         };
         let orders = match q.as_deref().map(str::trim).filter(|text| !text.is_empty()) {

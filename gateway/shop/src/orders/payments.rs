@@ -1,93 +1,12 @@
 //! GraphQL types for payments and refunds.
 
-use events::payment_method;
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, ID, Object, SimpleObject};
+use events::{Money, payment_method};
+use graphql::{DateTime, ID, Object, SimpleObject};
+use payments_client::protection::PaymentNotice;
+use payments_client::{DisputeStatus, PaymentFlag, PaymentStatus, RefundOrigin};
 use service::Error;
 
 use crate::scope::Scope;
-
-/// The status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::PaymentStatus")]
-pub enum PaymentStatus {
-    /// Requested; the provider's response is not known yet.
-    Pending,
-    /// Authorised by the provider and not yet captured.
-    Authorized,
-    /// Captured: the customer has been charged.
-    Captured,
-    /// Definitively declined by the provider.
-    Declined,
-    /// Ended without a charge, for a reason other than a decline.
-    Failed,
-    /// Refunded in full.
-    Refunded,
-    /// Refunded in part.
-    PartiallyRefunded,
-}
-
-/// A reason for staff to review a payment before its order ships.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::PaymentFlag")]
-pub enum PaymentFlag {
-    /// A dispute is undecided or lost.
-    Disputed,
-    /// Money was refunded at the provider, without a request from this shop.
-    RefundedAtProvider,
-    /// The outcome of a refund is still unknown after several attempts.
-    RefundStalled,
-}
-
-/// A fact about a payment at its provider that the shopper or the merchant should know.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::protection::PaymentNotice")]
-pub enum PaymentNotice {
-    /// The shopper must return to the payment page, to choose another funding source or to confirm again.
-    ApproveAgain,
-    /// The merchant must accept the payment at the provider.
-    AcceptAtProvider,
-    /// The payment is held until the merchant verifies their account.
-    VerifyAccount,
-    /// The provider is reviewing the payment.
-    UnderReview,
-    /// The payment failed because of the merchant's account or settings.
-    AccountRefused,
-    /// The provider refused the shipping address, so the payment has no seller protection.
-    AddressRefused,
-    /// The shipping address differs from the one that seller protection covers.
-    AddressChanged,
-    /// The provider refused a tracking number.
-    TrackingRefused,
-}
-
-/// Where a refund started.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::RefundOrigin")]
-pub enum RefundOrigin {
-    /// Requested or recorded in this shop.
-    Shop,
-    /// Found at the provider, e.g. made in Stripe's dashboard.
-    Provider,
-    /// A chargeback: the customer's bank withdrew the money in a dispute.
-    Dispute,
-}
-
-/// The status of a dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "payments_client::DisputeStatus")]
-pub enum DisputeStatus {
-    /// The bank asks for information. No money has been withdrawn.
-    Inquiry,
-    /// Ended without a chargeback.
-    Closed,
-    /// The money is withdrawn, and the bank has not decided yet.
-    Open,
-    /// The customer keeps the money.
-    Lost,
-    /// The money was returned to the shop.
-    Won,
-}
 
 /// A customer's dispute of a payment with their bank.
 #[derive(SimpleObject)]
@@ -114,7 +33,7 @@ impl Payment {
     pub fn list(all: Vec<payments_client::Payment>) -> Vec<Payment> {
         let has_several = all.len() > 1;
         let is_shown = |(at, payment): &(usize, payments_client::Payment)| {
-            let has_failed = payment.status == payments_client::PaymentStatus::Failed;
+            let has_failed = payment.status == PaymentStatus::Failed;
             let is_unused =
                 has_failed && payment_method::has_page(&payment.payment_method) && payment.refunds.is_empty();
             if *at == 0 { !has_several || !payment.amount.is_zero() } else { !is_unused }
@@ -169,22 +88,22 @@ impl Payment {
 
     /// The payment's status.
     fn status(&self) -> PaymentStatus {
-        self.0.status.into()
+        self.0.status
     }
 
     /// The amount requested.
     fn amount(&self) -> Money {
-        Money(self.0.amount)
+        self.0.amount
     }
 
     /// The amount captured.
     fn captured(&self) -> Money {
-        Money(self.0.captured)
+        self.0.captured
     }
 
     /// The amount refunded.
     fn refunded(&self) -> Money {
-        Money(self.0.refunded)
+        self.0.refunded
     }
 
     /// The payment method, e.g. hosted, paypal, gift_card or pm_card_visa.
@@ -221,7 +140,7 @@ impl Payment {
     /// The amount that staff must send back by hand: its PENDING refunds, or all that is not refunded
     /// once its order was cancelled or has expired.
     fn refund_due(&self) -> Option<Money> {
-        self.0.refund_due.map(Money)
+        self.0.refund_due
     }
 
     /// Machine-readable reason why the payment failed, e.g. PAYMENT_DECLINED.
@@ -243,22 +162,22 @@ impl Payment {
     fn disputes(&self) -> Vec<Dispute> {
         let shown = |dispute: &payments_client::Dispute| Dispute {
             reference: dispute.reference.clone(),
-            amount: Money(dispute.amount),
-            status: dispute.status.into(),
+            amount: dispute.amount,
+            status: dispute.status,
             reason: dispute.reason.clone(),
-            created_at: DateTime(dispute.created_at),
+            created_at: dispute.created_at,
         };
         self.0.disputes.iter().map(shown).collect()
     }
 
     /// Reasons to review the payment before shipping its order; usually empty. `shipOrder` does not check them.
     fn flags(&self) -> Vec<PaymentFlag> {
-        self.0.flags().into_iter().map(Into::into).collect()
+        self.0.flags().into_iter().collect()
     }
 
     /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only APPROVE_AGAIN.
     fn notices(&self) -> Vec<PaymentNotice> {
-        self.0.notices.iter().copied().map(Into::into).collect()
+        self.0.notices.clone()
     }
 
     /// The provider's code for why the payment is held or was refused, e.g. ECHECK; null without ORDERS_READ.
@@ -269,12 +188,12 @@ impl Payment {
     /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts, such as
     /// whole forints; null if they agree.
     fn rounding(&self) -> Option<Money> {
-        self.0.rounding.map(Money)
+        self.0.rounding
     }
 
     /// When the payment was requested.
     fn created_at(&self) -> DateTime {
-        DateTime(self.0.created_at)
+        self.0.created_at
     }
 }
 
@@ -291,7 +210,7 @@ impl Refund<'_> {
 
     /// The refund's amount.
     fn amount(&self) -> Money {
-        Money(self.0.amount)
+        self.0.amount
     }
 
     /// PENDING until the provider has completed the refund, or staff have recorded that of a bank transfer; then
@@ -327,7 +246,7 @@ impl Refund<'_> {
 
     /// Where the refund started.
     fn origin(&self) -> RefundOrigin {
-        self.0.origin.into()
+        self.0.origin
     }
 
     /// Whether the refund's outcome is still unknown after several attempts. `resolveRefund` can resend or abandon it.
@@ -337,6 +256,6 @@ impl Refund<'_> {
 
     /// When the refund was requested.
     fn created_at(&self) -> DateTime {
-        DateTime(self.0.created_at)
+        self.0.created_at
     }
 }

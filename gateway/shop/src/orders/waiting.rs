@@ -1,21 +1,7 @@
 //! GraphQL types for orders that wait for the shopper to pay.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::{Enum, SimpleObject};
-
-/// The kind of payment method that the shopper chose at checkout.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "orders_client::PaymentMethodKind")]
-pub enum PaymentMethodKind {
-    /// A card token such as pm_card_visa, charged at once.
-    Card,
-    /// The payment provider's hosted page, or PayPal's.
-    Hosted,
-    /// A bank transfer, cash on delivery or payment at pickup.
-    BankTransfer,
-    /// No payment details, for a total of 0.00 or one that gift cards cover.
-    None,
-}
+use events::Money;
+use graphql::{DateTime, SimpleObject};
 
 /// Instructions for paying an order by bank transfer.
 #[derive(SimpleObject)]
@@ -33,6 +19,6 @@ pub struct BankTransferInstructions {
 impl From<orders_client::BankTransferInstructions> for BankTransferInstructions {
     fn from(transfer: orders_client::BankTransferInstructions) -> Self {
         let orders_client::BankTransferInstructions { instructions, reference, amount, due_at } = transfer;
-        Self { instructions, reference, amount: Money(amount), due_at: DateTime(due_at) }
+        Self { instructions, reference, amount, due_at }
     }
 }

@@ -2,13 +2,12 @@
 
 use cart_client::markets::MarketsApi;
 use cart_client::zones::ZonesApi;
-use cart_client::{Percent, Region};
+use cart_client::{Percent, Region, ShippingTax};
+use events::{Money, TaxCategory};
 use gateway_core::errors::fault;
-use gateway_core::scalars::{DateTime, Decimal, Money};
-use graphql::{Context, Enum, ID, Object, Result};
+use graphql::{Context, DateTime, Decimal, ID, Object, Result};
 use service::Error;
 
-use crate::pricing::prices::TaxCategory;
 use crate::scope::Scope;
 
 /// A shipping zone: the shipping rate and tax for one country, or for the rest of the world, in one currency.
@@ -37,7 +36,7 @@ impl Destination {
     /// The shipping rate. The zone applies to carts in this currency. One in the shop's currency is also converted for
     /// other carts.
     fn shipping(&self) -> Money {
-        Money(self.0.rate.shipping)
+        self.0.rate.shipping
     }
 
     /// Whether the default method adds prices per item or shipping class to `shipping`.
@@ -47,7 +46,7 @@ impl Destination {
 
     /// The minimum subtotal for free shipping; null if there is no such threshold.
     fn free_from(&self) -> Option<Money> {
-        self.0.rate.free_from.map(Money)
+        self.0.rate.free_from
     }
 
     /// The tax rate in percent, e.g. "19".
@@ -67,7 +66,7 @@ impl Destination {
 
     /// How shipping is taxed.
     fn shipping_tax(&self) -> ShippingTax {
-        self.0.rate.shipping_tax.unwrap_or_default().into()
+        self.0.rate.shipping_tax.unwrap_or_default()
     }
 
     /// Whether tax is added to shipping prices although `taxIncluded` is true.
@@ -82,7 +81,7 @@ impl Destination {
 
     /// Why `taxPercent` is 0; null if it is above 0, or no reason is recorded.
     fn tax_category(&self) -> Option<TaxCategory> {
-        self.0.rate.tax_category.map(Into::into)
+        self.0.rate.tax_category
     }
 
     /// The legal reason for charging no tax, which invoices state.
@@ -92,20 +91,8 @@ impl Destination {
 
     /// When the zone was last updated.
     fn updated_at(&self) -> DateTime {
-        DateTime(self.0.updated_at)
+        self.0.updated_at
     }
-}
-
-/// How a shipping zone taxes shipping.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::ShippingTax")]
-pub enum ShippingTax {
-    /// Shipping is split among the shipped goods' tax rates, by their net amounts.
-    Proportional,
-    /// All shipping has the highest rate of the shipped goods.
-    HighestRate,
-    /// Shipping is not taxed.
-    Untaxed,
 }
 
 /// Shipping zone queries.

@@ -1,35 +1,9 @@
 //! GraphQL types of a price breakdown, shared by carts and orders.
 
-use gateway_core::scalars::{Decimal, Money};
-use graphql::{ComplexObject, Context, Enum, ID, SimpleObject};
+use events::{DiscountTarget, Money, TaxCategory};
+use graphql::{ComplexObject, Context, Decimal, ID, SimpleObject};
 
 use crate::settings::shop::translated_name;
-
-/// The amount that a discount reduces.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "events::DiscountTarget")]
-pub enum DiscountTarget {
-    /// The eligible line items. These discounts apply first.
-    Product,
-    /// The eligible line items, after product discounts.
-    Order,
-    /// The shipping cost.
-    Shipping,
-}
-
-/// A VAT category of EN 16931. Only STANDARD has a rate above zero.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "events::TaxCategory")]
-pub enum TaxCategory {
-    /// Taxed at a standard or reduced rate.
-    Standard,
-    /// Taxed at 0 %.
-    Zero,
-    /// Exempt from tax.
-    Exempt,
-    /// Exported without tax.
-    Export,
-}
 
 /// A discount that lowered the price of a cart or order.
 #[derive(Debug, Clone, SimpleObject)]
@@ -63,9 +37,9 @@ impl From<events::AppliedDiscount> for AppliedDiscount {
             discount_id: discount.id.to_string().into(),
             name: discount.name,
             code: discount.code,
-            target: discount.target.into(),
+            target: discount.target,
             percent: discount.percent.map(|percent| Decimal(percent.to_string())),
-            amount: Money(discount.amount),
+            amount: discount.amount,
         }
     }
 }
@@ -109,11 +83,11 @@ impl From<events::TaxLine> for TaxLine {
         TaxLine {
             percent: Decimal(line.rate.percent.to_string()),
             name: line.rate.name,
-            category: line.rate.category.into(),
+            category: line.rate.category,
             exemption_reason: line.rate.exemption_reason,
             reverse_charge: line.rate.reverse_charge.is_some(),
-            net: Money(line.net),
-            amount: Money(line.amount),
+            net: line.net,
+            amount: line.amount,
         }
     }
 }

@@ -1,10 +1,9 @@
 //! GraphQL types for the prices of a cart: its charges, discount codes and shipping options.
 
 use cart_client::quotes;
-use cart_client::quotes::CodeStatus;
-use events::{CartItemId, PriceBreakdown, PricedLine};
-use gateway_core::scalars::Money;
-use graphql::{Enum, ID, Object, SimpleObject};
+use cart_client::quotes::{CodeStatus, ShippingLimit};
+use events::{CartItemId, Money, PriceBreakdown, PricedLine};
+use graphql::{ID, Object, SimpleObject};
 
 use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
 
@@ -14,16 +13,16 @@ pub struct Charges {
     /// The quote. It has no breakdown while the cart service runs an earlier release, which has no discounts.
     pub quote: cart_client::Quote,
     /// The cart's total, which stands in for the sums of a missing breakdown.
-    pub cart_total: events::Money,
+    pub cart_total: Money,
 }
 
 impl Charges {
-    fn amount(&self, of: impl FnOnce(&PriceBreakdown) -> events::Money, otherwise: events::Money) -> Money {
-        Money(self.quote.breakdown.as_ref().map_or(otherwise, of))
+    fn amount(&self, of: impl FnOnce(&PriceBreakdown) -> Money, otherwise: Money) -> Money {
+        self.quote.breakdown.as_ref().map_or(otherwise, of)
     }
 
-    fn zero(&self) -> events::Money {
-        events::Money::zero(self.cart_total.currency())
+    fn zero(&self) -> Money {
+        Money::zero(self.cart_total.currency())
     }
 }
 
@@ -52,22 +51,22 @@ impl Charges {
 
     /// The shipping cost after shipping discounts; zero if shipping is free.
     fn shipping_total(&self) -> Money {
-        Money(self.quote.charges.shipping_total)
+        self.quote.charges.shipping_total
     }
 
     /// Tax added on top of the prices; zero if prices include tax.
     fn tax_total(&self) -> Money {
-        Money(self.quote.charges.tax_total)
+        self.quote.charges.tax_total
     }
 
     /// Tax included in the prices; zero if tax is added on top.
     fn included_tax(&self) -> Money {
-        Money(self.quote.charges.included_tax)
+        self.quote.charges.included_tax
     }
 
     /// The amount to pay: subtotal, shipping and added tax. Pass it to `checkout` as `expectedTotal`.
     fn total(&self) -> Money {
-        Money(self.quote.total)
+        self.quote.total
     }
 
     /// The discounts, in the order in which they apply.
@@ -117,11 +116,11 @@ impl ChargedLine {
     fn new(item_id: CartItemId, line: &PricedLine, price: &PriceBreakdown) -> ChargedLine {
         let discounted = if price.tax_included { Ok(line.gross) } else { line.gross.minus(line.tax) };
         ChargedLine {
-            items_total: Money(discounted.and_then(|it| it.plus(line.discount)).expect("at most the cart's total")),
+            items_total: discounted.and_then(|it| it.plus(line.discount)).expect("at most the cart's total"),
             item_id: item_id.to_string().into(),
-            discount: Money(line.discount),
-            tax: Money(line.tax),
-            total: Money(line.gross),
+            discount: line.discount,
+            tax: line.tax,
+            total: line.gross,
         }
     }
 }
@@ -157,26 +156,12 @@ impl From<CodeStatus> for CartDiscountCode {
             blocks_checkout: status.blocks_checkout,
             problem_code: status.problem_code.map(|code| code.to_uppercase()),
             problem: status.problem,
-            min_subtotal: status.min_subtotal.map(Money),
+            min_subtotal: status.min_subtotal,
             min_quantity: status.min_quantity,
             country_codes: status.country_codes,
             unpaid_order_id: status.unpaid_order_id.map(|id| id.to_string().into()),
         }
     }
-}
-
-/// The limit of a shipping method that a cart violates.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::quotes::ShippingLimit")]
-pub enum ShippingLimit {
-    /// The cart is too light.
-    MinWeight,
-    /// The cart is too heavy.
-    MaxWeight,
-    /// The subtotal after discounts is too low.
-    MinSubtotal,
-    /// The subtotal after discounts is too high.
-    MaxSubtotal,
 }
 
 /// A shipping method with its price for a cart.
@@ -216,10 +201,10 @@ impl From<quotes::ShippingOption> for ShippingOption {
             description: method.terms.description,
             min_days: method.terms.min_days,
             max_days: method.terms.max_days,
-            price: Money(price),
-            free_from: method.terms.free_from.map(Money),
+            price,
+            free_from: method.terms.free_from,
             available: unavailable_reason.is_none(),
-            unavailable_reason: unavailable_reason.map(ShippingLimit::from),
+            unavailable_reason,
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use cart_client::shipping::ShippingApi;
 use cart_client::{Region, shipping};
+use events::Money;
 use gateway_core::errors::fault;
-use gateway_core::scalars::Money;
 use graphql::{Context, ID, Object, Result, SimpleObject};
 
 use crate::scope::Scope;
@@ -84,8 +84,8 @@ impl From<shipping::ShippingMethod> for ShippingMethod {
     fn from(shipping::ShippingMethod { id, country_code, is_default, terms }: shipping::ShippingMethod) -> Self {
         let class = |it: shipping::ClassPrice| ShippingClassPrice {
             shipping_class: it.shipping_class,
-            price: Money(it.price),
-            item_price: it.item_price.map(Money),
+            price: it.price,
+            item_price: it.item_price,
         };
         ShippingMethod {
             id: id.to_string().into(),
@@ -100,17 +100,17 @@ impl From<shipping::ShippingMethod> for ShippingMethod {
                 city: place.city,
             }),
             description: terms.description,
-            price: Money(terms.price),
+            price: terms.price,
             surcharges: terms.surcharges.map(|it| ShippingSurcharges {
-                item_price: it.item_price.map(Money),
+                item_price: it.item_price,
                 classes: it.classes.into_iter().map(class).collect(),
                 highest_class_only: it.highest_class_only,
             }),
-            free_from: terms.free_from.map(Money),
+            free_from: terms.free_from,
             min_weight_grams: terms.min_weight_grams,
             max_weight_grams: terms.max_weight_grams,
-            min_subtotal: terms.min_subtotal.map(Money),
-            max_subtotal: terms.max_subtotal.map(Money),
+            min_subtotal: terms.min_subtotal,
+            max_subtotal: terms.max_subtotal,
             min_days: terms.min_days,
             max_days: terms.max_days,
         }

@@ -2,8 +2,8 @@
 
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use gateway_core::payload;
-use gateway_core::scalars::{DateTime, id_of};
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use gateway_core::scalars::id_of;
+use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::checkout::cart::Cart;
 use crate::scope::Scope;
@@ -27,7 +27,7 @@ impl From<events::VatIdCheck> for VatIdCheck {
     fn from(
         events::VatIdCheck { vat_id, verified, checked_at, name, consultation_number }: events::VatIdCheck,
     ) -> Self {
-        VatIdCheck { vat_id, verified, checked_at: DateTime(checked_at), name, consultation_number }
+        VatIdCheck { vat_id, verified, checked_at, name, consultation_number }
     }
 }
 

@@ -8,9 +8,8 @@ use events::UserId;
 use futures_util::future::BoxFuture;
 use graphql::{Context, Object, Result};
 use messaging::Poison;
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Permission, Role};
 
-use crate::accounts::user::Role;
 use crate::scope::Scope;
 
 /// Maximum number of idempotency keys remembered for poison messages; far more than a demo needs.
@@ -63,7 +62,7 @@ pub struct DemoLogin {
     /// The account's password.
     pub password: String,
     /// The account's role.
-    pub role: service::Role,
+    pub role: Role,
 }
 
 /// Demo queries.
@@ -102,6 +101,6 @@ impl DemoLogin {
 
     /// The account's role.
     fn role(&self) -> Role {
-        self.role.into()
+        self.role
     }
 }

@@ -1,24 +1,10 @@
 //! GraphQL types for custom fields.
 
-use events::{Language, Metadata};
-use gateway_core::field_type::FieldType;
-use gateway_core::scalars::Decimal;
-use graphql::{Enum, SimpleObject};
-use shop_settings::Shop;
+use events::{FieldType, Language, Metadata};
+use graphql::{Decimal, SimpleObject};
+use shop_settings::{FieldOwner, Shop};
 
 use crate::scope::Scope;
-
-/// The kind of object that has a custom field.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "shop_settings::FieldOwner")]
-pub enum FieldOwner {
-    /// Products.
-    Product,
-    /// Customers and their accounts.
-    Customer,
-    /// Orders and carts.
-    Order,
-}
 
 /// A custom field: the type and label of a metadata key.
 #[derive(SimpleObject)]
@@ -57,9 +43,9 @@ impl FieldDefinition {
     pub fn new(shop: &Shop, language: Option<Language>, field: &shop_settings::FieldDefinition) -> Self {
         let limits = field.limits.clone();
         FieldDefinition {
-            owner: field.owner.into(),
+            owner: field.owner,
             key: field.key.clone(),
-            kind: field.kind.into(),
+            kind: field.kind,
             label: shop.translate(language, &field.label).to_owned(),
             max_length: limits.max_length,
             min: limits.min.map(Decimal),
@@ -96,7 +82,7 @@ impl OrderField {
         let convert = |field: shop_settings::OrderField<'_>| OrderField {
             key: field.key.to_owned(),
             label: field.label.to_owned(),
-            kind: field.kind.into(),
+            kind: field.kind,
             value: field.value.to_owned(),
             text: field.text.to_owned(),
         };

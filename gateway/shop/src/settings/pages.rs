@@ -1,28 +1,12 @@
 //! Content pages.
 
 use cart_client::pages;
-use cart_client::pages::PagesApi;
+use cart_client::pages::{PageKind, PagesApi};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::{DateTime, id_of};
-use graphql::{Context, Enum, ID, Object, Result, SimpleObject};
+use gateway_core::scalars::id_of;
+use graphql::{Context, DateTime, ID, Object, Result, SimpleObject};
 
 use crate::scope::Scope;
-
-/// The purpose of a page. A shop has at most one page of each kind, except OTHER.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::pages::PageKind")]
-pub enum PageKind {
-    /// Identifies the seller.
-    LegalNotice,
-    /// The terms that shoppers accept at checkout.
-    Terms,
-    /// The privacy policy.
-    Privacy,
-    /// The policy on returns and withdrawals.
-    Returns,
-    /// Any other page.
-    Other,
-}
 
 /// A content page without its content.
 #[derive(Debug, SimpleObject)]
@@ -46,10 +30,10 @@ impl From<pages::PageSummary> for PageSummary {
         PageSummary {
             slug: page.slug,
             title: page.title,
-            kind: page.kind.into(),
+            kind: page.kind,
             published: page.published,
             version: page.version.to_string().into(),
-            updated_at: DateTime(page.updated_at),
+            updated_at: page.updated_at,
         }
     }
 }
@@ -80,12 +64,12 @@ impl From<pages::Page> for Page {
         Page {
             slug: page.slug,
             title: page.title,
-            kind: page.kind.into(),
+            kind: page.kind,
             published: page.published,
             markdown: page.markdown,
             html: page.html,
             version: page.version.to_string().into(),
-            updated_at: DateTime(page.updated_at),
+            updated_at: page.updated_at,
         }
     }
 }

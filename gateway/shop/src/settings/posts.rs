@@ -3,8 +3,7 @@
 use cart_client::posts::{self, PostFilter, PostsApi};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::scalars::DateTime;
-use graphql::{Context, ID, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, Object, Result, SimpleObject};
 use service::PageQuery;
 
 use crate::scope::Scope;
@@ -43,7 +42,7 @@ pub struct Post {
 
 impl From<posts::Post> for Post {
     fn from(post: posts::Post) -> Post {
-        let (id, published_at, revision) = (post.id.to_string().into(), DateTime(post.published_at), post.revision);
+        let (id, published_at, revision) = (post.id.to_string().into(), post.published_at, post.revision);
         let posts::Post { blog, slug, title, author, excerpt, summary, image_url, markdown, html, published, .. } =
             post;
         Post {

@@ -1,6 +1,7 @@
 //! The settings for product reviews.
 
-use graphql::{Enum, SimpleObject};
+use graphql::SimpleObject;
+use shop_settings::ReviewInvitees;
 
 /// Settings for product reviews.
 #[derive(SimpleObject)]
@@ -11,16 +12,4 @@ pub struct ReviewSettings {
     pub invite: ReviewInvitees,
     /// Number of days from delivery to the invitation.
     pub invitation_days: u32,
-}
-
-/// The customers who are invited to write a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "shop_settings::ReviewInvitees")]
-pub enum ReviewInvitees {
-    /// No customer.
-    Nobody,
-    /// Customers who subscribe to the newsletter.
-    Subscribers,
-    /// All customers who have not unsubscribed.
-    All,
 }

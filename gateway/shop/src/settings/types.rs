@@ -2,12 +2,11 @@
 
 use std::sync::Arc;
 
-use events::ExchangeRates;
+use events::{ExchangeRates, Money};
 use gateway_core::errors::or_null;
-use gateway_core::scalars::Money;
-use graphql::{ComplexObject, Context, Enum, ID, Object, SimpleObject};
+use graphql::{ComplexObject, Context, ID, Object, SimpleObject};
 use service::Permission;
-use shop_settings::{BankTransfer, CashOnDelivery, Home, ReturnSettings, Seller, Shop};
+use shop_settings::{BankTransfer, CashOnDelivery, Home, InvoiceTiming, ReturnSettings, Seller, Shop};
 
 use crate::pricing::rates;
 use crate::scope::Scope;
@@ -126,7 +125,7 @@ impl ShopType {
     /// The settings for cash on delivery.
     fn cash_on_delivery(&self) -> CashOnDeliverySettings {
         let CashOnDelivery { enabled, country_codes, max_total } = self.0.cash_on_delivery.clone();
-        CashOnDeliverySettings { enabled, country_codes, max_total: max_total.map(Money) }
+        CashOnDeliverySettings { enabled, country_codes, max_total }
     }
 
     /// Whether shoppers who collect their order can pay then.
@@ -168,7 +167,7 @@ impl ShopType {
     /// Product reviews.
     fn reviews(&self) -> ReviewSettings {
         let shop_settings::ReviewSettings { enabled, invite, invitation_days } = self.0.reviews;
-        ReviewSettings { enabled, invite: invite.into(), invitation_days }
+        ReviewSettings { enabled, invite, invitation_days }
     }
 
     /// The settings for returns.
@@ -188,7 +187,7 @@ impl ShopType {
 
     /// The lowest `Cart.subtotal` that checkout accepts; null for no minimum. In other currencies it is converted.
     fn minimum_order_value(&self) -> Option<Money> {
-        self.0.minimum_order_value.map(Money)
+        self.0.minimum_order_value
     }
 
     /// The stock level at or below which the console lists a variant as low.
@@ -349,13 +348,9 @@ impl CashOnDeliverySettings {
         #[graphql(desc = "The order's ISO 4217 currency code. Without it, nothing is converted.")]
         currency_code: Option<String>,
     ) -> Option<Money> {
-        let converted = rates::converted(
-            Scope::of(ctx),
-            self.max_total.as_ref()?.0,
-            currency_code.as_deref(),
-            ExchangeRates::convert,
-        );
-        or_null(ctx, converted.await)?.map(Money)
+        let converted =
+            rates::converted(Scope::of(ctx), self.max_total?, currency_code.as_deref(), ExchangeRates::convert);
+        or_null(ctx, converted.await)?
     }
 }
 
@@ -399,18 +394,6 @@ impl ReturnSettingsType<'_> {
     }
 }
 
-/// When an order gets its invoice.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "shop_settings::InvoiceTiming")]
-pub enum InvoiceTiming {
-    /// When it is paid and confirmed.
-    Confirmation,
-    /// When its first parcel ships.
-    Shipment,
-    /// Never. Refunds of invoiced orders still get credit notes.
-    Never,
-}
-
 /// The settings for invoices and credit notes.
 pub struct InvoiceSettingsType<'a>(&'a Shop);
 
@@ -419,7 +402,7 @@ pub struct InvoiceSettingsType<'a>(&'a Shop);
 impl InvoiceSettingsType<'_> {
     /// When an order gets its invoice.
     fn timing(&self) -> InvoiceTiming {
-        self.0.invoices.timing.into()
+        self.0.invoices.timing
     }
 
     /// The start of invoice numbers, e.g. INV for INV-2026-000001.

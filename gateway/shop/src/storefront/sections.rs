@@ -1,9 +1,9 @@
 //! Sections of the home page and of content pages.
 
-use cart_client::storefront::{self, LayoutQuery, RenderedSection, StorefrontApi};
+use cart_client::storefront::{self, LayoutQuery, RenderedSection, SectionKind, StorefrontApi};
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
-use graphql::{ComplexObject, Context, Enum, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use products_client::{ProductFilter, ProductsApi};
 use service::{Caller, Error, Found, PageQuery};
 
@@ -15,28 +15,6 @@ use crate::storefront::menus::largest_categories;
 
 /// Maximum number of products or categories in a section.
 const MAX_ITEMS: u16 = 12;
-
-/// The kind of a section.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "cart_client::storefront::SectionKind")]
-pub enum SectionKind {
-    /// A large headline with an image or products.
-    Hero,
-    /// An image beside text.
-    ImageWithText,
-    /// Chosen products, those of a category, or the newest.
-    ProductRow,
-    /// Chosen categories, or the largest.
-    CategoryTiles,
-    /// Markdown with images.
-    RichText,
-    /// Questions and answers.
-    Faq,
-    /// A form that emails staff.
-    ContactForm,
-    /// The newsletter sign-up.
-    Newsletter,
-}
 
 /// An entry of an FAQ.
 #[derive(SimpleObject)]
@@ -121,7 +99,7 @@ impl Section {
         let targets = Targets::of(clients, caller, &links).await?;
         let question = |storefront::Question { question, answer }| Question { question, answer };
         let convert = |RenderedSection { section, html }| Section {
-            kind: section.kind.into(),
+            kind: section.kind,
             hidden: section.hidden,
             heading: section.heading,
             text: section.text,

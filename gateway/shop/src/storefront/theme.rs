@@ -1,36 +1,11 @@
 //! GraphQL types of the theme and the password page.
 
 use gateway_core::errors::or_null;
-use graphql::{Context, Enum, Object, SimpleObject};
+use graphql::{Context, Object, SimpleObject};
 use service::Permission;
+use shop_settings::{CornerStyle, FontPair};
 
 use crate::scope::Scope;
-
-/// A pair of fonts for headings and text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "shop_settings::FontPair")]
-pub enum FontPair {
-    /// Sans-serif throughout.
-    Modern,
-    /// Serif headings.
-    Classic,
-    /// High-contrast headings.
-    Elegant,
-    /// Rounded letters.
-    Friendly,
-}
-
-/// The corners of buttons, fields and images.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "shop_settings::CornerStyle")]
-pub enum CornerStyle {
-    /// Not rounded.
-    Square,
-    /// Slightly rounded.
-    Soft,
-    /// Strongly rounded.
-    Round,
-}
 
 /// The storefront's appearance.
 #[derive(SimpleObject)]
@@ -50,7 +25,7 @@ pub struct Theme {
 impl From<shop_settings::Theme> for Theme {
     fn from(theme: shop_settings::Theme) -> Theme {
         let shop_settings::Theme { fonts, corners, announcement, announcement_url, custom_css } = theme;
-        Theme { fonts: fonts.into(), corners: corners.into(), announcement, announcement_url, custom_css }
+        Theme { fonts, corners, announcement, announcement_url, custom_css }
     }
 }
 

@@ -214,15 +214,15 @@ pub struct AbandonedDay {
     pub value: Money,
 }
 
-/// How an order's saga ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+/// The outcome of an order's saga.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Outcome {
     /// Confirmed, and not cancelled since.
     Confirmed,
-    /// Failed and fully compensated.
+    /// Failed, and all completed steps were reversed.
     Compensated,
-    /// Cancelled and fully compensated.
+    /// Cancelled, and all completed steps were reversed.
     Cancelled,
 }
 

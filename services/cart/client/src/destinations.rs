@@ -135,7 +135,7 @@ pub struct Rate {
 }
 
 /// How a shipping zone taxes shipping.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ShippingTax {
     /// Shipping is split among the shipped goods' tax rates, by their net amounts.

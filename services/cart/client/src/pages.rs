@@ -18,8 +18,8 @@ pub const MAX_TITLE_CHARS: usize = 100;
 /// Maximum length of a page's Markdown, in characters.
 pub const MAX_MARKDOWN_CHARS: usize = 100_000;
 
-/// The purpose of a page. A shop has at most one page of each kind, except `Other`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+/// The purpose of a page. A shop has at most one page of each kind, and any number of other pages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum PageKind {
     /// Identifies the seller.

@@ -116,17 +116,17 @@ pub struct CartPriceList {
     pub items: Vec<CartPrice>,
 }
 
-/// A limit of a shipping method.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The limit of a shipping method that a cart violates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ShippingLimit {
     /// The cart is too light.
     MinWeight,
     /// The cart is too heavy.
     MaxWeight,
-    /// The subtotal is too low.
+    /// The subtotal after discounts is too low.
     MinSubtotal,
-    /// The subtotal is too high.
+    /// The subtotal after discounts is too high.
     MaxSubtotal,
 }
 

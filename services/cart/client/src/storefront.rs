@@ -111,7 +111,7 @@ fn has_few_links(items: &[MenuItem], (): &()) -> garde::Result {
 }
 
 /// The kind of a section.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum SectionKind {
     /// A large headline with an image or products.

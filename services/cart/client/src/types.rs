@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 /// Maximum quantity of one product in a cart.
 pub const MAX_QUANTITY: i32 = 999;
 
-/// Status of a cart.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The status of a cart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum CartStatus {
     /// Open for changes and checkout.
@@ -25,7 +25,7 @@ pub enum CartStatus {
     CheckingOut,
     /// Its order was confirmed. This status is final.
     Ordered,
-    /// Idle for a long time. Any change reactivates it.
+    /// Unchanged for a long time. Any change makes it active again.
     Abandoned,
 }
 

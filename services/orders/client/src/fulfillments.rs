@@ -16,7 +16,7 @@ pub const MAX_FULFILLMENTS: usize = 100;
 pub const MAX_ORDERS: usize = 100;
 
 /// How much of an order has been shipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum FulfillmentStatus {
     /// No unit has been shipped yet.

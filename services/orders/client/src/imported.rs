@@ -43,8 +43,9 @@ pub struct CustomerRecord {
 }
 
 /// How much of an imported order was paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+#[graphql(name = "ImportedPaymentStatus")]
 pub enum ImportedPayment {
     /// The payment is pending, or only authorised.
     Pending,
@@ -61,8 +62,9 @@ pub enum ImportedPayment {
 }
 
 /// How much of an imported order was shipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+#[graphql(name = "ImportedFulfillmentStatus")]
 pub enum ImportedFulfillment {
     /// No item.
     Unfulfilled,

@@ -17,8 +17,8 @@ use crate::OrdersClient;
 /// Maximum number of orders whose invoices one request may list.
 pub const MAX_ORDERS: usize = 100;
 
-/// The type of a document.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The type of an issued document.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum InvoiceKind {
     /// The invoice of an order, or one that cancels the credit note of a reversed refund.

@@ -6,15 +6,15 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// The kind of payment method that the shopper chose at checkout.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum PaymentMethodKind {
     /// A card token such as `pm_card_visa`, charged at once.
     #[default]
     Card,
-    /// The payment provider's hosted page.
+    /// The payment provider's hosted page, or PayPal's.
     Hosted,
-    /// A bank transfer, or money that staff received in another way. Staff also send its refunds.
+    /// A bank transfer, cash on delivery, or other money that staff receive. Staff also send its refunds.
     BankTransfer,
     /// No payment details, for a total of 0.00 or one that gift cards cover.
     None,

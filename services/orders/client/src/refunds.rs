@@ -11,9 +11,10 @@ use crate::{ItemQuantity, Order, OrdersClient};
 /// Maximum number of orders whose refunds one request may read.
 pub const MAX_ORDERS: usize = 100;
 
-/// Status of an order's refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The status of an order's refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
+#[graphql(name = "RefundStatus")]
 pub enum OrderRefundStatus {
     /// Requested, and not yet completed.
     Pending,

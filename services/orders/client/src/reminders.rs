@@ -78,7 +78,7 @@ pub struct RecoveredCart {
 }
 
 /// The state of a checkout's reminder.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ReminderStatus {
     /// Not yet sent.

@@ -14,7 +14,7 @@ use crate::{ItemQuantity, ListTimelines, OrdersClient};
 pub const MAX_ORDERS: usize = 100;
 
 /// The status of a return.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ReturnStatus {
     /// Staff have not decided yet.
@@ -37,7 +37,7 @@ impl ReturnStatus {
 }
 
 /// Why items are returned.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ReturnReason {
     /// The shopper no longer wants them.

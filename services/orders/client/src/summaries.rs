@@ -9,7 +9,7 @@ use service::{Caller, Error};
 use crate::{ListTimelines, OrdersClient};
 
 /// A list of orders for daily work.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum OrderView {
     /// All orders except failed checkouts.
@@ -27,7 +27,7 @@ pub enum OrderView {
 }
 
 /// Whether an order is paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum OrderPaymentStatus {
     /// The payment has not arrived yet.

@@ -19,7 +19,7 @@ pub struct TrackingOptions {
 }
 
 /// Whether a row's order can be shipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum TrackingRowStatus {
     /// It can be shipped.

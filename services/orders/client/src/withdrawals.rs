@@ -77,7 +77,7 @@ pub struct Withdrawal {
 }
 
 /// Whether staff have processed a withdrawal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum WithdrawalStatus {
     /// Not yet processed.

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::{Payment, RefundStatus, UnknownStatus};
 
 /// Where a refund started.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundOrigin {
     /// Requested or recorded in this shop.
@@ -41,8 +41,8 @@ impl FromStr for RefundOrigin {
     }
 }
 
-/// Status of a dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The status of a dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum DisputeStatus {
     /// The bank asks for information. No money has been withdrawn.
@@ -105,7 +105,7 @@ pub struct Dispute {
 }
 
 /// A reason for staff to review a payment before its order ships.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, graphql::Enum)]
 pub enum PaymentFlag {
     /// A dispute is undecided or lost.
     Disputed,

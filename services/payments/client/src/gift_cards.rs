@@ -198,7 +198,7 @@ pub struct GiftCard {
 }
 
 /// How a gift card was issued.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum GiftCardSource {
     /// Staff created or imported it.
@@ -223,7 +223,7 @@ pub struct GiftCardTransaction {
 }
 
 /// Why a gift card's balance changed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum GiftCardTransactionKind {
     /// The card was issued.

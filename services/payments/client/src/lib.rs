@@ -104,23 +104,23 @@ pub trait PaymentsApi: Send + Sync {
     async fn receive_stripe_event(&self, caller: &Caller, signature: &str, event: Bytes) -> Result<(), Error>;
 }
 
-/// Status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The status of a payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
-    /// Requested; the provider's result is not known yet.
+    /// Requested; the provider's response is not known yet.
     Pending,
-    /// Authorised by the provider, but not captured yet.
+    /// Authorised by the provider and not yet captured.
     Authorized,
-    /// Captured in full.
+    /// Captured: the customer has been charged.
     Captured,
     /// Declined by the provider. Final.
     Declined,
-    /// Ended without a charge for another reason, e.g. the order was cancelled first.
+    /// Ended without a charge for a reason other than a decline, e.g. because the order was cancelled first.
     Failed,
-    /// Fully refunded.
+    /// Refunded in full.
     Refunded,
-    /// Partially refunded.
+    /// Refunded in part.
     PartiallyRefunded,
 }
 

@@ -41,7 +41,7 @@ pub struct DeliveryReport {
 }
 
 /// A fact about a payment at its provider that the shopper or the merchant should know.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentNotice {
     /// The shopper must return to the payment page, to choose another funding source or to confirm again.

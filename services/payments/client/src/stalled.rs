@@ -26,7 +26,7 @@ pub trait StalledRefundsApi: Send + Sync {
 }
 
 /// What to do with a stalled refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundResolution {
     /// Send it to the provider again, as a new request.

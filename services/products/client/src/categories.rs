@@ -69,18 +69,18 @@ impl Category {
 }
 
 /// The default order of a category's products.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum CategorySort {
-    /// Those in `product_order`, then the others, newest first.
+    /// The products in the category's product order, then the others, newest first.
     Manual,
-    /// Most recently added first.
+    /// Newest first.
     Newest,
-    /// By name.
+    /// Alphabetically by name.
     Name,
-    /// Cheapest first.
+    /// Price: low to high.
     PriceAsc,
-    /// Most expensive first.
+    /// Price: high to low.
     PriceDesc,
 }
 

@@ -194,8 +194,8 @@ pub struct HeadingMapping {
     pub to: String,
 }
 
-/// The sign before the fraction of a number.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The sign before the fraction of a number in a product file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum DecimalSeparator {
     /// 1,299.50
@@ -240,9 +240,10 @@ impl Import {
     }
 }
 
-/// The state of an import.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The state of a product import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
+#[graphql(name = "ProductImportStatus")]
 pub enum ImportStatus {
     /// Waits for its file.
     Uploading,
@@ -349,9 +350,10 @@ pub struct ImportFailure {
     pub unknown_headings: Vec<String>,
 }
 
-/// A section of a preview or report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A section of an import's preview or report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
+#[graphql(name = "ProductImportLineKind")]
 pub enum LineKind {
     /// New variants or other records.
     Created,

@@ -40,7 +40,7 @@ pub trait ReviewsApi: Send + Sync {
 }
 
 /// The moderation status of a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewStatus {
     /// It waits for staff.

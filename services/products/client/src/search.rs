@@ -134,19 +134,19 @@ pub struct OptionFacet {
     pub values: Vec<ValueCount>,
 }
 
-/// Sort order of a product list.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The sort order of a product list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ProductSort {
-    /// Most recently added first.
+    /// Newest first. The default without a search.
     Newest,
-    /// By name.
+    /// Alphabetically by name.
     Name,
-    /// Cheapest first.
+    /// Price: low to high.
     PriceAsc,
-    /// Most expensive first.
+    /// Price: high to low.
     PriceDesc,
-    /// Best match of `q` first; without `q` the same as `newest`.
+    /// Best match first, which is the default with a search. Without one, newest first.
     Relevance,
 }
 

@@ -48,7 +48,7 @@ pub(crate) fn are_option_names<'a>(names: impl ExactSizeIterator<Item = &'a str>
 }
 
 /// Whether stock limits the sales of a variant.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum StockPolicy {
     /// Stock is counted, and sales stop at zero.
@@ -56,7 +56,7 @@ pub enum StockPolicy {
     Tracked,
     /// Stock is not counted: orders neither need nor change it.
     Untracked,
-    /// Stock is counted, and sales continue below zero.
+    /// Stock is counted, and sales continue when it runs out.
     Backorder,
 }
 
@@ -73,7 +73,7 @@ pub struct NetContent {
 }
 
 /// A unit of net content.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ContentUnit {
     /// Grams.
@@ -87,6 +87,7 @@ pub enum ContentUnit {
     /// Metres.
     M,
     /// Square metres.
+    #[graphql(name = "M2")]
     M2,
     /// Items in a pack.
     Item,

@@ -36,8 +36,8 @@ pub trait WooCommerceApi: Send + Sync {
     async fn fetch_shop(&self, caller: &Caller, request: FetchShop) -> Result<WooCommerceFetch, Error>;
 }
 
-/// The records that one import fetches.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The records that one import fetches from WooCommerce.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum WooCommerceKind {
     /// Products with their variations and categories.

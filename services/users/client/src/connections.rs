@@ -56,7 +56,7 @@ pub struct Confirmation {
 }
 
 /// The source of a connection's settings.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ConnectionSource {
     /// Nowhere.
@@ -64,7 +64,7 @@ pub enum ConnectionSource {
     None,
     /// In the console.
     Console,
-    /// In environment variables, which take precedence.
+    /// In the server's environment, which takes precedence and cannot be changed through the API.
     Environment,
 }
 
@@ -99,14 +99,14 @@ pub struct EmailConnection {
 }
 
 /// The encryption of the connection to a mail server.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum MailSecurity {
     /// TLS from the start, by default on port 465.
     Tls,
     /// STARTTLS, by default on port 587.
     Starttls,
-    /// None, by default on port 25.
+    /// None, by default on port 25. A login is then allowed only for a server on the same machine.
     None,
 }
 

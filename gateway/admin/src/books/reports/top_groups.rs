@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
 use analytics_client::ProductSales;
-use gateway_core::scalars::Money;
+use events::Money;
 use gateway_shop::scope::Scope;
 use graphql::{ID, SimpleObject};
 use products_client::{GroupsApi, ProductsApi};
@@ -41,9 +41,9 @@ pub async fn of(scope: &Scope, sales: Vec<ProductSales>, first: usize) -> Result
         let blank = TopProductGroup { product_id: product_id.to_string().into(), name, units: 0, revenue: Vec::new() };
         let (_, sum) = sums.entry(group.map_or(product_id.uuid(), |id| id.0)).or_insert((group, blank));
         sum.units += units;
-        match sum.revenue.iter_mut().find(|known| known.0.currency() == revenue.currency()) {
-            Some(known) => known.0 = known.0.plus(revenue).map_err(Error::internal)?,
-            None => sum.revenue.push(Money(revenue)),
+        match sum.revenue.iter_mut().find(|known| known.currency() == revenue.currency()) {
+            Some(known) => *known = known.plus(revenue).map_err(Error::internal)?,
+            None => sum.revenue.push(revenue),
         }
     }
     let mut top: Vec<_> = sums.into_values().collect();

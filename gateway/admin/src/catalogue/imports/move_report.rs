@@ -1,10 +1,9 @@
 //! GraphQL types of the report that ends the move of a shop.
 
-use gateway_core::scalars::{DateTime, Money};
-use graphql::SimpleObject;
+use events::Money;
+use graphql::{DateTime, SimpleObject};
 use products_client::imports as client;
-
-use crate::catalogue::import_types::{ImportKind, ImportRecordKind};
+use products_client::imports::{ImportKind, RecordKind};
 
 /// The result of moving a shop, from the imports of the last 90 days.
 #[derive(Debug, SimpleObject)]
@@ -25,7 +24,7 @@ pub struct MoveReportKind {
     /// The kind of records.
     kind: ImportKind,
     /// The kind of records, including those that `kind` gives as PRODUCTS.
-    record_kind: ImportRecordKind,
+    record_kind: RecordKind,
     /// The format of the latest file, such as Shopify.
     format: String,
     /// The files that are counted, newest first.
@@ -87,15 +86,14 @@ impl From<client::MoveReport> for MoveReport {
 
 impl From<client::MoveReportKind> for MoveReportKind {
     fn from(report: client::MoveReportKind) -> Self {
-        let total =
-            |client::MoveReportTotal { source, shop }| MoveReportTotal { source: Money(source), shop: Money(shop) };
+        let total = |client::MoveReportTotal { source, shop }| MoveReportTotal { source, shop };
         let line = |client::MoveReportLine { file_name, line, message }| MoveReportLine { file_name, line, message };
         MoveReportKind {
-            kind: report.kind.into(),
-            record_kind: report.records().into(),
+            kind: report.kind,
+            record_kind: report.records(),
             format: report.format,
             file_names: report.file_names,
-            imported_at: DateTime(report.imported_at),
+            imported_at: report.imported_at,
             is_complete: report.is_complete,
             source_count: report.source_count,
             shop_count: report.shop_count,

@@ -1,8 +1,9 @@
 //! GraphQL types of the proof of a move.
 
-use gateway_core::scalars::Money;
-use graphql::{Enum, SimpleObject};
+use events::Money;
+use graphql::SimpleObject;
 use products_client::imports as client;
+use products_client::imports::DifferenceCause;
 
 /// The result of pricing the latest imported orders again, at their own unit prices.
 #[derive(Debug, SimpleObject)]
@@ -21,7 +22,7 @@ pub struct MoveProof {
 #[derive(Debug, SimpleObject)]
 pub struct MoveDifference {
     /// The reason.
-    cause: MoveDifferenceCause,
+    cause: DifferenceCause,
     /// The country of the orders; null for rounding.
     country_code: Option<String>,
     /// The shop's shipping method or tax rates that differ, such as `VAT 20 %`.
@@ -36,32 +37,16 @@ pub struct MoveDifference {
     would_be: Option<Money>,
 }
 
-/// Why an imported order would cost something else.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[graphql(remote = "client::DifferenceCause")]
-pub enum MoveDifferenceCause {
-    /// No zone or shipping method serves the order.
-    NotServed,
-    /// Shipping differs.
-    Shipping,
-    /// A tax rate differs.
-    Tax,
-    /// The total differs, such as because prices include tax in only one of the shops.
-    Total,
-    /// The total differs by at most one minor unit per item.
-    Rounding,
-}
-
 impl From<client::MoveProof> for MoveProof {
     fn from(client::MoveProof { order_count, same_count, differences, has_apps }: client::MoveProof) -> Self {
         let difference = |it: client::MoveDifference| MoveDifference {
-            cause: it.cause.into(),
+            cause: it.cause,
             country_code: it.country_code,
             setting: it.setting,
             order_count: it.order_count,
             order_number: it.order_number,
-            was: Money(it.was),
-            would_be: it.would_be.map(Money),
+            was: it.was,
+            would_be: it.would_be,
         };
         MoveProof { order_count, same_count, differences: differences.into_iter().map(difference).collect(), has_apps }
     }

@@ -107,8 +107,8 @@ pub struct WebhookEventType {
     pub permission: Permission,
 }
 
-/// Status of a delivery.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The status of a webhook delivery.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum WebhookDeliveryStatus {
     /// Waits for its first attempt or a retry.

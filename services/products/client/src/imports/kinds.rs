@@ -4,9 +4,10 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// The records that an import brings.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = ImportRecordKind)]
+#[graphql(name = "ImportRecordKind")]
 pub enum RecordKind {
     /// Products, counted by variant.
     #[default]
@@ -89,8 +90,8 @@ impl RecordKind {
     }
 }
 
-/// The basic kinds of records. Any other is given as `products`, and named in `record_kind`.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// The basic kinds of records. Any other is given as products, and named in the record kind.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
 pub enum ImportKind {
     /// Products, counted by variant.

@@ -43,9 +43,10 @@ pub struct MoveDifference {
     pub would_be: Option<Money>,
 }
 
-/// Why an order would cost something else.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// Why an imported order would cost something else.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
+#[graphql(name = "MoveDifferenceCause")]
 pub enum DifferenceCause {
     /// No zone or shipping method serves the order.
     NotServed,
