@@ -24,27 +24,27 @@ service::client! {
 }
 
 /// An HTTP service that extends the shop.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AppDetails {
-    /// App id.
+    /// The app's id.
     pub id: AppId,
-    /// The name, which shoppers see if it is a payment method.
+    /// The name, which shoppers see if the app is a payment method.
     pub name: String,
     /// The URL that requests are posted to.
     pub url: String,
-    /// The requests that it handles.
+    /// The requests that the app handles.
     pub capabilities: Vec<Capability>,
-    /// Whether new purchases use it.
+    /// Whether new purchases use the app. A disabled app still finishes and refunds its payments.
     pub enabled: bool,
-    /// Whether its payments are tests.
+    /// Whether the app's payments are tests. A live shop does not offer those.
     pub test_mode: bool,
-    /// Whether a checkout continues if its checkout rules give no valid reply.
+    /// Whether a checkout continues if the app's checkout rules give no valid reply.
     pub allow_on_failure: bool,
-    /// The payment method that selects it; null without `PAYMENT`.
+    /// The payment method that selects the app at checkout; null without the capability PAYMENT.
     pub payment_method: Option<String>,
-    /// Whether the last change has yet to reach the cart service.
+    /// Whether the last change does not apply to carts yet, because their service is unavailable. It is retried.
     pub pending: bool,
-    /// When it was created.
+    /// When the app was created.
     pub created_at: DateTime<Utc>,
 }
 
@@ -117,17 +117,18 @@ pub struct AppActivity {
     pub calls: Vec<AppCall>,
 }
 
-/// One request to an app.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// One request to an app. Its body and reply are not stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AppCall {
-    /// The request's type, e.g. `shipping.rates`.
+    /// The request's type, e.g. shipping.rates.
     #[serde(rename = "type")]
+    #[graphql(name = "type")]
     pub kind: String,
-    /// When it began.
+    /// When the call began.
     pub at: DateTime<Utc>,
-    /// How long it took, in milliseconds.
+    /// How long the call took, in milliseconds.
     pub duration_ms: i32,
-    /// Why it failed; null on success.
+    /// Why the call failed, with the field of an invalid reply; null on success.
     pub error: Option<String>,
 }
 

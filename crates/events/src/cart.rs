@@ -81,13 +81,25 @@ pub enum StaffLine {
 }
 
 /// A postal address.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
+#[derive(
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    garde::Validate,
+    graphql::SimpleObject,
+    graphql::InputObject,
+)]
+#[graphql(complex, input_name = "AddressInput")]
 pub struct Address {
-    /// Full name of the recipient.
+    /// The recipient's full name.
     #[garde(custom(filled), custom(no_link), length(chars, max = 200))]
     #[schema(examples("Ada Lovelace"), min_length = 1, max_length = 200)]
     pub full_name: String,
-    /// Company of the recipient.
+    /// The recipient's company.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(no_link), length(chars, max = 200)))]
     #[schema(examples("Analytical Engines Ltd"), max_length = 200)]
@@ -105,7 +117,7 @@ pub struct Address {
     #[garde(custom(city_in(&self.country_code)), custom(no_link), length(chars, max = 100))]
     #[schema(examples("London"), max_length = 100)]
     pub city: String,
-    /// State or province: its ISO 3166-2 code without the country, such as `OR`, or its name.
+    /// State or province: its ISO 3166-2 code without the country, such as `OR`, or its name. Never required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(no_link), length(chars, max = 100)))]
     #[schema(examples("LND"), max_length = 100)]
@@ -114,15 +126,23 @@ pub struct Address {
     #[garde(custom(postal_code_in(&self.country_code)), length(chars, max = 20))]
     #[schema(examples("SW1Y 4JH"), max_length = 20)]
     pub postal_code: String,
-    /// Two-letter country code (ISO 3166-1 alpha-2). In a request, `UK` means `GB`.
+    /// ISO 3166-1 alpha-2 country code, e.g. DE. As input, UK means GB.
     #[garde(custom(known_country))]
     #[schema(examples("GB"), pattern = "^[A-Za-z]{2}$")]
     pub country_code: String,
-    /// Recipient's phone number, for the carrier.
+    /// The recipient's phone number, for the carrier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 40)))]
     #[schema(examples("+44 20 7946 0000"), max_length = 40)]
     pub phone: Option<String>,
+}
+
+#[graphql::ComplexObject]
+impl Address {
+    /// The lines of the address in its country's layout, without the country's name and the phone number.
+    fn formatted(&self) -> Vec<String> {
+        self.lines()
+    }
 }
 
 impl Address {

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use crate::ProductId;
 
 /// One metadata entry.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MetadataItem {
     /// The key, which is unique in its list.
     #[schema(examples("engraving"), min_length = 1, max_length = 100)]
@@ -51,6 +51,16 @@ impl MetadataChange {
 // In SQL it is the same list as `jsonb`, and NULL reads as the empty list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 pub struct Metadata(Vec<MetadataItem>);
+
+impl graphql::Output for Metadata {
+    const TYPE: graphql::description::Type = <[MetadataItem] as graphql::Output>::TYPE;
+}
+
+impl graphql::output::Resolve for Metadata {
+    fn shape(&self) -> graphql::output::Shape<'_> {
+        self.0.shape()
+    }
+}
 
 /// A metadata change that breaks a limit.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -350,18 +350,31 @@ pub struct OrderUpdated {
 }
 event!(OrderUpdated, Orders, "order.updated", "order", order_id);
 
-/// Tracking details of a shipment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
+/// The tracking details of a shipment.
+#[derive(
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    garde::Validate,
+    graphql::SimpleObject,
+    graphql::InputObject,
+)]
+#[graphql(input_name = "TrackingInput")]
 pub struct Tracking {
-    /// Name of the carrier.
+    /// The carrier's name, e.g. DHL.
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("DHL"), min_length = 1, max_length = 100)]
     pub carrier: String,
-    /// The carrier's tracking number.
+    /// The tracking number.
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("00340434161094042557"), min_length = 1, max_length = 100)]
     pub number: String,
-    /// HTTPS URL of the carrier's tracking page for the shipment.
+    /// The https URL of the carrier's tracking page. If staff gave none, a parcel of a known carrier has its usual
+    /// page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(https_url), length(chars, max = 500)))]
     #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"), max_length = 500)]

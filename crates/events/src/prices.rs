@@ -185,34 +185,37 @@ pub struct PricedLine {
     pub needs_no_shipping: bool,
 }
 
-/// A shipping method as the shopper saw it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The shipping method of a quote or order, as the shopper saw it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ChosenShippingMethod")]
 pub struct ChosenShipping {
-    /// Id of the method.
+    /// The method's id.
+    #[graphql(name = "methodId")]
     pub id: ShippingMethodId,
-    /// The id that a shipping app gave this rate; absent for a stored method.
+    /// The id that a shipping app gave this rate; null for a stored method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("dhl-express"))]
     pub app_option_id: Option<String>,
-    /// Name of the method; absent for a zone's default method that has none.
+    /// The method's name; null for a zone's default method that has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Express"))]
     pub name: Option<String>,
-    /// True if the shopper collects the order. Absent if false.
+    /// Whether the shopper collects the order.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub pickup: bool,
     /// The place at which a pickup is taxed; absent if the shipping address decides the tax.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub taxed_at: Option<TaxRegion>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Order by noon for dispatch on the same day."))]
     pub description: Option<String>,
-    /// Shortest estimated delivery time, in business days.
+    /// The shortest estimated delivery time, in business days.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(1))]
     pub min_days: Option<u16>,
-    /// Longest estimated delivery time, in business days.
+    /// The longest estimated delivery time, in business days.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples(2))]
     pub max_days: Option<u16>,

@@ -47,15 +47,15 @@ impl<'a> FromSql<'a> for PurchaseRules {
     accepts!(JSONB);
 }
 
-/// The quantities of a variant that a cart may have.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The quantities of a variant that a shopper can order, counted over all its lines in a cart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct QuantityRule {
-    /// The fewest units.
+    /// The smallest quantity.
     pub min: u32,
-    /// The most units; absent without a limit.
+    /// The largest quantity in one order, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max: Option<u32>,
-    /// The difference between two allowed quantities.
+    /// Quantities must be multiples of this.
     pub step: u32,
 }
 

@@ -8,20 +8,20 @@ use utoipa::ToSchema;
 use crate::{Currency, Money, OrderLine, Percent, ProductId};
 
 /// A buyer's VAT ID, with the result of its check in the EU's VIES service.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct VatIdCheck {
     /// The VAT ID, in upper case and without separators.
     #[schema(examples("FR40303265045"))]
     pub vat_id: String,
-    /// True if VIES confirmed the ID. False if VIES did not respond, so VAT is charged.
+    /// Whether VIES confirmed the ID. If false, VIES did not respond, and VAT is charged.
     pub verified: bool,
     /// When VIES was asked.
     pub checked_at: DateTime<Utc>,
-    /// The registered name; absent if VIES gave none, or once the order's address is erased.
+    /// The registered name; null if VIES gave none, or once the order's address is erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("Maison du Thé SARL"))]
     pub name: Option<String>,
-    /// The reference with which the seller can prove the check; absent if VIES gave none.
+    /// The reference with which the seller can prove the check; null if VIES gave none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("WAPIAAAAW1234567"))]
     pub consultation_number: Option<String>,

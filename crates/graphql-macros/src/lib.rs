@@ -11,6 +11,7 @@
 //! | `complexity = 5`, `complexity = "…"` | A field | Its cost. An expression can use arguments and `child_complexity` |
 //! | `skip`, `skip_input` | A struct's field | Not in the schema, or not in the input object. An input gets the default |
 //! | `flatten` | A struct's field | Stands for the fields of its type |
+//! | `nullable` | A struct's field | It always has a value, but a release has declared it as nullable |
 //! | `default = …` | An argument or an input field | A number, a boolean, a string or `[]` |
 //! | `secret` | An argument or an input field | async-graphql hides its value when it prints a document |
 //! | `desc = "…"` | An argument | Its description |
@@ -24,7 +25,9 @@ mod resolvers;
 use proc_macro::TokenStream;
 use syn::{Error, parse_macro_input};
 
-/// An object whose fields are those of a struct. The name of a generic type starts with the name of its parameter.
+/// An object whose fields are the named and the flattened fields of a struct.
+///
+/// The name of a generic type starts with the name of its parameter.
 #[proc_macro_derive(SimpleObject, attributes(graphql))]
 pub fn simple_object(item: TokenStream) -> TokenStream {
     objects::simple(&parse_macro_input!(item)).unwrap_or_else(Error::into_compile_error).into()

@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::quote;
-use syn::{Error, Generics, Index, ItemStruct, Member, Result, Type};
+use syn::{Generics, Index, ItemStruct, Member, Result, Type, parse_quote};
 
 use crate::options::{OF_FIELD, OF_STRUCT, Options};
 
@@ -121,10 +121,11 @@ pub fn simple(item: &ItemStruct) -> Result<TokenStream> {
                 parts.push(quote!(<#ty as ::graphql::Output>::TYPE));
             }
             Member::Named(ident) => {
+                let ty = if options.nullable { &parse_quote!(Option<#ty>) } else { ty };
                 fields.push(field(&options, &options.field_name(ident), ty, &[], &quote!()));
                 members.push(member);
             }
-            Member::Unnamed(_) => return Err(Error::new_spanned(ty, "expected a name, `flatten` or `skip`")),
+            Member::Unnamed(_) => {}
         }
     }
     let arm = |(index, member)| quote!(#index => Resolving::Borrowed(&self.#member));

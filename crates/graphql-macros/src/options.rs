@@ -10,7 +10,7 @@ use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, LitStr, Result};
 pub const OF_STRUCT: &[&str] = &["name", "input_name", "complex"];
 /// The options that a struct's field can have.
 pub const OF_FIELD: &[&str] =
-    &["name", "deprecation", "complexity", "skip", "skip_input", "flatten", "default", "secret"];
+    &["name", "deprecation", "complexity", "skip", "skip_input", "flatten", "nullable", "default", "secret"];
 
 #[derive(Default)]
 pub struct Options {
@@ -26,6 +26,7 @@ pub struct Options {
     pub skip: bool,
     pub skip_input: bool,
     pub flatten: bool,
+    pub nullable: bool,
     pub secret: bool,
 }
 
@@ -74,6 +75,7 @@ impl Options {
             Some("skip") => self.skip = true,
             Some("skip_input") => self.skip_input = true,
             Some("flatten") => self.flatten = true,
+            Some("nullable") => self.nullable = true,
             Some("secret") => self.secret = true,
             _ => return Err(meta.error(format!("expected one of: {}", allowed.join(", ")))),
         }

@@ -1,5 +1,6 @@
 //! Values of fields. The generic functions here are compiled for each type, so they only convert to a trait object.
 
+use std::borrow::Cow;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{self, Poll};
@@ -170,22 +171,19 @@ impl<T: Resolve + ?Sized> Resolve for &T {
     }
 }
 
-impl<T: Output> Output for Box<T> {
-    const TYPE: Type = <T as Output>::TYPE;
+/// Gives a smart pointer the GraphQL type of its contents.
+macro_rules! pointers {
+    ($($pointer:ty $(where T: $bound:ident)?),*) => {$(
+        impl<T: Output $(+ $bound)?> Output for $pointer {
+            const TYPE: Type = <T as Output>::TYPE;
+        }
+
+        impl<T: Resolve $(+ $bound)?> Resolve for $pointer {
+            fn shape(&self) -> Shape<'_> {
+                T::shape(self)
+            }
+        }
+    )*};
 }
 
-impl<T: Resolve> Resolve for Box<T> {
-    fn shape(&self) -> Shape<'_> {
-        T::shape(self)
-    }
-}
-
-impl<T: Output> Output for Arc<T> {
-    const TYPE: Type = <T as Output>::TYPE;
-}
-
-impl<T: Resolve> Resolve for Arc<T> {
-    fn shape(&self) -> Shape<'_> {
-        T::shape(self)
-    }
-}
+pointers!(Arc<T>, Box<T>, Cow<'_, T> where T: Clone);

@@ -13,7 +13,8 @@ use utoipa::{PartialSchema, ToSchema};
 use crate::operation::{Declared, JSON, add_gateway_errors, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
-exact decimal string with a currency. Lists are paginated with `next_cursor`. Errors have an `ErrorBody`.";
+exact decimal string with a currency. Lists are paginated with `next_cursor`. A response can leave out an optional \
+field that is null, false or empty. Errors have an `ErrorBody`.";
 
 /// Name of the security scheme for bearer tokens.
 pub(crate) const BEARER: &str = "bearer";

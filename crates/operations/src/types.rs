@@ -24,27 +24,27 @@ pub struct DeadLetterFilter {
 }
 
 /// Summary of a dead letter: a message that a consumer could not process.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct DeadLetter {
-    /// Id of the dead letter.
+    /// The dead letter's id, which differs from the event's id.
     pub id: Uuid,
-    /// Service that consumes the queue.
+    /// The service that owns the queue.
     pub service: String,
-    /// Queue that the message came from, and that a replay returns it to.
+    /// The queue that the message came from, and to which a replay returns it.
     pub queue: String,
-    /// Event id, if the message has one.
+    /// The event's id; null if the message has none.
     pub event_id: Option<Uuid>,
-    /// Event type, if the message has one.
+    /// The event's type; null if the message has none.
     pub event_type: Option<String>,
-    /// Correlation id, if the message has one.
+    /// The correlation id of the event's saga; null if the message has none.
     pub correlation_id: Option<Uuid>,
-    /// Exchange that the message was published to.
+    /// The exchange to which the message was published.
     pub exchange: String,
-    /// Routing key of the message.
+    /// The routing key with which the message was published.
     pub routing_key: String,
     /// Why the message was dead-lettered.
     pub reason: String,
-    /// Number of processing attempts.
+    /// The number of delivery attempts.
     pub attempts: u32,
     /// When the message was dead-lettered.
     pub dead_at: DateTime<Utc>,
@@ -222,33 +222,36 @@ pub enum UnsentStatus {
 }
 
 /// An event that is recorded but not yet published.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct UnsentEvent {
-    /// Id of the event.
+    /// The event's id.
     pub event_id: Uuid,
-    /// Service that recorded the event.
+    /// The service that recorded the event.
     pub service: String,
     /// Whether the event is pending or has failed.
+    #[graphql(skip)]
     pub status: UnsentStatus,
-    /// Event type, e.g. `OrderPlaced`.
+    /// The event's type, e.g. OrderPlaced.
     pub event_type: String,
     /// Id of the entity that the event refers to.
+    #[graphql(skip)]
     pub aggregate_id: Uuid,
-    /// Correlation id of the event's saga.
+    /// The correlation id of the event's saga.
     pub correlation_id: Uuid,
-    /// Exchange to publish to.
+    /// The exchange to which the event will be published.
     pub exchange: String,
-    /// Routing key to publish with.
+    /// The routing key with which the event will be published.
     pub routing_key: String,
     /// When the event was recorded.
     pub recorded_at: DateTime<Utc>,
-    /// Number of times the broker rejected the event.
+    /// The number of times the broker has rejected the event.
     pub attempts: i32,
-    /// Time of the next attempt; `null` if the event has failed.
+    /// When the next attempt is due; null if the event has failed.
     pub next_attempt_at: Option<DateTime<Utc>>,
-    /// Error of the last attempt.
+    /// The error of the last attempt.
     pub last_error: Option<String>,
     /// When the event was marked as failed.
+    #[graphql(skip)]
     pub failed_at: Option<DateTime<Utc>>,
 }
 
@@ -283,37 +286,35 @@ pub struct ActFilter {
 }
 
 /// An audit log entry: one action by an admin.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Act {
-    /// Id of the entry; ids sort chronologically.
+    /// The entry's id. Ids sort chronologically.
     pub id: Uuid,
-    /// Service in which the action was performed.
+    /// The service in which the action was performed.
     pub service: String,
-    /// Time of the action.
+    /// When the action was performed.
     pub acted_at: DateTime<Utc>,
-    /// Who performed the action: `user:<id>` or `shell:<login>`.
+    /// The actor: `user:` followed by a user id, `key:` followed by the id of an API key, or `shell:`
+    /// followed by a login name.
     pub actor: String,
-    /// The action: `dead_letter.replay`, `dead_letter.discard`, `outbox.retry`, `outbox.discard`, `mail.retry`,
-    /// `saga.retry`, `order.correct_address`, `order.ship`, `order.deliver`, `order.cancel`, `payment.refund`,
-    /// `payment.take_back`, `payment.resend_refund`, `payment.abandon_refund`, `payment.mark_paid`,
-    /// `user.set_role`, `user.update`,
-    /// `user.close`, `destination.set`, `destination.remove`, `shop.update` or `reports.rebuild`.
+    /// The action, such as `dead_letter.replay`, `order.cancel` or `shop.update`.
     pub action: String,
     /// Id of the affected dead letter, event, saga, order, payment, account or shipping zone.
     pub subject_id: Uuid,
-    /// Queue of the dead letter, if the subject is one.
+    /// The queue, if the subject is a dead letter.
     pub queue: Option<String>,
-    /// Id of the related event, if any.
+    /// The id of the affected event, if any.
     pub event_id: Option<Uuid>,
     /// Type of the related event, if any.
+    #[graphql(skip)]
     pub event_type: Option<String>,
-    /// Correlation id of the related saga, if any.
+    /// The correlation id of the affected saga, if any.
     #[serde(default)]
     pub correlation_id: Option<Uuid>,
-    /// Reason given by the admin.
+    /// The reason that the admin gave.
     pub reason: Option<String>,
-    /// `done`; `missing` if another request handled the subject first; `begun` if the action was interrupted and may
-    /// have taken effect.
+    /// One of `done`, `missing` (someone else handled the subject first) or `begun` (interrupted; it may have taken
+    /// effect).
     pub outcome: String,
 }
 

@@ -15,25 +15,30 @@ const ORDER_EMAILS: &str = "order_confirmed order_bank_transfer order_payment_li
 const OTHER_EMAILS: &str = "withdrawal_received gift_card gift_card_gift newsletter_confirmation email_verification \
     email_changed password_reset password_changed checkout_reminder stock_confirmation back_in_stock";
 
-/// The wording of one email in one language. Both texts are plain, with the placeholders `{name}`, `{shop}` and, in an
-/// email about an order, `{order}`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+/// The wording of one customer email in one language. Both texts are plain, with the placeholders {name}, {shop} and,
+/// in an email about an order, {order}.
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+)]
+#[graphql(input_name = "EmailTextInput")]
 pub struct EmailText {
-    /// The email's template, e.g. `order_confirmed`.
+    /// The email's template, e.g. order_confirmed.
     #[garde(length(chars, max = 60), custom(known_template))]
     #[schema(max_length = 60)]
     pub template: String,
-    /// Language tag, e.g. `en`.
+    /// The language tag, e.g. en.
     #[garde(length(chars, max = 2), custom(rules::language))]
     #[schema(max_length = 2)]
     pub language: String,
-    /// Replaces the subject, unless it is blank.
+    /// The subject, up to 150 characters; blank for the template's.
     #[garde(length(chars, max = 150), custom(rules::line), custom(placeholders_of(&self.template)))]
     #[schema(max_length = 150)]
+    #[graphql(default = "")]
     pub subject: String,
-    /// Replaces the greeting, unless it is blank.
+    /// The text in place of the greeting, up to 2,000 characters; empty for the template's.
     #[garde(length(chars, max = 2000), custom(rules::lines), custom(placeholders_of(&self.template)))]
     #[schema(max_length = 2000)]
+    #[graphql(default = "")]
     pub opening: String,
 }
 

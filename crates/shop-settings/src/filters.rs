@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::rules;
 
 /// The filters and tags that the storefront shows.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct FilterSettings {
     /// Whether filters and product pages show only the tags in `tags`, instead of all.

@@ -4,13 +4,13 @@ use garde::Validate;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
-/// The reminders that shoppers can ask for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The reminders that shoppers can ask for. They need a mail server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct ReminderSettings {
     /// Whether checkout offers one email about an unfinished order.
     pub abandoned_checkout: bool,
-    /// Minutes from the consent, or the cart's last change, until that email.
+    /// Minutes from the consent, or the cart's last change, until that email: 1 to 10,080; 60 by default.
     pub delay_minutes: u16,
     /// Whether a sold-out variant offers one email when it is back in stock.
     pub back_in_stock: bool,

@@ -5,14 +5,14 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// Settings for product reviews.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct ReviewSettings {
     /// Whether buyers can write reviews, and shoppers see them.
     pub enabled: bool,
     /// The customers who get an email that asks for a review.
     pub invite: ReviewInvitees,
-    /// Number of days from delivery to that email.
+    /// Number of days from delivery to the invitation.
     pub invitation_days: u32,
 }
 

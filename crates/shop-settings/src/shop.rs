@@ -258,8 +258,9 @@ impl Shop {
 }
 
 /// The business that runs the shop. All of it is public.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
+#[graphql(complex)]
 pub struct Seller {
     /// Legal name.
     pub company: Option<String>,
@@ -269,7 +270,7 @@ pub struct Seller {
     pub line2: Option<String>,
     /// City or town.
     pub city: Option<String>,
-    /// State or province, e.g. `OR`.
+    /// State or province, e.g. OR.
     pub region_code: Option<String>,
     /// Postal code.
     pub postal_code: Option<String>,
@@ -283,6 +284,23 @@ pub struct Seller {
     pub vat_id: Option<String>,
     /// Entry in a company register.
     pub registration: Option<String>,
+}
+
+#[graphql::ComplexObject]
+impl Seller {
+    /// The legal name and the address in its country's layout, without the country's name.
+    fn formatted(&self) -> Vec<String> {
+        addresses::format(&addresses::Parts {
+            name: "",
+            company: self.company.as_deref().unwrap_or_default(),
+            line1: self.line1.as_deref().unwrap_or_default(),
+            line2: self.line2.as_deref().unwrap_or_default(),
+            city: self.city.as_deref().unwrap_or_default(),
+            region_code: self.region_code.as_deref().unwrap_or_default(),
+            postal_code: self.postal_code.as_deref().unwrap_or_default(),
+            country_code: self.country_code.as_deref().unwrap_or_default(),
+        })
+    }
 }
 
 impl Seller {
@@ -305,19 +323,20 @@ impl Seller {
     }
 }
 
-/// Content of the home page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The content of the home page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
+#[graphql(name = "HomePage")]
 pub struct Home {
-    /// Headline.
+    /// The headline.
     pub headline: Option<String>,
     /// Text below the headline, which is also the shop's description for search engines.
     pub text: Option<String>,
     /// URL of the image: `/pictures/…` or `https://…`.
     pub image_url: Option<String>,
-    /// Featured categories, in order.
+    /// The ids of the featured categories, in order. They may include deleted ones.
     pub featured_category_ids: Vec<CategoryId>,
-    /// Featured products, in order.
+    /// The ids of the featured products, in order. They may include deleted ones.
     pub featured_product_ids: Vec<ProductId>,
 }
 
@@ -351,12 +370,12 @@ pub struct CashOnDelivery {
     pub max_total: Option<Money>,
 }
 
-/// Settings for returns.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The settings for returns.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct ReturnSettings {
-    /// Number of days after delivery, or else after the last parcel, in which a shopper can request a return. 0 turns
-    /// requests off.
+    /// The number of days after delivery, or else after the last parcel, in which a shopper can request a return.
+    /// 0 turns requests off.
     pub days: u32,
     /// Instructions for sending items back, as plain text with line breaks. The approval email includes it.
     pub instructions: String,

@@ -37,18 +37,18 @@ pub enum CornerStyle {
 }
 
 /// The storefront's appearance.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct Theme {
-    /// Fonts.
+    /// The fonts of headings and text.
     pub fonts: FontPair,
-    /// Corners.
+    /// The corners of buttons, fields and images.
     pub corners: CornerStyle,
-    /// Text of the bar above the header.
+    /// The text of the bar above the header.
     pub announcement: Option<String>,
-    /// Link of that bar.
+    /// The link of the bar above the header.
     pub announcement_url: Option<String>,
-    /// The merchant's style sheet.
+    /// The merchant's style sheet for the storefront.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub custom_css: Option<String>,
 }

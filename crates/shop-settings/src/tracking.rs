@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::require;
 
-/// The analytics and advertising providers. One without an id is off.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The analytics and advertising providers. One without an id is off. Google and Meta need the visitor's consent.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct TrackingSettings {
     /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.

@@ -73,17 +73,17 @@ pub struct Translation {
 }
 
 /// One text with its translation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TranslationField {
-    /// The field's name within its object.
+    /// The field's name within its object. Pass it to save a translation.
     pub key: String,
-    /// The format of both texts.
+    /// The format of the original and the translation.
     pub format: TextFormat,
-    /// Maximum length of the translation, in characters.
+    /// The maximum length of the translation, in characters.
     pub max_length: usize,
     /// The text in the shop's first language.
     pub original: String,
-    /// The translation.
+    /// The translation; null if it is missing.
     pub text: Option<String>,
     /// The translation's state.
     pub status: TranslationStatus,

@@ -4,5 +4,4 @@ pub mod app_mutations;
 pub mod apps;
 pub mod sync;
 pub mod webhook_mutations;
-pub mod webhook_types;
 pub mod webhooks;

@@ -5,6 +5,5 @@ pub mod export;
 pub mod mutations;
 pub mod permissions;
 pub mod session;
-pub mod totp;
 pub mod user;
 pub mod verification;

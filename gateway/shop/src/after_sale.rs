@@ -1,9 +1,7 @@
 //! Parcels, edits, refunds, returns and withdrawals.
 
-pub mod edits;
 pub mod fulfillments;
 pub mod quantities;
 pub mod refunds;
 pub mod return_mutations;
-pub mod returns;
 pub mod withdrawals;

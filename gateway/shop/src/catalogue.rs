@@ -1,6 +1,5 @@
 //! Products, variants, categories and stock.
 
-pub mod category_rules;
 pub mod details;
 pub mod fields;
 pub mod groups;
@@ -9,5 +8,4 @@ pub mod offers;
 pub mod product_inputs;
 pub mod queries;
 pub mod reviews;
-pub mod stock;
 pub mod types;

@@ -5,6 +5,7 @@
 
 use std::any::Any;
 use std::collections::HashMap;
+use std::convert::identity;
 use std::future::Future;
 use std::hash::Hash;
 use std::marker::PhantomData;
@@ -37,7 +38,9 @@ use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use products_client::costs::{CostKey, CostLookup, CostsApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
-use products_client::{AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery};
+use products_client::{
+    AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery, StockEntry,
+};
 use service::{Caller, Error, Permission};
 use users_client::UsersApi;
 use users_client::api_keys::{ApiKey, ApiKeysApi};
@@ -45,7 +48,6 @@ use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
 
 use crate::books::invoices::Invoice;
 use crate::catalogue::groups::ProductGroup;
-use crate::catalogue::stock::StockChange;
 use crate::catalogue::types::{Category, Product};
 use crate::checkout::net_prices::included_taxes;
 use crate::orders::order::Order;
@@ -181,7 +183,7 @@ struct Batches {
     facets: Batch<ProductFilter, Arc<ProductFacets>>,
     category_facets: Batch<CategoryId, Arc<ProductFacets>>,
     related: Batch<(ProductId, Option<i64>), Vec<Product>>,
-    stock_histories: Batch<(ProductId, PageArguments), Connection<StockChange>>,
+    stock_histories: Batch<(ProductId, PageArguments), Connection<StockEntry>>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
     summaries: Batch<OrderId, OrderSummary>,
@@ -429,12 +431,12 @@ impl Loaders {
         caller: &Caller,
         id: ProductId,
         page: PageArguments,
-    ) -> Result<Connection<StockChange>, Error> {
+    ) -> Result<Connection<StockEntry>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |keys| {
             let ask = async |page: PageArguments, ids: Vec<ProductId>| {
                 let found = products.stock_histories(&caller, &ids, &page.query()).await?;
-                let connection = |entries| page.connection(entries, StockChange::from);
+                let connection = |entries| page.connection(entries, identity);
                 Ok(found.into_iter().map(|one| (one.product_id, connection(one.entries))).collect())
             };
             grouped(keys, ask).await
@@ -460,7 +462,7 @@ impl Loaders {
         let fetch = async move |ids: Vec<OrderId>| {
             let mut of_orders: HashMap<OrderId, Vec<Invoice>> = HashMap::new();
             for invoice in invoices.invoices_of_orders(&caller, &ids).await?.items {
-                of_orders.entry(invoice.order_id).or_default().push(Invoice::from(invoice));
+                of_orders.entry(invoice.order_id).or_default().push(Invoice(invoice));
             }
             Ok(of_orders)
         };

@@ -18,37 +18,42 @@ pub struct EventFilter {
 }
 
 /// An event from the event log of the service that recorded it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct RecordedEvent {
-    /// Id of the event.
+    /// The event's id.
     pub event_id: Uuid,
-    /// Service that recorded the event.
+    /// The service that recorded the event.
     pub service: String,
-    /// Event type, e.g. `OrderPlaced`.
+    /// The event's type, e.g. OrderPlaced.
     pub event_type: String,
-    /// Type of the entity that the event refers to.
+    /// The type of entity that the event is about, e.g. order.
     pub aggregate_type: String,
-    /// Id of the entity that the event refers to.
+    /// The id of the entity that the event is about.
     pub aggregate_id: Uuid,
     /// Correlation id of the event's saga.
+    #[graphql(skip)]
     pub correlation_id: Uuid,
-    /// Id of the event that caused this one, if any.
+    /// The id of the event that caused this one; null for the saga's first event.
     pub causation_id: Option<Uuid>,
     /// Exchange that the event is published to.
+    #[graphql(skip)]
     pub exchange: String,
     /// Routing key of the event.
+    #[graphql(skip)]
     pub routing_key: String,
-    /// When the event was recorded.
+    /// When the event was recorded, in the same transaction as the change that it describes.
     pub recorded_at: DateTime<Utc>,
-    /// Whether the event has left the outbox.
+    /// Whether the event has been published from the outbox.
     pub published: bool,
     /// Number of times the broker rejected the event; 0 once it is published.
+    #[graphql(skip)]
     pub attempts: i32,
-    /// Last error from the broker; `null` once the event is published.
+    /// The broker's last error, while the event is still in the outbox.
     pub last_error: Option<String>,
-    /// Trace id of the originating request, if it had one.
+    /// The W3C trace id of the original request; null if it had none.
     pub trace_id: Option<String>,
     /// Payload of the event.
+    #[graphql(skip)]
     pub payload: serde_json::Value,
 }
 
@@ -91,30 +96,42 @@ impl DeliveryOutcome {
     }
 }
 
-/// Delivery of an event to one queue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The delivery of an event to one queue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct Delivery {
     /// Id of the event.
+    #[graphql(skip)]
     pub event_id: Uuid,
-    /// Service that consumes the queue.
+    /// The service that consumes the queue.
     pub service: String,
-    /// Name of the queue.
+    /// The queue's name.
     pub queue: String,
     /// Delivery status.
+    #[graphql(skip)]
     pub outcome: DeliveryOutcome,
-    /// Handler that applied the event, if it was applied.
+    /// The handler that processed the event; null unless the outcome is `applied`.
     pub handler: Option<String>,
-    /// Total number of processing attempts.
+    /// The total number of attempts.
     pub attempts: i32,
     /// When the event was applied or dead-lettered.
     pub handled_at: Option<DateTime<Utc>>,
-    /// Milliseconds from recording the event to `handled_at`; set only in traces.
+    /// Milliseconds from recording the event to handling it; set only in traces.
     #[serde(default)]
     pub delay_ms: Option<i64>,
-    /// Error of the last failed attempt, even if a later attempt succeeded.
+    /// The error of the last failed attempt, even if a later attempt succeeded.
     pub last_error: Option<String>,
-    /// Id of the dead letter, if the event is dead-lettered.
+    /// The dead letter's id in this service and queue; null unless the event is dead-lettered.
     pub dead_letter_id: Option<Uuid>,
+}
+
+#[graphql::ComplexObject]
+impl Delivery {
+    /// One of `applied`, `waiting` (not attempted yet), `retrying` (failed and will be retried), `dead` (dead-lettered)
+    /// or `skipped` (discarded by an admin).
+    fn outcome(&self) -> &str {
+        self.outcome.as_str()
+    }
 }
 
 impl Delivery {
@@ -157,20 +174,21 @@ pub struct Trace {
     pub unreachable: Vec<&'static str>,
 }
 
-/// Message counts of a queue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The message counts of a queue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Queue {
-    /// Service that consumes the queue.
+    /// The service that consumes the queue.
     pub service: String,
-    /// Name of the queue.
+    /// The queue's name.
     pub name: String,
-    /// Messages waiting for a consumer.
+    /// The number of messages waiting for a consumer.
+    #[graphql(nullable)]
     pub ready: i64,
-    /// Messages delivered but not yet acknowledged; `null` on RabbitMQ, which does not report them.
+    /// The number of messages delivered and not yet acknowledged; null with RabbitMQ, which does not report it.
     pub in_flight: Option<i64>,
-    /// Messages waiting for a retry; `null` on RabbitMQ, where all queues share the retry queues.
+    /// The number of messages waiting for a retry; null with RabbitMQ, where all queues share the retry queues.
     pub delayed: Option<i64>,
-    /// Messages in the dead-letter queue.
+    /// The number of messages in the queue's dead-letter queue.
     pub dead_letters: i64,
 }
 

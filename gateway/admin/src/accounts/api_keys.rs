@@ -1,5 +1,7 @@
 //! GraphQL types, queries and mutations for API keys.
 
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, or_null, settle};
 use gateway_core::payload;
@@ -7,55 +9,14 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
 use service::Permission;
-use users_client::api_keys::{ApiKeysApi, CreateApiKey};
-use users_client::{UsersClient, api_keys};
+use users_client::UsersClient;
+use users_client::api_keys::{ApiKey, ApiKeysApi, CreateApiKey};
 
-/// A credential with which another system calls the shop. Send its secret as a bearer token.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct ApiKey {
-    /// The key's id. The audit log names the key as `key:` followed by this id.
-    id: ID,
-    /// The key's name.
-    name: String,
-    /// The first characters of the secret.
-    prefix: String,
-    /// The permissions as granted, without those that they include.
-    permissions: Vec<Permission>,
-    /// When the key stops working; null if it does not expire.
-    expires_at: Option<DateTime>,
-    /// When the key was created.
-    created_at: DateTime,
-    /// The username of its creator; null if that account is closed.
-    created_by: Option<String>,
-    /// When the key was last used, to within two minutes; null if it has never been used.
-    last_used_at: Option<DateTime>,
-    /// When the key was revoked; null unless it was.
-    revoked_at: Option<DateTime>,
-}
-
-impl From<api_keys::ApiKey> for ApiKey {
-    fn from(key: api_keys::ApiKey) -> Self {
-        ApiKey {
-            id: key.id.to_string().into(),
-            name: key.name,
-            prefix: key.prefix,
-            permissions: key.permissions.into_iter().collect(),
-            expires_at: key.expires_at,
-            created_at: key.created_at,
-            created_by: key.created_by,
-            last_used_at: key.last_used_at,
-            revoked_at: key.revoked_at,
-        }
-    }
-}
-
-impl ApiKey {
-    /// Loads the key that an actor of the form `key:<id>` names; `None` for other actors.
-    pub async fn of_actor(ctx: &Context<'_>, actor: &str) -> Option<ApiKey> {
-        let id = actor.strip_prefix("key:")?.parse().ok()?;
-        let scope = Scope::of(ctx);
-        or_null(ctx, scope.loaders.api_key(&scope.caller, id).await).flatten().map(ApiKey::from)
-    }
+/// Loads the key that an actor of the form `key:<id>` names; `None` for other actors.
+pub async fn key_of_actor(ctx: &Context<'_>, actor: &str) -> Option<ApiKey> {
+    let id = actor.strip_prefix("key:")?.parse().ok()?;
+    let scope = Scope::of(ctx);
+    or_null(ctx, scope.loaders.api_key(&scope.caller, id).await).flatten()
 }
 
 /// API key queries.
@@ -76,7 +37,7 @@ impl ApiKeyQueries {
         UsersClient::API_KEYS.authorise(&scope.caller).map_err(fault)?;
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let keys = scope.clients.users.api_keys(&scope.caller, page.query()).await.map_err(fault)?;
-        Ok(page.connection(keys, ApiKey::from))
+        Ok(page.connection(keys, identity))
     }
 }
 
@@ -138,11 +99,8 @@ impl ApiKeyMutations {
         let create = async {
             scope.caller.user()?;
             let caller = scope.caller_for(UsersClient::CREATE_API_KEY, input.idempotency_key.as_deref())?;
-            let request = CreateApiKey {
-                name: input.name,
-                permissions: input.permissions.into_iter().collect(),
-                expires_at: input.expires_at,
-            };
+            let request =
+                CreateApiKey { name: input.name, permissions: input.permissions, expires_at: input.expires_at };
             scope.clients.users.create_api_key(&caller, request).await
         };
         let (created, user_errors) = settle(create.await)?;
@@ -151,7 +109,7 @@ impl ApiKeyMutations {
         };
         scope.session.mark_secret();
         let secret = created.secret.map(|secret| secret.reveal().to_owned());
-        Ok(CreateApiKeyPayload { api_key: Some(created.api_key.into()), secret, user_errors })
+        Ok(CreateApiKeyPayload { api_key: Some(created.api_key), secret, user_errors })
     }
 
     /// Revokes an API key (SYSTEM_WRITE). It and its tokens stop working within 5 seconds. Needs a user's login.
@@ -166,6 +124,6 @@ impl ApiKeyMutations {
             let caller = scope.caller_for(UsersClient::REVOKE_API_KEY, input.idempotency_key.as_deref())?;
             scope.clients.users.revoke_api_key(&caller, id_of(&input.id, "id")?).await
         };
-        RevokeApiKeyPayload::new(revoke.await.map(ApiKey::from))
+        RevokeApiKeyPayload::new(revoke.await)
     }
 }

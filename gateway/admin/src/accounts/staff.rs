@@ -6,104 +6,13 @@ use gateway_core::scalars::id_of;
 use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use service::Permission;
 use users_client::staff::{
-    AcceptInvitation, CreateStaffRole, InvitationToken, InviteStaff, SetStaffRole, StaffApi, UpdateStaffRole,
+    AcceptInvitation, CreateStaffRole, InvitationPreview, InvitationToken, InviteStaff, SetStaffRole, StaffApi,
+    StaffInvitation, StaffMember, StaffRole, UpdateStaffRole,
 };
-use users_client::{Secret, UsersClient, staff as client};
-
-/// A named set of permissions for staff.
-#[derive(Debug, SimpleObject)]
-pub struct StaffRole {
-    /// The role's id.
-    id: ID,
-    /// The role's name.
-    name: String,
-    /// The role's permissions, including implied ones.
-    permissions: Vec<Permission>,
-    /// The number of accounts with this role.
-    member_count: i32,
-}
-
-impl From<client::StaffRole> for StaffRole {
-    fn from(role: client::StaffRole) -> Self {
-        Self {
-            id: role.id.to_string().into(),
-            name: role.name,
-            permissions: role.permissions.iter().collect(),
-            member_count: role.member_count,
-        }
-    }
-}
-
-/// An admin, or an account with a staff role.
-#[derive(Debug, SimpleObject)]
-pub struct StaffMember {
-    /// The user's id.
-    id: ID,
-    /// The account's email address.
-    email: String,
-    /// The account's display name.
-    username: String,
-    /// Whether the account has the ADMIN role, and so every permission.
-    is_admin: bool,
-    /// The staff role; null for an admin.
-    role: Option<StaffRole>,
-    /// Whether logging in needs a second factor.
-    two_factor_enabled: bool,
-}
-
-impl From<client::StaffMember> for StaffMember {
-    fn from(member: client::StaffMember) -> Self {
-        Self {
-            id: member.id.to_string().into(),
-            email: member.email,
-            username: member.username,
-            is_admin: member.role.is_none(),
-            role: member.role.map(Into::into),
-            two_factor_enabled: member.two_factor_enabled,
-        }
-    }
-}
-
-/// An invitation to a staff role that can still be accepted.
-#[derive(Debug, SimpleObject)]
-pub struct StaffInvitation {
-    /// The invitation's id.
-    id: ID,
-    /// The invited email address.
-    email: String,
-    /// The role that the invitation grants.
-    role: StaffRole,
-    /// When the invitation expires, 7 days after it was created.
-    expires_at: DateTime,
-    /// When the invitation was created.
-    created_at: DateTime,
-}
-
-impl From<client::StaffInvitation> for StaffInvitation {
-    fn from(invitation: client::StaffInvitation) -> Self {
-        Self {
-            id: invitation.id.to_string().into(),
-            email: invitation.email,
-            role: invitation.role.into(),
-            expires_at: invitation.expires_at,
-            created_at: invitation.created_at,
-        }
-    }
-}
-
-/// An invitation as the holder of its link sees it.
-#[derive(Debug, SimpleObject)]
-pub struct InvitationPreview {
-    /// The invited email address.
-    email: String,
-    /// The name of the role that the invitation grants.
-    role_name: String,
-    /// Whether an account has this email address. Accepting then needs its password.
-    has_account: bool,
-}
+use users_client::{Secret, UsersClient};
 
 /// Staff queries.
 #[derive(Default)]
@@ -116,7 +25,7 @@ impl StaffQueries {
     async fn staff_roles(&self, ctx: &Context<'_>) -> Result<Vec<StaffRole>> {
         let scope = Scope::of(ctx);
         let roles = scope.clients.users.staff_roles(&scope.caller).await.map_err(fault)?;
-        Ok(roles.into_iter().map(Into::into).collect())
+        Ok(roles.into_iter().collect())
     }
 
     /// The first 1,000 admins and staff members by email address (SYSTEM_READ).
@@ -124,7 +33,7 @@ impl StaffQueries {
     async fn staff_members(&self, ctx: &Context<'_>) -> Result<Vec<StaffMember>> {
         let scope = Scope::of(ctx);
         let members = scope.clients.users.staff_members(&scope.caller).await.map_err(fault)?;
-        Ok(members.into_iter().map(Into::into).collect())
+        Ok(members.into_iter().collect())
     }
 
     /// The newest 1,000 invitations that can still be accepted (SYSTEM_READ).
@@ -132,7 +41,7 @@ impl StaffQueries {
     async fn staff_invitations(&self, ctx: &Context<'_>) -> Result<Vec<StaffInvitation>> {
         let scope = Scope::of(ctx);
         let invitations = scope.clients.users.staff_invitations(&scope.caller).await.map_err(fault)?;
-        Ok(invitations.into_iter().map(Into::into).collect())
+        Ok(invitations.into_iter().collect())
     }
 
     /// The staff invitation of a link; null if it is invalid, has expired or was used.
@@ -145,9 +54,7 @@ impl StaffQueries {
         let scope = Scope::of(ctx);
         let (caller, link) = (scope.caller.with_idempotency_key(None), InvitationToken { token: Secret::new(token) });
         match scope.clients.users.preview_invitation(&caller, link).await {
-            Ok(client::InvitationPreview { email, role_name, has_account }) => {
-                Ok(Some(InvitationPreview { email, role_name, has_account }))
-            }
+            Ok(preview) => Ok(Some(preview)),
             Err(error) if error.is_domain() => Ok(None),
             Err(error) => Err(fault(error)),
         }
@@ -328,10 +235,6 @@ payload! {
     }
 }
 
-fn granted(permissions: Vec<Permission>) -> Vec<Permission> {
-    permissions.into_iter().collect()
-}
-
 /// Staff mutations.
 #[derive(Default)]
 pub struct StaffMutations;
@@ -347,10 +250,10 @@ impl StaffMutations {
         let scope = Scope::of_mutation(ctx);
         let create = async {
             let caller = scope.caller_for(UsersClient::CREATE_STAFF_ROLE, input.idempotency_key.as_deref())?;
-            let role = CreateStaffRole { name: input.name, permissions: granted(input.permissions) };
+            let role = CreateStaffRole { name: input.name, permissions: input.permissions };
             scope.clients.users.create_staff_role(&caller, role).await
         };
-        CreateStaffRolePayload::new(create.await.map(Into::into))
+        CreateStaffRolePayload::new(create.await)
     }
 
     /// Changes a staff role (SYSTEM_WRITE). The caller must have its old and new permissions. New permissions revoke
@@ -363,10 +266,10 @@ impl StaffMutations {
         let scope = Scope::of_mutation(ctx);
         let update = async {
             let caller = scope.caller_for(UsersClient::UPDATE_STAFF_ROLE, input.idempotency_key.as_deref())?;
-            let change = UpdateStaffRole { name: input.name, permissions: input.permissions.map(granted) };
+            let change = UpdateStaffRole { name: input.name, permissions: input.permissions };
             scope.clients.users.update_staff_role(&caller, id_of(&input.id, "id")?, change).await
         };
-        UpdateStaffRolePayload::new(update.await.map(Into::into))
+        UpdateStaffRolePayload::new(update.await)
     }
 
     /// Deletes a staff role that has no members and no open invitations (SYSTEM_WRITE).
@@ -401,7 +304,7 @@ impl StaffMutations {
         let Some(invited) = invited else { return Ok(InviteStaffPayload { invitation: None, url: None, user_errors }) };
         scope.session.mark_secret();
         let url = invited.url.map(|url| url.reveal().to_owned());
-        Ok(InviteStaffPayload { invitation: Some(invited.invitation.into()), url, user_errors })
+        Ok(InviteStaffPayload { invitation: Some(invited.invitation), url, user_errors })
     }
 
     /// Revokes a staff invitation, so that its link stops working (SYSTEM_WRITE).
@@ -458,7 +361,7 @@ impl StaffMutations {
             let role = SetStaffRole { role_id: id_of(&input.role_id, "role_id")? };
             scope.clients.users.set_staff_role(&caller, id, role).await
         };
-        SetStaffRolePayload::new(set.await.map(Into::into))
+        SetStaffRolePayload::new(set.await)
     }
 
     /// Makes a staff member a customer, and revokes their tokens within 5 seconds (SYSTEM_WRITE). The caller must have

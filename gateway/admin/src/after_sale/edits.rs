@@ -2,52 +2,24 @@
 
 use std::time::Duration;
 
-use events::{Money, RefundDestination, payment_method};
+use events::{RefundDestination, payment_method};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::after_sale::edits::{OrderEdit, OrderEditLine};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::integrations::metadata::{self, MetadataInput};
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
-use orders_client::edits::{self, AddedItem, EditOrder, OrderEditsApi};
+use orders_client::edits::{AddedItem, EditOrder, OrderEdit, OrderEditPreview, OrderEditsApi};
 use payments_client::accounts::account_of;
 use payments_client::{Payment, PaymentStatus, PaymentsApi};
 use service::Error;
 
 /// How long an edit waits for the payments service.
 const BILLING_TIMEOUT: Duration = Duration::from_secs(3);
-
-/// The effect that an edit would have.
-#[derive(SimpleObject)]
-pub struct OrderEditPreview {
-    /// The added units.
-    added: Vec<OrderEditLine>,
-    /// The removed or returned units.
-    removed: Vec<OrderEditLine>,
-    /// The added amount less the removed one, which can be negative.
-    difference: Money,
-    /// The amount that is paid out to the customer.
-    refund: Money,
-    /// The order's balance due afterwards.
-    balance_due: Money,
-}
-
-impl From<edits::OrderEditPreview> for OrderEditPreview {
-    fn from(preview: edits::OrderEditPreview) -> Self {
-        OrderEditPreview {
-            added: preview.added.into_iter().map(Into::into).collect(),
-            removed: preview.removed.into_iter().map(Into::into).collect(),
-            difference: preview.difference,
-            refund: preview.refund,
-            balance_due: preview.balance_due,
-        }
-    }
-}
 
 /// Units to add to an order. They cost today's price less the order's percentage discounts. Those that replace units of
 /// the same product cost the amount paid, plus the difference of the regular prices.
@@ -187,7 +159,7 @@ impl EditQueries {
             let request = changes(input.add, input.remove, input.return_id)?;
             scope.clients.orders.preview_edit(&caller, id_of(&input.order_id, "order_id")?, request).await
         };
-        OrderEditPreviewPayload::new(preview.await.map(Into::into))
+        OrderEditPreviewPayload::new(preview.await)
     }
 }
 
@@ -217,7 +189,7 @@ impl EditMutations {
             };
             let done = scope.clients.orders.edit_order(&caller, id_of(&input.order_id, "order_id")?, request).await?;
             await_billing(scope, &done.order).await;
-            Ok((Order::new(done.order, scope.caller.clone()), done.edit.into()))
+            Ok((Order::new(done.order, scope.caller.clone()), done.edit))
         };
         let (done, user_errors) = settle(Box::pin(edit).await)?;
         let (order, edit) = done.unzip();

@@ -1,16 +1,17 @@
 //! Mutations of fulfilments.
 
+use events::Tracking;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::after_sale::fulfillments::Fulfillment;
+use gateway_shop::after_sale::fulfillments::parcel_with_link;
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
-use gateway_shop::orders::order::{Order, Tracking};
+use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::fulfillments::{
-    CreateFulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult, UpdateFulfillment,
+    CreateFulfillment, Fulfillment, FulfillmentsApi, OrderToShip, ShipOrders, ShipResult, UpdateFulfillment,
 };
 use service::Error;
 
@@ -136,7 +137,7 @@ impl FulfillmentMutations {
             let caller = scope.caller_for(OrdersClient::CREATE_FULFILLMENT, input.idempotency_key.as_deref())?;
             let parcel = CreateFulfillment {
                 items: input.items.map(|items| item_quantities(items, "items")).transpose()?,
-                tracking: input.tracking.map(Into::into),
+                tracking: input.tracking,
                 expected_address_stamp: input.expected_address_stamp,
             };
             scope.clients.orders.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
@@ -144,7 +145,7 @@ impl FulfillmentMutations {
         let (created, user_errors) = settle(create.await)?;
         let (order, fulfillment) = created
             .map(|it| {
-                let parcel = Fulfillment::new(it.fulfillment, it.order.shipping_address.as_ref());
+                let parcel = parcel_with_link(it.fulfillment, it.order.shipping_address.as_ref());
                 (Order::new(it.order, scope.caller.clone()), parcel)
             })
             .unzip();
@@ -175,7 +176,7 @@ impl FulfillmentMutations {
         let scope = Scope::of_mutation(ctx);
         let update = async {
             let caller = scope.caller_for(OrdersClient::UPDATE_FULFILLMENT, input.idempotency_key.as_deref())?;
-            let change = UpdateFulfillment { tracking: input.tracking.into() };
+            let change = UpdateFulfillment { tracking: input.tracking };
             scope.clients.orders.update_fulfillment(&caller, id_of(&input.id, "id")?, change).await
         };
         UpdateFulfillmentTrackingPayload::new(update.await.map(|order| Order::new(order, scope.caller.clone())))
@@ -208,7 +209,7 @@ impl FulfillmentMutations {
 fn order_to_ship((at, input): (usize, OrderToShipInput)) -> Result<OrderToShip, Error> {
     Ok(OrderToShip {
         order_id: id_of(&input.order_id, &format!("orders[{at}].order_id"))?,
-        tracking: input.tracking.map(Into::into),
+        tracking: input.tracking,
         expected_address_stamp: input.expected_address_stamp,
     })
 }

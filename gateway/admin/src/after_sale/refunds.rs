@@ -1,55 +1,19 @@
 //! Previews and mutations of refunds by line item.
 
-use events::{Money, RefundDestination};
+use events::RefundDestination;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
-use gateway_shop::after_sale::refunds::{OrderRefund, OrderRefundItem};
-use gateway_shop::orders::order::{Order, or_zero};
+use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
 use orders_client::refunds::{
-    CancelOrderItems, ItemAmount, PreviewRefund, RefundOrderItems, RefundedOrder, RefundsApi,
+    CancelOrderItems, ItemAmount, OrderRefund, PreviewRefund, RefundOrderItems, RefundPreview, RefundedOrder,
+    RefundsApi,
 };
-use orders_client::{OrdersClient, refunds};
 use service::{Caller, Error};
-
-/// Preview of a refund: its amounts and units.
-#[derive(Debug, SimpleObject)]
-pub struct RefundPreview {
-    /// The amount, including shipping and tax. Pass it as `expectedAmount`.
-    amount: Money,
-    /// The tax included in `amount`.
-    tax: Money,
-    /// The shipping cost included in `amount`, with its tax.
-    shipping: Money,
-    /// The shipping cost that is not yet refunded, with its tax.
-    refundable_shipping: Money,
-    /// The part of `amount` that is deducted from the balance due instead of being paid out.
-    offset: Money,
-    /// The shares of the line items.
-    items: Vec<OrderRefundItem>,
-    /// The number of unshipped units that would no longer ship.
-    cancelled_quantity: u32,
-    /// Whether the whole order would be cancelled.
-    cancels_order: bool,
-}
-
-impl From<refunds::RefundPreview> for RefundPreview {
-    fn from(preview: refunds::RefundPreview) -> Self {
-        RefundPreview {
-            amount: preview.amount,
-            tax: preview.tax,
-            shipping: preview.shipping,
-            refundable_shipping: preview.refundable_shipping,
-            offset: or_zero(preview.offset, preview.amount.currency()),
-            items: preview.items.into_iter().map(Into::into).collect(),
-            cancelled_quantity: preview.cancelled_quantity,
-            cancels_order: preview.cancels_order,
-        }
-    }
-}
 
 /// An amount to refund on one line item, whose units the customer keeps.
 #[derive(Debug, InputObject)]
@@ -127,7 +91,7 @@ impl RefundQueries {
             };
             scope.clients.orders.preview_refund(&caller, id, request).await
         };
-        RefundPreviewPayload::new(preview.await.map(Into::into))
+        RefundPreviewPayload::new(preview.await)
     }
 }
 
@@ -207,7 +171,7 @@ pub struct CancelOrderItemsPayload {
 
 fn split(done: Option<RefundedOrder>, caller: &Caller) -> (Option<Order>, Option<OrderRefund>) {
     let Some(done) = done else { return (None, None) };
-    (Some(Order::new(done.order, caller.clone())), done.refund.map(Into::into))
+    (Some(Order::new(done.order, caller.clone())), done.refund)
 }
 
 /// Refund mutations.

@@ -4,12 +4,11 @@ use events::RefundDestination;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
-use gateway_shop::after_sale::returns::Return;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::returns::{
-    ApproveReturn, DeclineReturn, ReceiveReturn, RefundReturn, ReturnMessage, ReturnStep, ReturnsApi,
+    ApproveReturn, DeclineReturn, ReceiveReturn, RefundReturn, Return, ReturnMessage, ReturnStep, ReturnsApi,
 };
 use service::{Endpoint, Error};
 
@@ -228,5 +227,5 @@ async fn advance(
 ) -> Result<Return, Error> {
     let scope = Scope::of_mutation(ctx);
     let caller = scope.caller_for(endpoint, key)?;
-    scope.clients.orders.advance_return(&caller, id_of(id, "id")?, step()?).await.map(Return::from)
+    scope.clients.orders.advance_return(&caller, id_of(id, "id")?, step()?).await
 }

@@ -1,12 +1,13 @@
 //! Queries about returns.
 
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_shop::after_sale::returns::Return;
 use gateway_shop::scope::Scope;
 use graphql::{Context, Object, Result};
 use orders_client::OrdersClient;
-use orders_client::returns::{ReturnFilter, ReturnStatus, ReturnsApi};
+use orders_client::returns::{Return, ReturnFilter, ReturnStatus, ReturnsApi};
 
 /// Return queries.
 #[derive(Default)]
@@ -28,7 +29,7 @@ impl ReturnQueries {
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = ReturnFilter { status };
         let page = scope.clients.orders.returns(&scope.caller, filter, arguments.query()).await;
-        Ok(arguments.connection(page.map_err(fault)?, Return::from))
+        Ok(arguments.connection(page.map_err(fault)?, identity))
     }
 
     /// The number of returns that are REQUESTED, APPROVED or RECEIVED (ORDERS_READ).

@@ -1,51 +1,14 @@
 //! The list of withdrawals, and their completion.
 
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
-use orders_client::withdrawals::{WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
-use orders_client::{OrdersClient, withdrawals};
-
-/// A statement of withdrawal from a contract, sent through the withdrawal form.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct Withdrawal {
-    /// The withdrawal's id.
-    id: ID,
-    /// When the shop received it.
-    received_at: DateTime,
-    /// The name, as entered.
-    name: String,
-    /// The order number, as entered.
-    order_number: String,
-    /// The email address, which is not verified.
-    email: String,
-    /// Whether a receipt was queued for that address.
-    emailed: bool,
-    /// The id of the order with that number; null if there is none.
-    order_id: Option<ID>,
-    /// The id of the return that handles it; null unless it came from the order's customer.
-    return_id: Option<ID>,
-    /// When staff marked it as done; null while it is open.
-    done_at: Option<DateTime>,
-}
-
-impl From<withdrawals::Withdrawal> for Withdrawal {
-    fn from(stored: withdrawals::Withdrawal) -> Self {
-        Withdrawal {
-            id: stored.id.to_string().into(),
-            received_at: stored.received_at,
-            name: stored.name,
-            order_number: stored.order_number,
-            email: stored.email,
-            emailed: stored.emailed,
-            order_id: stored.order_id.map(|id| id.to_string().into()),
-            return_id: stored.return_id.map(|id| id.to_string().into()),
-            done_at: stored.done_at,
-        }
-    }
-}
+use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use orders_client::OrdersClient;
+use orders_client::withdrawals::{Withdrawal, WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
 
 /// Withdrawal queries.
 #[derive(Default)]
@@ -67,7 +30,7 @@ impl WithdrawalQueries {
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = WithdrawalFilter { status };
         let page = scope.clients.orders.withdrawals(&scope.caller, filter, arguments.query()).await;
-        Ok(arguments.connection(page.map_err(fault)?, Withdrawal::from))
+        Ok(arguments.connection(page.map_err(fault)?, identity))
     }
 
     /// The number of withdrawals that are not marked as done (ORDERS_READ).

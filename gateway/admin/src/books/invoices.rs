@@ -31,7 +31,7 @@ impl InvoiceQueries {
         let arguments = PageArguments::new(ctx, first, after).map_err(fault)?;
         let filter = InvoiceFilter { from, to, search };
         let page = scope.clients.orders.invoices(&scope.caller, filter, arguments.query()).await;
-        Ok(arguments.connection(page.map_err(fault)?, Invoice::from))
+        Ok(arguments.connection(page.map_err(fault)?, Invoice))
     }
 }
 

@@ -4,13 +4,15 @@ mod top_groups;
 
 use std::collections::BTreeMap;
 
-use analytics_client::{AnalyticsApi, AnalyticsClient, Outcome, Report, ReportName, ReportQuery, Rows};
+use analytics_client::{
+    AbandonedDay, AnalyticsApi, AnalyticsClient, OutcomeDay, Report, ReportName, ReportQuery, Rows, SalesDay,
+};
 use chrono::{Days, Utc};
 use events::Money;
 use gateway_core::errors::fault;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, DateTime, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, Object, Result, SimpleObject};
 use service::Error;
 use top_groups::TopProductGroup;
 
@@ -41,7 +43,7 @@ impl Reports {
         #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<SalesDay>> {
         match report(ctx, ReportName::SalesPerDay, days, None).await?.rows {
-            Rows::SalesPerDay(days) => Ok(days.into_iter().map(SalesDay::from).collect()),
+            Rows::SalesPerDay(days) => Ok(days),
             other => Err(unexpected(&other)),
         }
     }
@@ -102,9 +104,9 @@ impl Reports {
         &self,
         ctx: &Context<'_>,
         #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
-    ) -> Result<Vec<SagaOutcome>> {
+    ) -> Result<Vec<OutcomeDay>> {
         match report(ctx, ReportName::SagaOutcomes, days, None).await?.rows {
-            Rows::SagaOutcomes(days) => Ok(days.into_iter().map(SagaOutcome::from).collect()),
+            Rows::SagaOutcomes(days) => Ok(days),
             other => Err(unexpected(&other)),
         }
     }
@@ -146,70 +148,17 @@ fn unexpected(rows: &Rows) -> graphql::Error {
     fault(Error::internal(format!("analytics returned the wrong report: {rows:?}")))
 }
 
-/// The sales of one day in one currency.
+/// The sales of one product.
 #[derive(Debug, SimpleObject)]
-pub struct SalesDay {
-    /// The day, in the shop's time zone.
-    day: Date,
-    /// The number of orders confirmed on this day.
-    orders: i64,
-    /// The sum of the totals of the orders confirmed on this day, and of the amounts by which edits raised orders.
-    gross: Money,
-    /// The number of refunds made on this day, regardless of when their orders were confirmed. An exchange counts only
-    /// if it lowers the total.
-    refunds: i64,
-    /// The sum of the refunds made on this day.
-    refunded: Money,
-    /// Net revenue: gross minus refunded. May be negative.
-    revenue: Money,
-    /// The number of confirmed orders cancelled on this day, regardless of when they were confirmed.
-    cancelled: i64,
-}
+#[graphql(complex)]
+pub struct TopProduct(#[graphql(flatten)] analytics_client::ProductSales);
 
-impl From<analytics_client::SalesDay> for SalesDay {
-    fn from(day: analytics_client::SalesDay) -> Self {
-        let analytics_client::SalesDay { day, orders, gross, refunds, refunded, net, cancelled } = day;
-        let (gross, refunded, revenue) = (gross, refunded, net);
-        Self { day, orders, gross, refunds, refunded, revenue, cancelled }
-    }
-}
-
-/// The sales of one product.
-#[derive(Debug)]
-pub struct TopProduct(analytics_client::ProductSales);
-
-/// The sales of one product.
-#[Object]
+#[ComplexObject]
 impl TopProduct {
-    /// The product's id.
-    fn product_id(&self) -> ID {
-        self.0.product_id.to_string().into()
-    }
-
     /// The product; null if it is no longer in the catalogue.
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
         scope.loaders.product(&scope.caller, self.0.product_id).await.map_err(fault)
-    }
-
-    /// The product's name when it was last ordered.
-    fn name(&self) -> &str {
-        &self.0.name
-    }
-
-    /// The number of confirmed orders that contain the product.
-    fn orders(&self) -> i64 {
-        self.0.orders
-    }
-
-    /// The number of units sold.
-    fn units(&self) -> i64 {
-        self.0.units
-    }
-
-    /// The sum of the product's line totals after discounts, excluding cancelled orders and refunded units.
-    fn revenue(&self) -> Money {
-        self.0.revenue
     }
 }
 
@@ -259,19 +208,8 @@ pub struct AbandonedCarts {
     per_day: Vec<AbandonedDay>,
 }
 
-/// The abandoned carts in one currency that were last changed on one day.
-#[derive(Debug, SimpleObject)]
-pub struct AbandonedDay {
-    /// The day, in the shop's time zone.
-    day: Date,
-    /// The number of abandoned carts.
-    carts: i64,
-    /// The total value of the abandoned carts.
-    value: Money,
-}
-
 impl AbandonedCarts {
-    fn of(days: Vec<analytics_client::AbandonedDay>) -> Result<AbandonedCarts, Error> {
+    fn of(days: Vec<AbandonedDay>) -> Result<AbandonedCarts, Error> {
         let mut values: BTreeMap<&str, Money> = BTreeMap::new();
         for day in &days {
             let sum = values.entry(day.value.currency().code()).or_insert(Money::zero(day.value.currency()));
@@ -280,32 +218,7 @@ impl AbandonedCarts {
         Ok(AbandonedCarts {
             carts: days.iter().map(|day| day.carts).sum(),
             value: values.into_values().collect(),
-            per_day: days
-                .into_iter()
-                .map(|day| AbandonedDay { day: day.day, carts: day.carts, value: day.value })
-                .collect(),
+            per_day: days,
         })
-    }
-}
-
-/// The orders that ended with the same outcome on one day.
-#[derive(Debug, SimpleObject)]
-pub struct SagaOutcome {
-    /// The day, in the shop's time zone.
-    day: Date,
-    /// The outcome of the orders.
-    outcome: Outcome,
-    /// The failure code of failed orders, e.g. PAYMENT_DECLINED.
-    code: Option<String>,
-    /// The number of orders.
-    sagas: i64,
-    /// The mean time from checkout to the outcome, in milliseconds.
-    mean_duration_ms: i64,
-}
-
-impl From<analytics_client::OutcomeDay> for SagaOutcome {
-    fn from(day: analytics_client::OutcomeDay) -> Self {
-        let analytics_client::OutcomeDay { day, outcome, code, sagas, mean_duration_ms } = day;
-        Self { day, outcome, code, sagas, mean_duration_ms }
     }
 }

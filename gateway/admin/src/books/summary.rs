@@ -1,12 +1,10 @@
 //! The books: the GraphQL query of the sales summary, and the downloads.
 
-use events::Money;
 use gateway_core::errors::fault;
-use gateway_shop::orders::order::or_zero;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, DateTime, Object, Result, SimpleObject};
-use orders_client::books::{BooksApi, SalesPeriod};
-use orders_client::{OrdersClient, books};
+use graphql::{Context, Date, DateTime, Object, Result};
+use orders_client::OrdersClient;
+use orders_client::books::{BooksApi, SalesPeriod, SalesSummary};
 
 /// Queries of the books.
 #[derive(Default)]
@@ -29,45 +27,6 @@ impl BookQueries {
         OrdersClient::SALES_SUMMARY.authorise(&scope.caller).map_err(fault)?;
         let period = SalesPeriod { from, to, until };
         let summaries = scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)?;
-        Ok(summaries.into_iter().map(Into::into).collect())
-    }
-}
-
-/// The sales of a period in one currency.
-#[derive(Debug, SimpleObject)]
-pub struct SalesSummary {
-    /// The number of confirmed orders, including those that were cancelled later.
-    orders: i64,
-    /// Products before discounts, without tax.
-    gross_sales: Money,
-    /// Product and order discounts, without tax.
-    discounts: Money,
-    /// Refunds for products, without tax.
-    refunds: Money,
-    /// Products that were exchanged for others, without tax. They count in neither gross sales nor refunds.
-    exchanges: Money,
-    /// Gross sales minus discounts and refunds.
-    net_sales: Money,
-    /// Shipping after its discounts and refunds, without tax.
-    shipping: Money,
-    /// Tax charged minus tax refunded.
-    tax: Money,
-    /// The sum of net sales, shipping and tax.
-    total: Money,
-}
-
-impl From<books::SalesSummary> for SalesSummary {
-    fn from(summary: books::SalesSummary) -> Self {
-        SalesSummary {
-            orders: summary.orders,
-            gross_sales: summary.gross_sales,
-            discounts: summary.discounts,
-            refunds: summary.refunds,
-            exchanges: or_zero(summary.exchanges, summary.total.currency()),
-            net_sales: summary.net_sales,
-            shipping: summary.shipping,
-            tax: summary.tax,
-            total: summary.total,
-        }
+        Ok(summaries.into_iter().collect())
     }
 }

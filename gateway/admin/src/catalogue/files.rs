@@ -7,38 +7,21 @@ use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::files::{self, CreateFileUpload, FilesApi, PART_BYTES};
 use products_client::{MAX_LISTS, ProductsClient};
 use service::{Caller, Error};
 
 /// A file that the buyers of a variant can download.
 #[derive(Debug, Clone, SimpleObject)]
-pub struct ProductFile {
-    /// The file's id, which stays when the file is replaced.
-    id: ID,
-    /// The variant's id.
-    product_id: ID,
-    /// The name under which buyers save the file.
-    name: String,
-    /// The file's size in bytes.
-    size_bytes: u32,
-    /// The path from which staff download the file with their bearer token.
-    url: String,
-    /// When the file was attached or last replaced.
-    updated_at: DateTime,
-}
+#[graphql(complex)]
+pub struct ProductFile(#[graphql(flatten)] pub files::ProductFile);
 
-impl From<files::ProductFile> for ProductFile {
-    fn from(file: files::ProductFile) -> Self {
-        Self {
-            id: file.id.to_string().into(),
-            product_id: file.product_id.to_string().into(),
-            name: file.name,
-            size_bytes: file.size_bytes,
-            url: format!("/downloads/product-files/{}", file.id),
-            updated_at: file.updated_at,
-        }
+#[ComplexObject]
+impl ProductFile {
+    /// The path from which staff download the file with their bearer token.
+    fn url(&self) -> String {
+        format!("/downloads/product-files/{}", self.0.id)
     }
 }
 
@@ -123,7 +106,7 @@ impl FileQueries {
         }
         let ids: Result<Vec<ProductId>, Error> = product_ids.iter().map(|id| id_of(id, "productIds")).collect();
         let found = scope.clients.products.product_files(&scope.caller, &ids.map_err(fault)?).await;
-        Ok(found.map_err(fault)?.into_iter().map(ProductFile::from).collect())
+        Ok(found.map_err(fault)?.into_iter().map(ProductFile).collect())
     }
 }
 

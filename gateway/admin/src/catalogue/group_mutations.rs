@@ -2,12 +2,14 @@
 
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::catalogue::groups::{ImageAlt, ProductGroup, Swatch};
+use gateway_shop::catalogue::groups::ProductGroup;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::integrations::metadata::{MetadataInput, changes};
 use gateway_shop::scope::Scope;
 use graphql::{Context, Decimal, ID, InputObject, MaybeUndefined, Object, Result};
-use products_client::{BulkUpdate, DuplicateGroup, GroupsApi, OptionChange, ProductsClient, UpdateGroup};
+use products_client::{
+    BulkUpdate, DuplicateGroup, GroupsApi, ImageAlt, OptionChange, ProductsClient, Swatch, UpdateGroup,
+};
 use service::Error;
 
 use crate::catalogue::details::{category_ids, replaced_list};
@@ -97,8 +99,6 @@ pub struct GroupOptionInput {
 impl UpdateProductGroupInput {
     fn change(self) -> Result<UpdateGroup, Error> {
         let option = |GroupOptionInput { name, previous_name, value }| OptionChange { name, previous_name, value };
-        let alt = |ImageAlt { url, alt }| products_client::ImageAlt { url, alt };
-        let swatch = |Swatch { value, color }| products_client::Swatch { value, color };
         Ok(UpdateGroup {
             name: self.name,
             slug: self.slug,
@@ -109,8 +109,8 @@ impl UpdateProductGroupInput {
             safety_information: self.safety_information.into(),
             seo_title: self.seo_title.into(),
             seo_description: self.seo_description.into(),
-            image_alts: replaced_list(self.image_alts).map(|alts| alts.into_iter().map(alt).collect()),
-            swatches: replaced_list(self.swatches).map(|swatches| swatches.into_iter().map(swatch).collect()),
+            image_alts: replaced_list(self.image_alts),
+            swatches: replaced_list(self.swatches),
             tags: self.tags,
             metadata: changes(self.metadata),
             category_ids: category_ids(self.category_ids.as_deref())?,

@@ -6,10 +6,8 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::ProductsClient;
-use products_client::imports::{CreateImport, DecimalSeparator, HeadingMapping, ImportOptions, ImportsApi};
+use products_client::imports::{CreateImport, DecimalSeparator, HeadingMapping, Import, ImportOptions, ImportsApi};
 use service::Error;
-
-use crate::catalogue::import_types::ProductImport;
 
 /// A file that is about to be uploaded.
 #[derive(Debug, InputObject)]
@@ -84,7 +82,7 @@ payload! {
     /// The result of `proposeZones`.
     ProposeZonesPayload {
         /// The import that holds the proposal; null if there are userErrors.
-        product_import: ProductImport
+        product_import: Import
     }
 }
 
@@ -92,7 +90,7 @@ payload! {
     /// The result of `createProductImport`.
     CreateProductImportPayload {
         /// The new import; null if there are userErrors.
-        product_import: ProductImport
+        product_import: Import
     }
 }
 
@@ -100,7 +98,7 @@ payload! {
     /// The result of `previewProductImport`.
     PreviewProductImportPayload {
         /// The import with its preview queued; null if there are userErrors.
-        product_import: ProductImport
+        product_import: Import
     }
 }
 
@@ -108,7 +106,7 @@ payload! {
     /// The result of `startProductImport`.
     StartProductImportPayload {
         /// The queued import; null if there are userErrors.
-        product_import: ProductImport
+        product_import: Import
     }
 }
 
@@ -116,7 +114,7 @@ payload! {
     /// The result of `cancelProductImport`.
     CancelProductImportPayload {
         /// The cancelled import; null if there are userErrors.
-        product_import: ProductImport
+        product_import: Import
     }
 }
 
@@ -139,7 +137,7 @@ impl ImportMutations {
             let new = CreateImport { file_name: input.file_name, size_bytes: input.size_bytes };
             scope.clients.products.create_import(&caller, new).await
         };
-        CreateProductImportPayload::new(create.await.map(ProductImport::from))
+        CreateProductImportPayload::new(create.await)
     }
 
     /// Queues a preview of an uploaded file (CATALOGUE_WRITE); poll productImport until it is READY or FAILED. It can
@@ -165,7 +163,7 @@ impl ImportMutations {
             };
             scope.clients.products.preview_import(&caller, id_of(&input.id, "id")?, options).await
         };
-        PreviewProductImportPayload::new(preview.await.map(ProductImport::from))
+        PreviewProductImportPayload::new(preview.await)
     }
 
     /// Starts a READY import with the options of its preview (CATALOGUE_WRITE). It continues without the client. Error
@@ -180,7 +178,7 @@ impl ImportMutations {
             let caller = scope.caller_for(ProductsClient::START_IMPORT, input.idempotency_key.as_deref())?;
             scope.clients.products.start_import(&caller, id_of(&input.id, "id")?).await
         };
-        StartProductImportPayload::new(start.await.map(ProductImport::from))
+        StartProductImportPayload::new(start.await)
     }
 
     /// Proposes shipping zones and tax rates from the latest 1,000 imported orders (ADMIN). The result is an import whose
@@ -195,7 +193,7 @@ impl ImportMutations {
             let caller = scope.caller_for(ProductsClient::PROPOSE_ZONES, input.idempotency_key.as_deref())?;
             scope.clients.products.propose_zones(&caller).await
         };
-        ProposeZonesPayload::new(propose.await.map(ProductImport::from))
+        ProposeZonesPayload::new(propose.await)
     }
 
     /// Stops an import and deletes its file (CATALOGUE_WRITE). Records that were already imported stay. Error codes:
@@ -210,6 +208,6 @@ impl ImportMutations {
             let caller = scope.caller_for(ProductsClient::CANCEL_IMPORT, input.idempotency_key.as_deref())?;
             scope.clients.products.cancel_import(&caller, id_of(&input.id, "id")?).await
         };
-        CancelProductImportPayload::new(cancel.await.map(ProductImport::from))
+        CancelProductImportPayload::new(cancel.await)
     }
 }

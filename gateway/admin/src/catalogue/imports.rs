@@ -1,18 +1,13 @@
 //! Queries about product imports, and the export.
 
-mod move_report;
-mod proof;
-
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, Object, Result};
 use products_client::ProductsClient;
-use products_client::imports::{DecimalSeparator, ExportQuery, ImportsApi, LineKind};
+use products_client::imports::{DecimalSeparator, ExportQuery, Import, ImportsApi, LineKind, MoveProof, MoveReport};
 use service::PageQuery;
 
-use self::move_report::MoveReport;
-use self::proof::MoveProof;
-use crate::catalogue::import_types::{ProductExport, ProductImport, ProductImportLineList};
+use crate::catalogue::import_types::{ProductExport, ProductImportLineList};
 
 /// Queries about imports and the export.
 #[derive(Default)]
@@ -25,18 +20,18 @@ impl ImportQueries {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "The import's id.")] id: ID,
-    ) -> Result<Option<ProductImport>> {
+    ) -> Result<Option<Import>> {
         let scope = Scope::of(ctx);
         ProductsClient::IMPORT.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
-        Ok(found(ctx, scope.clients.products.import(&scope.caller, id).await).map(ProductImport::from))
+        Ok(found(ctx, scope.clients.products.import(&scope.caller, id).await))
     }
 
     /// The 50 latest imports, newest first (CATALOGUE_READ). Imports are kept for 7 days.
-    async fn product_imports(&self, ctx: &Context<'_>) -> Result<Vec<ProductImport>> {
+    async fn product_imports(&self, ctx: &Context<'_>) -> Result<Vec<Import>> {
         let scope = Scope::of(ctx);
         let page = scope.clients.products.imports(&scope.caller, &PageQuery::first(50)).await.map_err(fault)?;
-        Ok(page.items.into_iter().map(ProductImport::from).collect())
+        Ok(page.items)
     }
 
     /// One section of an import's preview or report, in file order (CATALOGUE_READ); null if there is no such import.
@@ -60,14 +55,14 @@ impl ImportQueries {
     #[graphql(complexity = "2_000 + child_complexity")]
     async fn move_report(&self, ctx: &Context<'_>) -> Result<MoveReport> {
         let scope = Scope::of(ctx);
-        Ok(scope.clients.products.move_report(&scope.caller).await.map_err(fault)?.into())
+        scope.clients.products.move_report(&scope.caller).await.map_err(fault)
     }
 
     /// Prices the latest 200 imported orders again with the shop's zones and tax rates, and places nothing (SETTINGS_READ).
     #[graphql(complexity = "5_000 + child_complexity")]
     async fn move_proof(&self, ctx: &Context<'_>) -> Result<MoveProof> {
         let scope = Scope::of(ctx);
-        Ok(scope.clients.products.move_proof(&scope.caller).await.map_err(fault)?.into())
+        scope.clients.products.move_proof(&scope.caller).await.map_err(fault)
     }
 
     /// A part of the catalogue as CSV, drafts included (CATALOGUE_READ). The parts joined together are the file.

@@ -1,38 +1,15 @@
 //! Redirects from paths that the shop does not have.
 
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result};
 use products_client::ProductsClient;
-use products_client::redirects::{self, CreateRedirect, RedirectFilter, RedirectId, RedirectsApi};
-
-/// A permanent redirect (301). It applies while the shop has no page at its old path.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct Redirect {
-    /// The redirect's id.
-    id: ID,
-    /// The old path: percent-decoded, in lower case, and without a trailing slash.
-    #[graphql(name = "from")]
-    old_path: String,
-    /// The target: a path, or an http or https URL.
-    to: String,
-    /// When the redirect was created.
-    created_at: DateTime,
-}
-
-impl From<redirects::Redirect> for Redirect {
-    fn from(redirect: redirects::Redirect) -> Self {
-        Self {
-            id: redirect.id.to_string().into(),
-            old_path: redirect.from,
-            to: redirect.to,
-            created_at: redirect.created_at,
-        }
-    }
-}
+use products_client::redirects::{CreateRedirect, Redirect, RedirectFilter, RedirectId, RedirectsApi};
 
 /// Input for `createRedirect`.
 #[derive(Debug, InputObject)]
@@ -89,7 +66,7 @@ impl RedirectQueries {
         ProductsClient::REDIRECTS.authorise(&scope.caller).map_err(fault)?;
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let found = scope.clients.products.redirects(&scope.caller, &RedirectFilter { q }, &page.query()).await;
-        Ok(page.connection(found.map_err(fault)?, Redirect::from))
+        Ok(page.connection(found.map_err(fault)?, identity))
     }
 }
 
@@ -112,7 +89,7 @@ impl RedirectMutations {
             let redirect = CreateRedirect { from: input.from, to: scope.session.localised(&input.to) };
             scope.clients.products.create_redirect(&caller, redirect).await
         };
-        CreateRedirectPayload::new(create.await.map(Redirect::from))
+        CreateRedirectPayload::new(create.await)
     }
 
     /// Deletes a redirect (CATALOGUE_WRITE).

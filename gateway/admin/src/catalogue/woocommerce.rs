@@ -2,13 +2,11 @@
 
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
-use graphql::{Context, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, InputObject, Object, Result};
 use products_client::ProductsClient;
 use products_client::imports::RecordKind;
-use products_client::woocommerce::{self as client, FetchShop, FetchWooCommerce, WooCommerceApi, WooCommerceKind};
+use products_client::woocommerce::{FetchShop, FetchWooCommerce, WooCommerceApi, WooCommerceFetch, WooCommerceKind};
 use service::imports::Source;
-
-use crate::catalogue::import_types::ProductImport;
 
 /// A WooCommerce shop, and the records to fetch from it.
 #[derive(InputObject)]
@@ -41,23 +39,6 @@ pub struct FetchShopInput {
     /// The consumer secret of that key. It is not stored.
     #[graphql(secret)]
     consumer_secret: Option<String>,
-}
-
-/// The progress of fetching from another shop.
-#[derive(SimpleObject)]
-pub struct WooCommerceFetch {
-    /// The import that stores the records.
-    product_import: ProductImport,
-    /// Number of records fetched so far.
-    fetched: u32,
-    /// Number of records in WooCommerce; null until it is known.
-    total: Option<u32>,
-    /// Whether the import can be previewed.
-    complete: bool,
-    /// Seconds to wait before calling fetchWooCommerce again.
-    retry_after_seconds: u32,
-    /// Why a page has to be requested again, in English.
-    retry_reason: Option<String>,
 }
 
 payload! {
@@ -98,7 +79,7 @@ impl WooCommerceMutations {
             let request = FetchWooCommerce { kind, url, consumer_key, consumer_secret };
             scope.clients.products.fetch_woocommerce(&caller, request).await
         };
-        FetchWooCommercePayload::new(step.await.map(Into::into))
+        FetchWooCommercePayload::new(step.await)
     }
 
     /// Fetches any kind of records from a WooCommerce shop, or the content of a Shopify storefront, for a few seconds
@@ -116,19 +97,6 @@ impl WooCommerceMutations {
             let request = FetchShop { source, records, url, consumer_key, consumer_secret };
             scope.clients.products.fetch_shop(&caller, request).await
         };
-        FetchShopPayload::new(step.await.map(Into::into))
-    }
-}
-
-impl From<client::WooCommerceFetch> for WooCommerceFetch {
-    fn from(step: client::WooCommerceFetch) -> Self {
-        WooCommerceFetch {
-            product_import: step.import.into(),
-            fetched: step.fetched,
-            total: step.total,
-            complete: step.complete,
-            retry_after_seconds: step.retry_after_seconds,
-            retry_reason: step.retry_reason,
-        }
+        FetchShopPayload::new(step.await)
     }
 }

@@ -1,8 +1,8 @@
 //! Mutations of customer records.
 
+use events::Address;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::checkout::address::Address;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
@@ -30,7 +30,7 @@ struct CustomerDetails {
 impl CustomerDetails {
     fn with_email(self, email: Option<String>) -> CustomerFields {
         let CustomerDetails { name, phone, note, tags, addresses, newsletter_consent } = self;
-        let addresses = addresses.map(|all| all.into_iter().map(Into::into).collect());
+        let addresses = addresses.map(|all| all.into_iter().collect());
         CustomerFields { email, name, phone, note, tags, addresses, newsletter_consent }
     }
 }
@@ -107,7 +107,7 @@ impl CustomerMutations {
             let caller = scope.caller_for(OrdersClient::CREATE_CUSTOMER, input.idempotency_key.as_deref())?;
             scope.clients.orders.create_customer(&caller, input.details.with_email(Some(input.email))).await
         };
-        CreateCustomerPayload::new(create.await.map(Customer::from))
+        CreateCustomerPayload::new(create.await.map(Customer))
     }
 
     /// Changes a customer (CUSTOMERS_WRITE).
@@ -125,7 +125,7 @@ impl CustomerMutations {
                 .update_customer(&caller, id_of(&input.id, "id")?, input.details.with_email(input.email))
                 .await
         };
-        UpdateCustomerPayload::new(update.await.map(Customer::from))
+        UpdateCustomerPayload::new(update.await.map(Customer))
     }
 
     /// Erases a customer for good (CUSTOMERS_WRITE): deletes the record, closes the account and guests, and erases the

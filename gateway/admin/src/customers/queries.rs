@@ -1,15 +1,14 @@
 //! The type and the queries of customer records.
 
 use cart_client::CartApi;
-use events::{CustomerId, Metadata, Money, OrderId};
+use events::{CustomerId, Metadata, MetadataItem, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_shop::accounts::export::{purchases, reviews_by};
-use gateway_shop::checkout::address::Address;
-use gateway_shop::integrations::metadata::{MetadataItem, items};
+use gateway_shop::integrations::metadata::items;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, DateTime, ID, Object, Result, SimpleObject};
-use orders_client::customers::{self, CustomerFilter, CustomersApi};
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use orders_client::customers::{self, CustomerFilter, CustomersApi, LastOrder};
 use orders_client::notes::OrderNotesApi;
 use orders_client::summaries::OrderSummariesApi;
 use orders_client::{OrderFilter, fulfillments};
@@ -22,63 +21,41 @@ use users_client::metadata::CustomerMetadata;
 /// The account and the guests who share an email address. `orders(customerId:)` lists their orders.
 #[derive(SimpleObject)]
 #[graphql(complex)]
-pub struct Customer {
-    /// The id of the record.
-    id: ID,
-    /// The email address; empty for an imported customer without one.
-    email: String,
-    /// The name that staff entered, or else that of the first order.
-    name: Option<String>,
-    /// The phone number that staff entered.
-    phone: Option<String>,
-    /// The note for staff.
-    note: Option<String>,
-    /// The tags, in alphabetical order.
-    tags: Vec<String>,
-    /// The addresses that staff entered.
-    saved_addresses: Vec<Address>,
-    /// The addresses that staff entered, and then those of the last ten orders, newest first and each once.
-    addresses: Vec<Address>,
-    /// When the customer last agreed to the newsletter; null without consent.
-    newsletter_consent_at: Option<DateTime>,
-    /// The id of the user who logs in with this address; null if there is none.
-    account_id: Option<ID>,
-    /// The number of paid orders that are not cancelled, including imported ones.
-    order_count: i32,
-    /// Money received less money paid back, for the confirmed orders that are not cancelled. One amount per currency.
-    total_spent: Vec<Money>,
-    /// The newest paid order that was placed in Prost and is not cancelled.
-    last_order: Option<LastOrder>,
-    /// The number of orders from the shop's previous software, whatever their status.
-    imported_order_count: i32,
-    /// The newest imported order, whatever its status. Its id is for `importedOrder`.
-    last_imported_order: Option<LastOrder>,
-    /// When the address was first used.
-    created_at: DateTime,
-    #[graphql(skip)]
-    public_list: Metadata,
-    #[graphql(skip)]
-    private_list: Metadata,
-}
+pub struct Customer(#[graphql(flatten)] pub customers::Customer);
 
 #[ComplexObject]
 impl Customer {
+    /// The number of orders from the shop's previous software, whatever their status.
+    fn imported_order_count(&self) -> i32 {
+        self.0.imported.as_ref().map_or(0, |history| history.order_count)
+    }
+
+    /// The newest imported order, whatever its status. Its id is for `importedOrder`.
+    fn last_imported_order(&self) -> Option<LastOrder> {
+        let history = self.0.imported.as_ref()?;
+        Some(LastOrder {
+            id: OrderId(history.last_id.uuid()),
+            number: history.last_number.clone(),
+            created_at: history.last_placed_at,
+        })
+    }
+
     /// Public metadata, including that of the account, sorted by key.
     #[graphql(complexity = "5 + child_complexity")]
     async fn metadata(&self, ctx: &Context<'_>) -> Result<Vec<MetadataItem>> {
-        Ok(overlaid(&self.public_list, self.account_lists(ctx).await?.map(|lists| lists.metadata)))
+        Ok(overlaid(&self.0.metadata, self.account_lists(ctx).await?.map(|lists| lists.metadata)))
     }
 
     /// Private metadata, including that of the account, sorted by key.
     #[graphql(complexity = "5 + child_complexity")]
     async fn private_metadata(&self, ctx: &Context<'_>) -> Result<Vec<MetadataItem>> {
-        Ok(overlaid(&self.private_list, self.account_lists(ctx).await?.and_then(|lists| lists.private_metadata)))
+        Ok(overlaid(&self.0.private_metadata, self.account_lists(ctx).await?.and_then(|lists| lists.private_metadata)))
     }
 }
 
 impl Customer {
     async fn account_lists(&self, ctx: &Context<'_>) -> Result<Option<CustomerMetadata>> {
-        let Some(account) = self.account_id.as_ref().and_then(|id| id.parse().ok()) else { return Ok(None) };
+        let Some(account) = self.0.account_id else { return Ok(None) };
         let scope = Scope::of(ctx);
         scope.loaders.customer_metadata(&scope.caller, account).await.map_err(fault)
     }
@@ -88,50 +65,6 @@ impl Customer {
 fn overlaid(record: &Metadata, account: Option<Metadata>) -> Vec<MetadataItem> {
     let account = account.unwrap_or_default();
     items(&record.items().iter().chain(account.items()).map(|item| (&item.key, &item.value)).collect())
-}
-
-/// A customer's newest order.
-#[derive(SimpleObject)]
-pub struct LastOrder {
-    /// The order's id.
-    id: ID,
-    /// The order number.
-    number: String,
-    /// When it was placed.
-    created_at: DateTime,
-}
-
-impl From<customers::Customer> for Customer {
-    fn from(customer: customers::Customer) -> Self {
-        Customer {
-            id: customer.id.into(),
-            email: customer.email,
-            name: customer.name,
-            phone: customer.phone,
-            note: customer.note,
-            tags: customer.tags,
-            saved_addresses: customer.saved_addresses.into_iter().map(Into::into).collect(),
-            addresses: customer.addresses.into_iter().map(Into::into).collect(),
-            newsletter_consent_at: customer.newsletter_consent_at,
-            account_id: customer.account_id.map(Into::into),
-            order_count: customer.order_count,
-            total_spent: customer.total_spent,
-            last_order: customer.last_order.map(|order| LastOrder {
-                id: order.id.into(),
-                number: order.number,
-                created_at: order.created_at,
-            }),
-            imported_order_count: customer.imported.as_ref().map_or(0, |history| history.order_count),
-            last_imported_order: customer.imported.map(|history| LastOrder {
-                id: history.last_id.into(),
-                number: history.last_number,
-                created_at: history.last_placed_at,
-            }),
-            created_at: customer.created_at,
-            public_list: customer.metadata,
-            private_list: customer.private_metadata,
-        }
-    }
 }
 
 /// Customer queries.
@@ -162,7 +95,7 @@ impl CustomerQueries {
         let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
         let filter = CustomerFilter { q, tag, newsletter_consent, has_account, min_orders };
         let customers = scope.clients.orders.customers(&scope.caller, filter, page.query()).await.map_err(fault)?;
-        Ok(page.connection(customers, Customer::from))
+        Ok(page.connection(customers, Customer))
     }
 
     /// A customer; null if there is none (CUSTOMERS_READ).
@@ -172,7 +105,7 @@ impl CustomerQueries {
         #[graphql(desc = "The id of the record, or of one of its users.")] id: ID,
     ) -> Option<Customer> {
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.orders.customer(&scope.caller, id.parse().ok()?).await).map(Customer::from)
+        found(ctx, scope.clients.orders.customer(&scope.caller, id.parse().ok()?).await).map(Customer)
     }
 
     /// A copy of a customer's data as JSON, including staff notes, for an access request (CUSTOMERS_READ and ORDERS_READ).

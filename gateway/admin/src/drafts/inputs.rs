@@ -1,9 +1,8 @@
 //! The input types of a draft order's content.
 
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms};
-use events::Language;
+use events::{Address, Language};
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::checkout::address::Address;
 use gateway_shop::checkout::markets;
 use gateway_shop::integrations::metadata::{self, MetadataInput};
 use graphql::{Decimal, ID, InputObject};
@@ -93,8 +92,8 @@ impl OrderTermsInput {
             let percent = percent.map_err(|error: String| Error::invalid("discount.percent", "invalid", error))?;
             Ok::<_, Error>(ManualDiscount { percent, amount: money(amount, "discount.amount")?, name })
         };
-        let billing_address = self.billing_address.map(events::Address::from);
-        let address = self.shipping_address.map(Into::into).or_else(|| billing_address.clone());
+        let billing_address = self.billing_address;
+        let address = self.shipping_address.or_else(|| billing_address.clone());
         let missing = || Error::invalid("shipping_address", "required", "give a shipping or a billing address");
         let terms = OrderTerms {
             items: self.items.into_iter().enumerate().map(item).collect::<Result<_, Error>>()?,

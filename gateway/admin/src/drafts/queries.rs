@@ -1,20 +1,18 @@
 //! The types and the queries of draft orders.
 
 use cart_client::CartClient;
-use cart_client::staff_orders::{EnteredItem, PriceDraft, PricedOrder, StaffOrdersApi};
-use events::{Money, OrderLine, OrderStatus};
+use cart_client::shipping::ShippingMethod;
+use cart_client::staff_orders::{EnteredItem, ManualDiscount, PriceDraft, PricedOrder, StaffOrdersApi};
+use events::{Address, ChosenShipping, MetadataItem, Money, OrderLine, OrderStatus, VatIdCheck};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::types::Product;
-use gateway_shop::checkout::address::Address;
-use gateway_shop::integrations::metadata::{self, MetadataItem};
-use gateway_shop::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
-use gateway_shop::pricing::shipping::ShippingMethod;
-use gateway_shop::pricing::vat_ids::VatIdCheck;
+use gateway_shop::integrations::metadata;
+use gateway_shop::pricing::prices::{AppliedDiscount, TaxLine};
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, DateTime, Decimal, ID, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, DateTime, ID, Object, Result, SimpleObject};
 use orders_client::drafts::{self, DraftOrdersApi};
 use service::Error;
 
@@ -69,17 +67,6 @@ pub struct DraftOrder {
     updated_at: DateTime,
 }
 
-/// A discount that staff give on one order.
-#[derive(SimpleObject)]
-pub struct ManualDiscount {
-    /// The percentage off; null for an amount.
-    percent: Option<Decimal>,
-    /// The amount off, before reverse charge; null for a percentage.
-    amount: Option<Money>,
-    /// The name that the customer sees.
-    name: Option<String>,
-}
-
 /// A line of a draft order.
 #[derive(SimpleObject)]
 #[graphql(complex)]
@@ -129,7 +116,7 @@ pub struct DraftOrderPrices {
     /// Whether any line is shipped or picked up.
     requires_shipping: bool,
     /// The shipping method; null for a default method without any details.
-    shipping_method: Option<ChosenShippingMethod>,
+    shipping_method: Option<ChosenShipping>,
     /// The methods that staff can choose for the address.
     shipping_methods: Vec<ShippingMethod>,
     /// The shipping cost.
@@ -154,13 +141,13 @@ impl From<PricedOrder> for DraftOrderPrices {
             discounts: breakdown.discounts.into_iter().map(Into::into).collect(),
             subtotal: breakdown.subtotal,
             requires_shipping: breakdown.lines.iter().any(|line| !line.needs_no_shipping),
-            shipping_method: breakdown.shipping_method.map(Into::into),
-            shipping_methods: shipping_methods.into_iter().map(Into::into).collect(),
+            shipping_method: breakdown.shipping_method,
+            shipping_methods: shipping_methods.into_iter().collect(),
             shipping_total: breakdown.charges.shipping_total,
             tax_lines: events::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
             tax_total: breakdown.charges.tax_total,
             included_tax: breakdown.charges.included_tax,
-            vat_id_check: snapshot.vat.buyer.map(Into::into),
+            vat_id_check: snapshot.vat.buyer,
             total: breakdown.total,
         }
     }
@@ -188,15 +175,11 @@ impl From<drafts::DraftOrder> for DraftOrder {
             customer_id: draft.content.customer_id.map(Into::into),
             language: draft.content.language.map(|language| language.as_str().to_owned()),
             items: terms.items.into_iter().zip(&draft.priced.snapshot.lines).map(item).collect(),
-            shipping_address: terms.shipping_address.tidy().into(),
-            billing_address: terms.billing_address.map(|address| address.tidy().into()),
+            shipping_address: terms.shipping_address.tidy(),
+            billing_address: terms.billing_address.map(|address| address.tidy()),
             shipping_method_id: terms.shipping_method_id.map(Into::into),
             shipping_price: terms.shipping_price,
-            discount: terms.discount.map(|discount| ManualDiscount {
-                percent: discount.percent.map(|percent| Decimal(percent.to_string())),
-                amount: discount.amount,
-                name: discount.name,
-            }),
+            discount: terms.discount,
             discount_codes: terms.discount_codes,
             automatic_discounts: !terms.without_automatic_discounts,
             vat_id: terms.vat_id,

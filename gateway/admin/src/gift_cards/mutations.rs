@@ -3,13 +3,12 @@
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::gift_cards::types::GiftCard;
 use gateway_shop::scope::{Scope, parse_language};
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::gift_cards::{OrderGiftCardsApi, SendGiftCard};
 use payments_client::PaymentsClient;
-use payments_client::gift_cards::{CreateGiftCard, GiftCardsApi, UpdateGiftCard};
+use payments_client::gift_cards::{CreateGiftCard, GiftCard, GiftCardsApi, UpdateGiftCard};
 use service::{Error, validate};
 
 /// Input for `createGiftCard`.
@@ -120,7 +119,7 @@ impl GiftCardMutations {
         };
         Ok(match settle(create.await)? {
             (Some((created, unsent)), _) => CreateGiftCardPayload {
-                gift_card: Some(created.gift_card.into()),
+                gift_card: Some(created.gift_card),
                 code: Some(created.code.0),
                 user_errors: unsent.iter().flat_map(UserError::of).collect(),
             },
@@ -140,7 +139,7 @@ impl GiftCardMutations {
             let changes = UpdateGiftCard { disabled: input.disabled, note: input.note };
             scope.clients.payments.update_gift_card(&caller, id_of(&input.id, "id")?, changes).await
         };
-        UpdateGiftCardPayload::new(update.await.map(Into::into))
+        UpdateGiftCardPayload::new(update.await)
     }
 
     /// Emails a gift card's code (REFUNDS_WRITE).
@@ -157,7 +156,7 @@ impl GiftCardMutations {
             scope.clients.orders.send_gift_card(&caller, id, email).await?;
             scope.clients.payments.gift_card(&scope.caller, id).await
         };
-        SendGiftCardPayload::new(send.await.map(Into::into))
+        SendGiftCardPayload::new(send.await)
     }
 
     /// Emails the new code of each usable imported gift card that was not sent yet (REFUNDS_WRITE). No card is sent twice.

@@ -1,57 +1,14 @@
 //! The list of gift cards, and their report.
 
-use events::Money;
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_shop::gift_cards::types::GiftCard;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, ID, Object, Result, SimpleObject};
-use payments_client::gift_cards::{self, GiftCardFilter, GiftCardPeriod, GiftCardsApi};
-
-/// The movements of all gift cards of one currency in a period. No amount is negative.
-#[derive(SimpleObject)]
-pub struct GiftCardTotals {
-    /// The sum of all balances at the start.
-    opening: Money,
-    /// The value of the cards that customers bought.
-    sold: Money,
-    /// The value of the cards that staff created or imported.
-    given: Money,
-    /// The value of the cards that paid refunds.
-    store_credit: Money,
-    /// The amount that cards paid for orders.
-    spent: Money,
-    /// The amount that went back to the cards that had paid.
-    refunded: Money,
-    /// The amount taken off cards whose purchase was refunded, or that were spent in the previous shop.
-    withdrawn: Money,
-    /// The sum of all balances at the end, including disabled cards.
-    outstanding: Money,
-}
-
-impl From<gift_cards::GiftCardTotals> for GiftCardTotals {
-    fn from(totals: gift_cards::GiftCardTotals) -> Self {
-        GiftCardTotals {
-            opening: totals.opening,
-            sold: totals.sold,
-            given: totals.given,
-            store_credit: totals.store_credit,
-            spent: totals.spent,
-            refunded: totals.refunded,
-            withdrawn: totals.withdrawn,
-            outstanding: totals.outstanding,
-        }
-    }
-}
-
-/// The numbers of usable imported gift cards whose new codes have not been emailed.
-#[derive(SimpleObject)]
-pub struct UnsentGiftCards {
-    /// The number of cards that `sendImportedGiftCards` would send.
-    with_email: i32,
-    /// The number of cards that have no email address.
-    without_email: i32,
-}
+use graphql::{Context, Date, ID, Object, Result};
+use payments_client::gift_cards::{
+    GiftCard, GiftCardFilter, GiftCardPeriod, GiftCardTotals, GiftCardsApi, UnsentGiftCards,
+};
 
 /// Gift card queries.
 #[derive(Default)]
@@ -63,7 +20,7 @@ impl GiftCardQueries {
     #[graphql(complexity = "10 + child_complexity")]
     async fn gift_card(&self, ctx: &Context<'_>, #[graphql(desc = "The gift card's id.")] id: ID) -> Option<GiftCard> {
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.payments.gift_card(&scope.caller, id.parse().ok()?).await).map(Into::into)
+        found(ctx, scope.clients.payments.gift_card(&scope.caller, id.parse().ok()?).await)
     }
 
     /// The gift cards, newest first (REFUNDS_READ).
@@ -78,15 +35,14 @@ impl GiftCardQueries {
         let scope = Scope::of(ctx);
         let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let cards = scope.clients.payments.gift_cards(&scope.caller, GiftCardFilter { search }, page.query()).await;
-        Ok(page.connection(cards.map_err(fault)?, GiftCard::from))
+        Ok(page.connection(cards.map_err(fault)?, identity))
     }
 
     /// The usable imported gift cards whose new codes have not been emailed (REFUNDS_READ).
     #[graphql(complexity = "100 + child_complexity")]
     async fn unsent_gift_cards(&self, ctx: &Context<'_>) -> Result<UnsentGiftCards> {
         let scope = Scope::of(ctx);
-        let unsent = scope.clients.payments.unsent_gift_cards(&scope.caller).await.map_err(fault)?;
-        Ok(UnsentGiftCards { with_email: unsent.with_email, without_email: unsent.without_email })
+        scope.clients.payments.unsent_gift_cards(&scope.caller).await.map_err(fault)
     }
 
     /// The movements and the outstanding balance of all gift cards, for each currency (ORDERS_READ or REFUNDS_READ).
@@ -99,6 +55,6 @@ impl GiftCardQueries {
     ) -> Result<Vec<GiftCardTotals>> {
         let (scope, period) = (Scope::of(ctx), GiftCardPeriod { from, to });
         let totals = scope.clients.payments.gift_card_report(&scope.caller, period).await.map_err(fault)?;
-        Ok(totals.into_iter().map(Into::into).collect())
+        Ok(totals.into_iter().collect())
     }
 }

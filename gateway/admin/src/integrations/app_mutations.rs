@@ -122,7 +122,6 @@ impl AppMutations {
         let change = async {
             let caller = scope.caller_for(AppsClient::CREATE_APP, input.idempotency_key.as_deref())?;
             let CreateAppInput { name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let capabilities = capabilities.into_iter().collect();
             let new = CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
             scope.clients.apps.create_app(&caller, new).await.inspect(|_| scope.forget_payment_offer())
         };
@@ -142,7 +141,6 @@ impl AppMutations {
         let change = async {
             let caller = scope.caller_for(AppsClient::UPDATE_APP, input.idempotency_key.as_deref())?;
             let UpdateAppInput { id, name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let capabilities = capabilities.map(|all| all.into_iter().collect());
             let update = UpdateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
             scope.clients.apps.update_app(&caller, id_of(&id, "id")?, update).await
         };

@@ -5,9 +5,9 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
-use webhooks_client::{CreateWebhook, UpdateWebhook, WebhookWithSecret, WebhooksApi, WebhooksClient};
-
-use crate::integrations::webhook_types::{Webhook, WebhookDelivery, int};
+use webhooks_client::{
+    CreateWebhook, UpdateWebhook, Webhook, WebhookDelivery, WebhookWithSecret, WebhooksApi, WebhooksClient,
+};
 
 /// Input for `createWebhook`.
 #[derive(Debug, InputObject)]
@@ -143,12 +143,12 @@ payload! {
     /// The result of `replayFailedWebhookDeliveries`.
     ReplayFailedWebhookDeliveriesPayload {
         /// The number of deliveries queued again; null if there are userErrors.
-        count: i32
+        count: u64
     }
 }
 
 fn split(issued: Option<WebhookWithSecret>) -> (Option<Webhook>, Option<String>) {
-    issued.map_or((None, None), |issued| (Some(issued.webhook.into()), issued.secret))
+    issued.map_or((None, None), |issued| (Some(issued.webhook), issued.secret))
 }
 
 /// Webhook mutations.
@@ -190,7 +190,7 @@ impl WebhookMutations {
             let description = if description.is_null() { Some(String::new()) } else { description.take() };
             scope.clients.webhooks.update(&caller, id, UpdateWebhook { url, events, description, enabled }).await
         };
-        UpdateWebhookPayload::new(change.await.map(Webhook::from))
+        UpdateWebhookPayload::new(change.await)
     }
 
     /// Deletes a webhook (SYSTEM_WRITE, and the read permission of its events). Pending deliveries are not sent.
@@ -238,7 +238,7 @@ impl WebhookMutations {
             let caller = scope.caller_for(WebhooksClient::SEND_TEST, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.send_test(&caller, id_of(&input.id, "id")?).await
         };
-        TestWebhookPayload::new(change.await.map(WebhookDelivery::from))
+        TestWebhookPayload::new(change.await)
     }
 
     /// Sends a delivery again, with the same webhook-id and body (SYSTEM_WRITE, and the read permission of the
@@ -253,7 +253,7 @@ impl WebhookMutations {
             let caller = scope.caller_for(WebhooksClient::REPLAY, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.replay(&caller, id_of(&input.id, "id")?).await
         };
-        ReplayWebhookDeliveryPayload::new(change.await.map(WebhookDelivery::from))
+        ReplayWebhookDeliveryPayload::new(change.await)
     }
 
     /// Sends a webhook's oldest 10,000 failed deliveries again (SYSTEM_WRITE, and the read permission of its events).
@@ -267,6 +267,6 @@ impl WebhookMutations {
             let caller = scope.caller_for(WebhooksClient::REPLAY_FAILED, input.idempotency_key.as_deref())?;
             scope.clients.webhooks.replay_failed(&caller, id_of(&input.webhook_id, "webhook_id")?).await
         };
-        ReplayFailedWebhookDeliveriesPayload::new(change.await.map(|replayed| int(replayed.count)))
+        ReplayFailedWebhookDeliveriesPayload::new(change.await.map(|replayed| replayed.count))
     }
 }

@@ -1,12 +1,14 @@
 //! GraphQL queries for webhooks and their delivery log.
 
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, Object, Result};
-use webhooks_client::{DeliveryFilter, WebhookDeliveryStatus, WebhooksApi, WebhooksClient};
-
-use crate::integrations::webhook_types::{Webhook, WebhookDelivery, WebhookEventType};
+use webhooks_client::{
+    DeliveryFilter, Webhook, WebhookDelivery, WebhookDeliveryStatus, WebhookEventType, WebhooksApi, WebhooksClient,
+};
 
 /// Queries about webhooks.
 #[derive(Default)]
@@ -18,7 +20,7 @@ impl WebhookQueries {
     async fn webhooks(&self, ctx: &Context<'_>) -> Result<Vec<Webhook>> {
         let scope = Scope::of(ctx);
         let webhooks = scope.clients.webhooks.webhooks(&scope.caller).await.map_err(fault)?;
-        Ok(webhooks.into_iter().map(Webhook::from).collect())
+        Ok(webhooks)
     }
 
     /// A webhook (SYSTEM_READ); null if there is none with this id.
@@ -30,14 +32,14 @@ impl WebhookQueries {
         let scope = Scope::of(ctx);
         WebhooksClient::WEBHOOK.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
-        Ok(found(ctx, scope.clients.webhooks.webhook(&scope.caller, id).await).map(Webhook::from))
+        Ok(found(ctx, scope.clients.webhooks.webhook(&scope.caller, id).await))
     }
 
     /// The event types that a webhook can subscribe to (SYSTEM_READ).
     async fn webhook_event_types(&self, ctx: &Context<'_>) -> Result<Vec<WebhookEventType>> {
         let scope = Scope::of(ctx);
         let types = scope.clients.webhooks.event_types(&scope.caller).await.map_err(fault)?;
-        Ok(types.into_iter().map(WebhookEventType::from).collect())
+        Ok(types)
     }
 
     /// A webhook delivery (SYSTEM_READ); null if there is none with this id, or its webhook is deleted.
@@ -49,7 +51,7 @@ impl WebhookQueries {
         let scope = Scope::of(ctx);
         WebhooksClient::DELIVERY.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
-        Ok(found(ctx, scope.clients.webhooks.delivery(&scope.caller, id).await).map(WebhookDelivery::from))
+        Ok(found(ctx, scope.clients.webhooks.delivery(&scope.caller, id).await))
     }
 
     /// A webhook's deliveries of the last 30 days, newest first (SYSTEM_READ). Empty if there is no such webhook.
@@ -68,7 +70,7 @@ impl WebhookQueries {
         let Ok(id) = webhook_id.parse() else { return Ok(arguments.nothing()) };
         let filter = DeliveryFilter { status };
         match scope.clients.webhooks.deliveries(&scope.caller, id, filter, arguments.query()).await {
-            Ok(page) => Ok(arguments.connection(page, WebhookDelivery::from)),
+            Ok(page) => Ok(arguments.connection(page, identity)),
             Err(error) if error.is_not_found() => Ok(arguments.nothing()),
             Err(error) => Err(fault(error)),
         }

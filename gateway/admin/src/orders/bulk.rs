@@ -6,31 +6,14 @@ use events::OrderId;
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::orders::order::{Order, Tracking};
+use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::batch::OrderBatchApi;
 use orders_client::summaries::{OrderSummariesApi, TagOrders};
-use orders_client::tracking_files::{self, TrackingFilesApi, TrackingOptions, TrackingRowStatus};
+use orders_client::tracking_files::{TrackingFilesApi, TrackingOptions, TrackingRow};
 use service::Error;
-
-/// A row of a tracking file.
-#[derive(SimpleObject)]
-pub struct TrackingRow {
-    /// The line in the file, from 1.
-    line: u32,
-    /// The order number as written.
-    order_number: String,
-    /// The order's id, if there is such an order.
-    order_id: Option<ID>,
-    /// The name in its shipping address.
-    recipient: Option<String>,
-    /// The row's tracking details; null if they are invalid.
-    tracking: Option<Tracking>,
-    /// Whether the order can be shipped.
-    status: TrackingRowStatus,
-}
 
 payload! {
     /// The result of `trackingFilePreview`.
@@ -75,15 +58,7 @@ impl BulkOrderQueries {
             let file = STANDARD.decode(content_base64).map_err(not_base64)?;
             scope.clients.orders.preview_tracking_file(&caller, file.into(), TrackingOptions { carrier }).await
         };
-        let row = |row: tracking_files::TrackingRow| TrackingRow {
-            line: row.line,
-            order_number: row.order_number,
-            order_id: row.order_id.map(Into::into),
-            recipient: row.recipient,
-            tracking: row.tracking.map(Into::into),
-            status: row.status,
-        };
-        TrackingFilePreview::new(preview.await.map(|rows| rows.into_iter().map(row).collect()))
+        TrackingFilePreview::new(preview.await)
     }
 }
 

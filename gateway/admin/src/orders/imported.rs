@@ -1,53 +1,14 @@
 //! Staff queries of the orders from the shop's previous software.
 
-use events::Money;
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::scalars::id_of;
-use gateway_shop::orders::imported::ImportedOrder;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, ID, Object, Result, SimpleObject};
-use orders_client::imported::{self, ImportedApi, ImportedOrderFilter, ImportedPeriod};
+use graphql::{Context, Date, ID, Object, Result};
+use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedReport};
 use service::Found;
-
-/// The imported orders that were placed in a period.
-#[derive(SimpleObject)]
-pub struct ImportedOrderReport {
-    /// One row per currency.
-    totals: Vec<ImportedSales>,
-    /// One row per month and currency, newest first.
-    months: Vec<ImportedSales>,
-}
-
-/// The sums of imported orders in one currency.
-#[derive(SimpleObject)]
-pub struct ImportedSales {
-    /// The month's first day; null for the whole period.
-    month: Option<Date>,
-    /// The number of orders, whatever their status.
-    orders: i64,
-    /// The totals of all orders, before refunds.
-    total: Money,
-    /// The number of paid orders that are not cancelled.
-    paid_orders: i64,
-    /// The totals of the paid orders with tax and shipping, less their refunds.
-    net: Money,
-    /// The refunds of the paid orders, whenever they were made.
-    refunded: Money,
-}
-
-impl From<imported::ImportedSales> for ImportedSales {
-    fn from(sales: imported::ImportedSales) -> Self {
-        ImportedSales {
-            month: sales.month,
-            orders: sales.orders,
-            total: sales.total,
-            paid_orders: sales.paid_orders,
-            net: sales.net,
-            refunded: sales.refunded,
-        }
-    }
-}
 
 /// Queries of imported orders.
 #[derive(Default)]
@@ -76,7 +37,7 @@ impl ImportedOrderQueries {
         // An orders service of the previous release lacks the route.
         let orders =
             scope.clients.orders.imported_orders(&scope.caller, filter, page.query()).await.found().map_err(fault)?;
-        Ok(orders.map_or_else(|| page.nothing(), |orders| page.connection(orders, ImportedOrder::from)))
+        Ok(orders.map_or_else(|| page.nothing(), |orders| page.connection(orders, identity)))
     }
 
     /// An imported order; null if there is none (ORDERS_READ).
@@ -86,7 +47,7 @@ impl ImportedOrderQueries {
         #[graphql(desc = "Its id in Prost.")] id: ID,
     ) -> Option<ImportedOrder> {
         let scope = Scope::of(ctx);
-        found(ctx, scope.clients.orders.imported_order(&scope.caller, id.parse().ok()?).await).map(ImportedOrder::from)
+        found(ctx, scope.clients.orders.imported_order(&scope.caller, id.parse().ok()?).await)
     }
 
     /// The sums of the imported orders, which no other report includes (ORDERS_READ).
@@ -96,12 +57,9 @@ impl ImportedOrderQueries {
         ctx: &Context<'_>,
         #[graphql(desc = "The first day, in the shop's time zone. Default: no limit.")] from: Option<Date>,
         #[graphql(desc = "The last day, inclusive. Default: no limit.")] to: Option<Date>,
-    ) -> Result<ImportedOrderReport> {
+    ) -> Result<ImportedReport> {
         let scope = Scope::of(ctx);
         let period = ImportedPeriod { from, to };
-        let report = scope.clients.orders.imported_report(&scope.caller, period).await.map_err(fault)?;
-        let [totals, months] =
-            [report.totals, report.months].map(|rows| rows.into_iter().map(ImportedSales::from).collect());
-        Ok(ImportedOrderReport { totals, months })
+        scope.clients.orders.imported_report(&scope.caller, period).await.map_err(fault)
     }
 }

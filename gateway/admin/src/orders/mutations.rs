@@ -1,8 +1,9 @@
 //! Mutations that ship, deliver or refund a whole order.
 
+use events::Tracking;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
-use gateway_shop::orders::order::{Order, Tracking};
+use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
@@ -122,10 +123,7 @@ impl StaffOrderMutations {
         let scope = Scope::of_mutation(ctx);
         let ship = async {
             let caller = scope.caller_for(OrdersClient::SHIP, input.idempotency_key.as_deref())?;
-            let ship = ShipOrder {
-                tracking: input.tracking.map(Into::into),
-                expected_address_stamp: input.expected_address_stamp,
-            };
+            let ship = ShipOrder { tracking: input.tracking, expected_address_stamp: input.expected_address_stamp };
             scope.clients.orders.ship(&caller, id_of(&input.id, "id")?, ship).await
         };
         ShipOrderPayload::new(ship.await.map(|order| Order::new(order, scope.caller.clone())))

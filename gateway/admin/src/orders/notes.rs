@@ -3,11 +3,10 @@
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::orders::notes::OrderNote;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
-use orders_client::notes::{AddOrderNote, OrderNotesApi};
+use orders_client::notes::{AddOrderNote, OrderNote, OrderNotesApi};
 
 /// Input for `addOrderNote`.
 #[derive(Debug, InputObject)]
@@ -62,7 +61,7 @@ impl OrderNoteMutations {
             let order = id_of(&input.order_id, "order_id")?;
             scope.clients.orders.add_note(&caller, order, AddOrderNote { text: input.text }).await
         };
-        AddOrderNotePayload::new(add.await.map(OrderNote::from))
+        AddOrderNotePayload::new(add.await)
     }
 
     /// Deletes a staff note (ORDERS_WRITE).

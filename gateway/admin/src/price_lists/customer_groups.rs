@@ -9,29 +9,9 @@ use gateway_shop::integrations::metadata_mutations::customer_record;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
-use products_client::customer_groups::{self, CustomerGroupFields, CustomerGroupsApi, SetMembership};
+use products_client::customer_groups::{CustomerGroup, CustomerGroupFields, CustomerGroupsApi, SetMembership};
 use service::Error;
 use users_client::UsersApi;
-
-/// A group of customer accounts, to which price lists can be limited.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct CustomerGroup {
-    /// The customer group's id.
-    id: ID,
-    /// The name, for staff.
-    name: String,
-    /// Whether the storefront shows members prices without tax.
-    show_net_prices: bool,
-    /// The number of members.
-    member_count: i64,
-}
-
-impl From<customer_groups::CustomerGroup> for CustomerGroup {
-    fn from(group: customer_groups::CustomerGroup) -> Self {
-        let customer_groups::CustomerGroup { id, name, show_net_prices, member_count } = group;
-        Self { id: ID::from(id), name, show_net_prices, member_count }
-    }
-}
 
 /// An account in a customer group.
 #[derive(Debug, Clone, SimpleObject)]
@@ -139,7 +119,7 @@ impl CustomerGroupQueries {
         let scope = Scope::of(ctx);
         ProductsClient::CUSTOMER_GROUPS.authorise(&scope.caller).map_err(fault)?;
         let groups = scope.clients.products.customer_groups(&scope.caller).await.map_err(fault)?;
-        Ok(groups.into_iter().map(CustomerGroup::from).collect())
+        Ok(groups)
     }
 
     /// The members of a customer group (CUSTOMERS_READ).
@@ -208,7 +188,7 @@ impl CustomerGroupMutations {
             let fields = CustomerGroupFields { name: Some(input.name), show_net_prices: input.show_net_prices };
             scope.clients.products.create_customer_group(&caller, fields).await
         };
-        CreateCustomerGroupPayload::new(create.await.map(CustomerGroup::from))
+        CreateCustomerGroupPayload::new(create.await)
     }
 
     /// Changes a customer group (CUSTOMERS_WRITE).
@@ -223,7 +203,7 @@ impl CustomerGroupMutations {
             let fields = CustomerGroupFields { name: input.name, show_net_prices: input.show_net_prices };
             scope.clients.products.update_customer_group(&caller, id_of(&input.id, "id")?, fields).await
         };
-        UpdateCustomerGroupPayload::new(update.await.map(CustomerGroup::from))
+        UpdateCustomerGroupPayload::new(update.await)
     }
 
     /// Deletes a customer group (CUSTOMERS_WRITE). The userError is CUSTOMER_GROUP_IN_USE while it has a price list.

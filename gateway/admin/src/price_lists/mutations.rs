@@ -11,7 +11,7 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use products_client::ProductsClient;
-use products_client::price_lists::{PriceListTerms, PriceListsApi};
+use products_client::price_lists::{PriceImport, PriceListTerms, PriceListsApi};
 use products_client::prices::PricesApi;
 use service::{Caller, Error};
 
@@ -36,19 +36,6 @@ pub struct ImportPricesInput {
     content_base64: String,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
-}
-
-/// The effect of a price import.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct PriceImport {
-    /// The number of added and changed prices.
-    changed: i64,
-    /// The number of removed prices.
-    removed: i64,
-    /// The number of rows that changed nothing.
-    unchanged: i64,
-    /// Things to check, such as ignored columns.
-    warnings: Vec<String>,
 }
 
 /// The result of `createPriceList`.
@@ -109,7 +96,7 @@ impl PriceListMutations {
         };
         let (saved, user_errors) = settle(create.await)?;
         let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(CreatePriceListPayload { price_list: saved.map(PriceList::from), warnings, user_errors })
+        Ok(CreatePriceListPayload { price_list: saved.map(PriceList), warnings, user_errors })
     }
 
     /// Changes the terms or fixed prices of a price list (CATALOGUE_WRITE).
@@ -125,7 +112,7 @@ impl PriceListMutations {
         };
         let (saved, user_errors) = settle(update.await)?;
         let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(UpdatePriceListPayload { price_list: saved.map(PriceList::from), warnings, user_errors })
+        Ok(UpdatePriceListPayload { price_list: saved.map(PriceList), warnings, user_errors })
     }
 
     /// Deletes a price list (CATALOGUE_WRITE). Its prices still count towards `lowestPriorPrice`.
@@ -160,12 +147,7 @@ impl PriceListMutations {
                 error
             })
         };
-        ImportPricesPayload::new(import.await.map(|done| PriceImport {
-            changed: done.changed,
-            removed: done.removed,
-            unchanged: done.unchanged,
-            warnings: done.warnings,
-        }))
+        ImportPricesPayload::new(import.await)
     }
 }
 

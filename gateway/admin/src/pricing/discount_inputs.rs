@@ -5,7 +5,7 @@ use std::str::FromStr;
 use cart_client::discounts::{self, DiscountTerms, UpdateDiscount};
 use events::{DiscountTarget, Percent};
 use gateway_core::scalars::{MoneyInput, id_of};
-use graphql::{Date, Decimal, ID, InputObject, MaybeUndefined, SimpleObject};
+use graphql::{Date, Decimal, ID, InputObject, MaybeUndefined};
 use service::Error;
 
 use crate::catalogue::details::converted;
@@ -48,7 +48,7 @@ pub struct CreateDiscountInput {
     min_quantity: Option<i32>,
     /// Limits a percentage off products to the units that others qualify for.
     #[graphql(name = "buyXGetY")]
-    buy_x_get_y: Option<BuyXGetY>,
+    buy_x_get_y: Option<BuyXGetYInput>,
     /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
     usage_limit: Option<i32>,
     /// The maximum number of orders per account or email address, including past ones.
@@ -81,7 +81,7 @@ impl CreateDiscountInput {
             country_codes: self.country_codes.unwrap_or_default(),
             min_subtotal: self.min_subtotal.map(|amount| amount.money("min_subtotal")).transpose()?,
             min_quantity: self.min_quantity,
-            buy_x_get_y: self.buy_x_get_y.as_ref().map(BuyXGetY::terms).transpose()?,
+            buy_x_get_y: self.buy_x_get_y.as_ref().map(BuyXGetYInput::terms).transpose()?,
             usage_limit: self.usage_limit,
             per_customer_limit: self.per_customer_limit,
             combinable: self.combinable.unwrap_or(default.combinable),
@@ -131,7 +131,7 @@ pub struct UpdateDiscountInput {
     min_quantity: MaybeUndefined<i32>,
     /// Limits a percentage off products to the units that others qualify for.
     #[graphql(name = "buyXGetY")]
-    buy_x_get_y: MaybeUndefined<BuyXGetY>,
+    buy_x_get_y: MaybeUndefined<BuyXGetYInput>,
     /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
     usage_limit: MaybeUndefined<i32>,
     /// The maximum number of orders per account or email address, including past ones.
@@ -165,7 +165,7 @@ impl UpdateDiscountInput {
             country_codes: converted(&self.country_codes, |codes| Ok(codes.clone()))?.map(Option::unwrap_or_default),
             min_subtotal: converted(&self.min_subtotal, |amount| amount.money("min_subtotal"))?,
             min_quantity: self.min_quantity.into(),
-            buy_x_get_y: converted(&self.buy_x_get_y, BuyXGetY::terms)?,
+            buy_x_get_y: converted(&self.buy_x_get_y, BuyXGetYInput::terms)?,
             usage_limit: self.usage_limit.into(),
             per_customer_limit: self.per_customer_limit.into(),
             combinable: self.combinable,
@@ -176,9 +176,8 @@ impl UpdateDiscountInput {
 }
 
 /// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
-#[derive(Debug, Clone, SimpleObject, InputObject)]
-#[graphql(name = "BuyXGetY", input_name = "BuyXGetYInput")]
-pub struct BuyXGetY {
+#[derive(Debug, Clone, InputObject)]
+pub struct BuyXGetYInput {
     /// The number of qualifying units to buy, 1 to 999.
     pub buy_quantity: i32,
     /// The number of further eligible units that are discounted, cheapest first, 1 to 999.
@@ -196,7 +195,7 @@ pub struct BuyXGetY {
     pub category_ids: Vec<ID>,
 }
 
-impl BuyXGetY {
+impl BuyXGetYInput {
     fn terms(&self) -> Result<discounts::BuyXGetY, Error> {
         Ok(discounts::BuyXGetY {
             buy_quantity: self.buy_quantity,

@@ -94,7 +94,7 @@ impl DiscountMutations {
         };
         let (saved, user_errors) = settle(change.await)?;
         let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(CreateDiscountPayload { discount: saved.map(Discount::from), warnings, user_errors })
+        Ok(CreateDiscountPayload { discount: saved.map(Discount), warnings, user_errors })
     }
 
     /// Changes a discount (DISCOUNTS_WRITE). Existing orders keep their prices. The usage limit cannot be below
@@ -112,7 +112,7 @@ impl DiscountMutations {
         };
         let (saved, user_errors) = settle(change.await)?;
         let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(UpdateDiscountPayload { discount: saved.map(Discount::from), warnings, user_errors })
+        Ok(UpdateDiscountPayload { discount: saved.map(Discount), warnings, user_errors })
     }
 
     /// Disables a discount and all its codes (DISCOUNTS_WRITE). `updateDiscount` can enable it again.
@@ -128,7 +128,7 @@ impl DiscountMutations {
             let changes = UpdateDiscount { disabled: Some(true), ..UpdateDiscount::default() };
             scope.clients.cart.update_discount(&caller, id_of(&input.id, "id")?, changes).await
         };
-        DisableDiscountPayload::new(change.await.map(Discount::from))
+        DisableDiscountPayload::new(change.await.map(Discount))
     }
 
     /// Generates random codes that can each be used for one order (DISCOUNTS_WRITE).
@@ -144,7 +144,7 @@ impl DiscountMutations {
             scope.clients.cart.generate_codes(&caller, id_of(&input.discount_id, "discount_id")?, wanted).await
         };
         let (generated, user_errors) = settle(change.await)?;
-        let (discount, codes) = generated.map(|new| (Discount::from(new.discount), new.codes)).unzip();
+        let (discount, codes) = generated.map(|new| (Discount(new.discount), new.codes)).unzip();
         Ok(GenerateDiscountCodesPayload { discount, codes, user_errors })
     }
 }

@@ -1,13 +1,14 @@
 //! Mutations of shipping methods.
 
 use cart_client::CartClient;
-use cart_client::shipping::{ClassPrice, CreateShippingMethod, ShippingApi, Surcharges, UpdateShippingMethod};
+use cart_client::shipping::{
+    ClassPrice, CreateShippingMethod, ShippingApi, ShippingMethod, Surcharges, UpdateShippingMethod,
+};
 use cart_client::taxes::Place;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::pricing::destinations::region;
-use gateway_shop::pricing::shipping::ShippingMethod;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
 
@@ -183,7 +184,7 @@ impl ShippingMutations {
             };
             scope.clients.cart.create_shipping_method(&caller, method).await
         };
-        CreateShippingMethodPayload::new(create.await.map(ShippingMethod::from))
+        CreateShippingMethodPayload::new(create.await)
     }
 
     /// Changes a shipping method (SETTINGS_WRITE). Orders keep the method as it was at checkout.
@@ -213,7 +214,7 @@ impl ShippingMutations {
             };
             scope.clients.cart.update_shipping_method(&caller, id, changes).await
         };
-        UpdateShippingMethodPayload::new(update.await.map(ShippingMethod::from))
+        UpdateShippingMethodPayload::new(update.await)
     }
 
     /// Deletes a shipping method (SETTINGS_WRITE). A zone's default method is deleted only with its zone.

@@ -1,7 +1,9 @@
 //! Types, queries and mutations of tax rates.
 
-use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRateFilter, TaxesApi};
-use cart_client::{CartClient, Region, taxes};
+use std::convert::identity;
+
+use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRate, TaxRateFilter, TaxesApi};
+use cart_client::{CartClient, Region};
 use events::TaxCategory;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
@@ -9,54 +11,6 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, Decimal, ID, InputObject, Object, Result, SimpleObject};
 use service::Error;
-
-/// A tax rate. For each priority the most specific matching rate applies, and the priorities add up.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct TaxRate {
-    /// The rate's id.
-    id: ID,
-    /// ISO 3166-1 alpha-2 code; null for every country.
-    country_code: Option<String>,
-    /// State or province code, without the country; null for every region.
-    region_code: Option<String>,
-    /// The tax class, in lower case with hyphens, e.g. reduced-rate.
-    tax_class: String,
-    /// The rate in percent, e.g. "19".
-    percent: Decimal,
-    /// The name shown to shoppers, e.g. VAT.
-    name: Option<String>,
-    /// Postal codes, prefixes (902*) and ranges (90210...90215); empty for all.
-    postal_codes: Vec<String>,
-    /// Cities; empty for all.
-    cities: Vec<String>,
-    /// Rates of different priority add up.
-    priority: i32,
-    /// Whether the rate also applies to shipping.
-    taxes_shipping: bool,
-    /// The VAT category.
-    category: TaxCategory,
-    /// The legal reason why no tax is charged.
-    exemption_reason: Option<String>,
-}
-
-impl From<taxes::TaxRate> for TaxRate {
-    fn from(rate: taxes::TaxRate) -> Self {
-        TaxRate {
-            id: rate.id.to_string().into(),
-            country_code: rate.country_code,
-            region_code: rate.region_code,
-            tax_class: rate.tax_class,
-            percent: Decimal(rate.percent.to_string()),
-            name: rate.name,
-            postal_codes: rate.postal_codes,
-            cities: rate.cities,
-            priority: rate.priority.into(),
-            taxes_shipping: rate.taxes_shipping,
-            category: rate.category,
-            exemption_reason: rate.exemption_reason,
-        }
-    }
-}
 
 /// Tax rate queries.
 #[derive(Default)]
@@ -80,7 +34,7 @@ impl TaxQueries {
         let country_code = country_code.map_err(|error| fault(Error::invalid("country_code", "invalid", error)))?;
         let (filter, query) = (TaxRateFilter { country_code }, arguments.query());
         let page = scope.clients.cart.tax_rates(&scope.caller, &filter, &query).await;
-        Ok(arguments.connection(page.map_err(fault)?, TaxRate::from))
+        Ok(arguments.connection(page.map_err(fault)?, identity))
     }
 
     /// The tax classes: standard, zero-rate, and then the others that have a rate (SETTINGS_READ, CATALOGUE_READ or
@@ -213,7 +167,7 @@ impl TaxMutations {
         };
         let (saved, user_errors) = settle(set.await)?;
         let resulting_percent = saved.as_ref().and_then(|it| it.resulting_percent).map(|it| Decimal(it.to_string()));
-        let (tax_rate, warnings) = saved.map(|saved| (TaxRate::from(saved.tax_rate), saved.warnings)).unzip();
+        let (tax_rate, warnings) = saved.map(|saved| (saved.tax_rate, saved.warnings)).unzip();
         Ok(SetTaxRatePayload { tax_rate, resulting_percent, warnings: warnings.unwrap_or_default(), user_errors })
     }
 

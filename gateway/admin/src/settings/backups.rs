@@ -4,29 +4,12 @@ use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
 use graphql::{Context, InputObject, Object, Result, SimpleObject};
-use users_client::backups::{self, BackupBucket, BackupConnectionApi, ConnectBackups, CreateRecoveryKey};
-use users_client::connections::Confirmation;
+use users_client::backups::{BackupBucket, BackupConnection, BackupConnectionApi, ConnectBackups, CreateRecoveryKey};
+use users_client::connections::{Confirmation, ConnectionStatus};
 use users_client::{Secret, UsersClient};
 
-use super::connections::{ConnectionStatus, connected};
+use super::connections::connected;
 use super::setup::{ConnectionTest, failure_of};
-
-/// The connection to the bucket for backups.
-#[derive(SimpleObject)]
-pub struct BackupConnection {
-    /// The connection's state.
-    status: ConnectionStatus,
-    /// Whether `connectBackups` works in this installation: under `prost up`, or `prost serve all` with DATABASE_URL.
-    supported: bool,
-    /// The saved bucket's S3 URL.
-    url: Option<String>,
-    /// The saved storage server; null for Amazon S3.
-    endpoint: Option<String>,
-    /// The saved bucket's region.
-    region: Option<String>,
-    /// The public half of the recovery key, as its file states it.
-    public_key: Option<String>,
-}
 
 /// Queries about the bucket for backups.
 #[derive(Default)]
@@ -38,9 +21,7 @@ impl BackupConnectionQueries {
     async fn backup_connection(&self, ctx: &Context<'_>) -> Result<BackupConnection> {
         let scope = Scope::of(ctx);
         UsersClient::BACKUP_CONNECTION.authorise(&scope.caller).map_err(fault)?;
-        let backups::BackupConnection { status, supported, url, endpoint, region, public_key } =
-            scope.clients.users.backup_connection(&scope.caller).await.map_err(fault)?;
-        Ok(BackupConnection { status: status.into(), supported, url, endpoint, region, public_key })
+        scope.clients.users.backup_connection(&scope.caller).await.map_err(fault)
     }
 }
 
@@ -223,6 +204,6 @@ impl BackupConnectionMutations {
             let confirmation = Confirmation { password: Secret::new(input.password) };
             scope.clients.users.disconnect_backups(&caller, confirmation).await
         };
-        DisconnectBackupsPayload::new(disconnect.await.map(Into::into))
+        DisconnectBackupsPayload::new(disconnect.await)
     }
 }

@@ -3,13 +3,13 @@
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_shop::scope::Scope;
-use graphql::{Context, DateTime, Enum, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::connections::{
     ConnectPayPal, ConnectStripe, DisconnectProvider, ProviderConnectionsApi, ProviderKind,
 };
 use service::Error;
-use users_client::connections::{self, Confirmation, ConnectEmail, ConnectionSource, EmailConnectionApi, MailSecurity};
+use users_client::connections::{Confirmation, ConnectEmail, ConnectionStatus, EmailConnectionApi, MailSecurity};
 use users_client::{Secret, UsersClient};
 
 /// A service that can be connected in the console.
@@ -21,26 +21,6 @@ pub enum ConnectionKind {
     Paypal,
     /// The mail server.
     Email,
-}
-
-/// The state of a connection, without its values.
-#[derive(SimpleObject)]
-pub struct ConnectionStatus {
-    /// The source of the connection's settings.
-    source: ConnectionSource,
-    /// Whether the saved values cannot be decrypted or used, and must be entered again.
-    unreadable: bool,
-    /// Whether the provider takes no new payments. Its key is deleted once its open payments and refunds have ended.
-    disconnecting: bool,
-    /// When the connection was saved; null unless its source is CONSOLE.
-    saved_at: Option<DateTime>,
-}
-
-impl From<connections::ConnectionStatus> for ConnectionStatus {
-    fn from(status: connections::ConnectionStatus) -> Self {
-        let connections::ConnectionStatus { source, unreadable, disconnecting, saved_at } = status;
-        Self { source, unreadable, disconnecting, saved_at }
-    }
 }
 
 /// The shop's connections to other services.
@@ -75,9 +55,9 @@ impl ConnectionQueries {
             tokio::try_join!(clients.payments.provider_connections(caller), clients.users.email_connection(caller))
                 .map_err(fault)?;
         Ok(Connections {
-            stripe: providers.stripe.into(),
-            paypal: providers.paypal.into(),
-            email: email.status.into(),
+            stripe: providers.stripe,
+            paypal: providers.paypal,
+            email: email.status,
             shop_url: email.shop_url,
             backend_url: email.backend_url,
             editable: email.editable,
@@ -278,16 +258,16 @@ impl ConnectionMutations {
             };
             clients.payments.disconnect_provider(&caller, DisconnectProvider { password, provider }).await
         };
-        DisconnectPayload::new(disconnect.await.map(Into::into))
+        DisconnectPayload::new(disconnect.await)
     }
 }
 
 /// Encrypts the shop's other secrets after a connection was saved.
 pub(super) async fn connected(
     scope: &Scope,
-    saved: Result<connections::ConnectionStatus, Error>,
+    saved: Result<ConnectionStatus, Error>,
 ) -> Result<ConnectionStatus, Error> {
     let status = saved?;
     crate::secrets::encrypt_after_connecting(scope).await;
-    Ok(status.into())
+    Ok(status)
 }

@@ -3,13 +3,12 @@
 use std::str::FromStr;
 
 use gateway_core::scalars::MoneyInput;
-use gateway_shop::settings::emails::EmailText;
 use graphql::{ID, InputObject, MaybeUndefined};
 use service::Error;
 use shop_settings::{
-    BankTransferChanges, CashOnDeliveryChanges, CornerStyle, FilterChanges, FontPair, HomeChanges, InvoiceChanges,
-    InvoiceTiming, PasswordPageChanges, ReturnChanges, ReviewChanges, ReviewInvitees, SellerChanges, ShopChanges,
-    ThemeChanges, TrackingChanges,
+    BankTransferChanges, CashOnDeliveryChanges, CornerStyle, EmailText, FilterChanges, FontPair, HomeChanges,
+    InvoiceChanges, InvoiceTiming, PasswordPageChanges, ReturnChanges, ReviewChanges, ReviewInvitees, SellerChanges,
+    ShopChanges, ThemeChanges, TrackingChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -245,7 +244,7 @@ impl UpdateShopInput {
             name: self.name,
             live: self.live,
             demo_removed: None,
-            email_texts: self.email_texts.into_iter().flatten().map(Into::into).collect(),
+            email_texts: self.email_texts.into_iter().flatten().collect(),
             define_fields: Vec::new(),
             remove_fields: Vec::new(),
             logo_url: text(self.logo_url),

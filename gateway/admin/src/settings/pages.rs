@@ -1,12 +1,11 @@
 //! Previews and mutations of content pages.
 
 use cart_client::CartClient;
-use cart_client::pages::{PageKind, PagesApi, PreviewPage, SavePage};
+use cart_client::pages::{Page, PageKind, PagesApi, PreviewPage, SavePage};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use gateway_shop::settings::pages::Page;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 /// The preview of a content page.
@@ -98,7 +97,7 @@ impl PageMutations {
             };
             scope.clients.cart.save_page(&caller, &input.slug, page).await
         };
-        SavePagePayload::new(save.await.map(Page::from))
+        SavePagePayload::new(save.await)
     }
 
     /// Deletes a content page (SETTINGS_WRITE). Published versions of the terms stay readable with `terms`.

@@ -1,11 +1,10 @@
 //! Mutations of blog posts.
 
 use cart_client::CartClient;
-use cart_client::posts::{PostsApi, SavePost};
+use cart_client::posts::{Post, PostsApi, SavePost};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use gateway_shop::settings::posts::Post;
 use graphql::{Context, DateTime, ID, InputObject, Object, Result};
 
 use crate::settings::shop::check_upload;
@@ -89,7 +88,7 @@ impl PostMutations {
             };
             scope.clients.cart.save_post(&caller, post).await
         };
-        SavePostPayload::new(save.await.map(Post::from))
+        SavePostPayload::new(save.await)
     }
 
     /// Deletes a blog post with its translations (SETTINGS_WRITE).

@@ -6,15 +6,14 @@ use gateway_core::payload;
 use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
-use gateway_shop::settings::emails::EmailText;
 use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use products_client::demo_data::DemoDataApi;
 use service::Error;
-use shop_settings::{SettingsApi, ShopChanges};
-use users_client::setup::{FirstAdmin, PreviewEmail, SetupApi};
+use shop_settings::{EmailText, SettingsApi, ShopChanges};
+use users_client::setup::{EmailPreview, FirstAdmin, PreviewEmail, SetupApi};
 use users_client::{Secret, UsersClient};
 
 use crate::settings::checklist::{Facts, Setup};
@@ -76,17 +75,6 @@ pub struct RenderEmailInput {
     /// Whether to also send it to the caller's own address. A shop can send 20 test emails an hour.
     #[graphql(default = false)]
     send: bool,
-}
-
-/// A customer email with example data.
-#[derive(SimpleObject)]
-pub struct EmailPreview {
-    /// The subject line.
-    subject: String,
-    /// The plain-text part.
-    text: String,
-    /// The HTML part.
-    html: String,
 }
 
 payload! {
@@ -210,15 +198,11 @@ impl SetupMutations {
         #[graphql(desc = "The email to preview.")] input: RenderEmailInput,
     ) -> Result<RenderEmailPayload> {
         let scope = Scope::of_mutation(ctx);
-        let request = PreviewEmail { wording: input.wording.into(), send: input.send };
+        let request = PreviewEmail { wording: input.wording, send: input.send };
         let render = async {
             scope.clients.users.preview_email(&scope.caller_for(UsersClient::PREVIEW_EMAIL, None)?, request).await
         };
-        RenderEmailPayload::new(render.await.map(|it| EmailPreview {
-            subject: it.subject,
-            text: it.text,
-            html: it.html,
-        }))
+        RenderEmailPayload::new(render.await)
     }
 
     /// Tests the connection to PayPal (SETTINGS_WRITE). Each call creates a PayPal order that nobody is asked to pay.

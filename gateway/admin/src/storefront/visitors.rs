@@ -1,11 +1,11 @@
 //! Reports on visits and missing paths.
 
-use analytics_client::visits::{self, VisitsApi};
+use analytics_client::visits::{self, MissingPath, VisitorDay, VisitsApi};
 use analytics_client::{AnalyticsClient, ReportQuery};
 use cart_client::pages::PagesApi;
 use gateway_core::errors::fault;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, DateTime, Object, Result, SimpleObject};
+use graphql::{Context, Date, Object, Result, SimpleObject};
 use products_client::redirects::{RedirectsApi, ResolveRedirects, split_locale};
 
 /// Number of sources or paths in a report.
@@ -26,17 +26,6 @@ pub struct VisitorReport {
     sources: Vec<VisitorSource>,
 }
 
-/// The visits of a day.
-#[derive(SimpleObject)]
-struct VisitorDay {
-    /// The day in the shop's time zone.
-    day: Date,
-    /// The number of visits.
-    visits: i64,
-    /// The number of visitors' orders that were confirmed.
-    orders: i64,
-}
-
 /// The visits from one source.
 #[derive(SimpleObject)]
 struct VisitorSource {
@@ -50,17 +39,6 @@ struct VisitorSource {
     visits: i64,
     /// The number of these visitors' orders that were confirmed.
     orders: i64,
-}
-
-/// A path that visitors did not find.
-#[derive(SimpleObject)]
-pub struct MissingPath {
-    /// The path as it was requested.
-    path: String,
-    /// The number of requests.
-    requests: i64,
-    /// The time of the last request.
-    last_requested_at: DateTime,
 }
 
 /// Queries about visitors.
@@ -83,7 +61,6 @@ impl VisitorQueries {
         let query = ReportQuery { from: Some(from), to: Some(to), limit: Some(LISTED.into()) };
         let report = scope.clients.analytics.visitor_report(&scope.caller, query).await.map_err(fault)?;
         let (visits, orders) = report.days.iter().fold((0, 0), |sum, day| (sum.0 + day.visits, sum.1 + day.orders));
-        let day = |visits::VisitorDay { day, visits, orders }| VisitorDay { day, visits, orders };
         let source = |visits::VisitorSource { source, visits, orders }| {
             let [source, medium, campaign] =
                 [source.name, source.medium, source.campaign].map(|text| (!text.is_empty()).then_some(text));
@@ -93,7 +70,7 @@ impl VisitorQueries {
             visits,
             orders,
             conversion_rate: (visits > 0).then(|| (orders as f64 / visits as f64).min(1.0)),
-            days: report.days.into_iter().map(day).collect(),
+            days: report.days,
             sources: report.sources.into_iter().map(source).collect(),
         })
     }
@@ -119,11 +96,7 @@ impl VisitorQueries {
                 .resolve_redirects(&scope.caller, ResolveRedirects { paths, stored_only: false })
                 .await;
             for (one, _) in batch.iter().zip(redirects.map_err(fault)?.targets).filter(|(_, target)| target.is_none()) {
-                missing.push(MissingPath {
-                    path: one.path.clone(),
-                    requests: one.requests,
-                    last_requested_at: one.last_requested_at,
-                });
+                missing.push(one.clone());
                 if missing.len() == usize::from(LISTED) {
                     return Ok(missing);
                 }

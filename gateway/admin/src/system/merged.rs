@@ -112,7 +112,7 @@ pub async fn list_audit_entries(
     let mut acts: Vec<Act> = pages.into_iter().flat_map(|page| page.items).collect();
     acts.sort_by_key(|act| std::cmp::Reverse(act.id));
     acts.truncate(limit);
-    Ok(acts.into_iter().map(OperatorAct::from).collect())
+    Ok(acts.into_iter().map(OperatorAct).collect())
 }
 
 fn audit_cursor(id: &ID) -> Result<String, Error> {

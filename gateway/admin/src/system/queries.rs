@@ -10,7 +10,7 @@ use gateway_core::connections::cost;
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::{Scope, parse_language};
 use graphql::{Context, ID, Object, Result};
-use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter, UnsentStatus};
+use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter, Queue, UnsentStatus};
 use orders_client::{OrdersApi, OrdersClient, SagaFilter};
 use service::{Error, PageQuery};
 
@@ -19,7 +19,7 @@ use crate::system::problems::ShopProblem;
 use crate::system::search;
 use crate::system::search::Findings;
 use crate::system::trace::{Saga, SagaList};
-use crate::system::types::{DeadLetter, DeadLetterList, OperatorAct, Outbox, Queue, UnsentEvent, UnsentEventList};
+use crate::system::types::{DeadLetter, DeadLetterList, OperatorAct, Outbox, UnsentEvent, UnsentEventList};
 
 /// Admin queries.
 #[derive(Default)]
@@ -165,7 +165,7 @@ impl OperationQueries {
         OperationsClient::QUEUES.authorise(&scope.caller).map_err(fault)?;
         let answers = call_all(scope, |api| async move { api.queues(&scope.caller).await }).await;
         let (queues, _) = partition_unavailable(answers).map_err(fault)?;
-        Ok(queues.into_iter().flatten().map(Queue::from).collect())
+        Ok(queues.into_iter().flatten().collect())
     }
 
     /// The audit log of admin actions, newest first (SYSTEM_READ). Entries of unreachable services are omitted.

@@ -247,10 +247,9 @@ impl Search<'_, '_> {
 
 /// Finds the correlation id of an event or a dead letter.
 async fn correlation_of(scope: &Scope, id: Uuid, dead_letters: &DeadLetterList) -> Result<Option<Uuid>, Error> {
-    let wanted = id.to_string();
-    let letter = dead_letters.items.iter().find(|letter| letter.id.as_str() == wanted);
-    if let Some(correlation_id) = letter.and_then(|letter| letter.correlation_id.as_ref()) {
-        return Ok(correlation_id.parse().ok());
+    let letter = dead_letters.items.iter().map(|item| &item.letter).find(|letter| letter.id == id);
+    if let Some(correlation_id) = letter.and_then(|letter| letter.correlation_id) {
+        return Ok(Some(correlation_id));
     }
     let filter = EventFilter { correlation_id: None, event_id: Some(id) };
     let events =

@@ -1,7 +1,7 @@
 //! GraphQL types of translations.
 
 use graphql::{ID, InputObject, SimpleObject};
-use translation::{TextFormat, TranslatableKind, TranslationStatus};
+use translation::{TranslatableKind, TranslationField, TranslationStatus};
 
 /// An object's texts with their translations into one language.
 #[derive(SimpleObject)]
@@ -24,30 +24,10 @@ pub struct Translation {
     fields: Vec<TranslationField>,
 }
 
-/// One text with its translation.
-#[derive(SimpleObject)]
-struct TranslationField {
-    /// The field's name within its object, for `setTranslation`.
-    key: String,
-    /// The format of the original and the translation.
-    format: TextFormat,
-    /// The maximum length of the translation, in characters.
-    max_length: usize,
-    /// The text in the shop's first language.
-    original: String,
-    /// The translation; null if it is missing.
-    text: Option<String>,
-    /// The translation's state.
-    status: TranslationStatus,
-}
-
 impl Translation {
     /// Converts a service's response.
     pub fn new(found: translation::Translation, language: &str) -> Translation {
         let text = |key: &str| found.fields.iter().find(|field| field.key.starts_with(key))?.text.clone();
-        let field = |translation::TranslationField { key, format, max_length, original, text, status }| {
-            TranslationField { key, format, max_length, original, text, status }
-        };
         Translation {
             status: found.status(),
             name: text("name"),
@@ -56,7 +36,7 @@ impl Translation {
             language: language.to_lowercase(),
             kind: found.kind,
             title: found.title,
-            fields: found.fields.into_iter().map(field).collect(),
+            fields: found.fields,
         }
     }
 }

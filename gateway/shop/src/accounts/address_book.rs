@@ -1,33 +1,13 @@
 //! The caller's address book.
 
+use events::Address;
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use users_client::address_book::{self, AddressBook, AddressBookApi, SaveAddress};
+use graphql::{Context, ID, InputObject, Object, Result};
+use users_client::address_book::{AddressBookApi, SaveAddress, SavedAddress};
 
-use crate::checkout::address::Address;
 use crate::scope::Scope;
-
-/// An entry in a customer's address book.
-#[derive(Debug, SimpleObject)]
-pub struct SavedAddress {
-    /// The entry's id.
-    id: ID,
-    /// The address.
-    address: Address,
-    /// Whether this is the default address. Exactly one entry is.
-    is_default: bool,
-}
-
-fn entries(book: AddressBook) -> Vec<SavedAddress> {
-    let entry = |saved: address_book::SavedAddress| SavedAddress {
-        id: saved.id.to_string().into(),
-        address: saved.address.into(),
-        is_default: saved.is_default,
-    };
-    book.items.into_iter().map(entry).collect()
-}
 
 /// Input for `saveAddress`.
 #[derive(Debug, InputObject)]
@@ -77,7 +57,7 @@ impl AddressBookQueries {
     #[graphql(complexity = "5 + 5 * child_complexity")]
     async fn my_addresses(&self, ctx: &Context<'_>) -> Result<Vec<SavedAddress>> {
         let scope = Scope::of(ctx);
-        scope.clients.users.addresses(&scope.caller).await.map(entries).map_err(fault)
+        scope.clients.users.addresses(&scope.caller).await.map(|book| book.items).map_err(fault)
     }
 }
 
@@ -99,10 +79,10 @@ impl AddressBookMutations {
             scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let id = input.id.map(|id| id_of(&id, "id")).transpose()?;
-            let entry = SaveAddress { id, address: input.address.into(), is_default: input.is_default };
+            let entry = SaveAddress { id, address: input.address, is_default: input.is_default };
             scope.clients.users.save_address(&caller, entry).await
         };
-        SaveAddressPayload::new(save.await.map(entries))
+        SaveAddressPayload::new(save.await.map(|book| book.items))
     }
 
     /// Removes an entry from the caller's address book. If it was the default, the oldest other one becomes the default.
@@ -117,6 +97,6 @@ impl AddressBookMutations {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             scope.clients.users.remove_address(&caller, id_of(&input.id, "id")?).await
         };
-        RemoveAddressPayload::new(remove.await.map(entries))
+        RemoveAddressPayload::new(remove.await.map(|book| book.items))
     }
 }

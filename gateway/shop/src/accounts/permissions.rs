@@ -1,4 +1,4 @@
-//! The `Permission` enum, shared by staff roles, API keys and webhooks.
+//! The access check of nested fields.
 
 use events::UserId;
 use service::{Caller, Permission};

@@ -1,27 +1,27 @@
 //! GraphQL types and queries for user accounts.
 
-use events::UserId;
+use events::{MetadataItem, UserId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::meter::MAX_COMPLEXITY;
-use graphql::{Context, DateTime, ID, Object, Result};
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use service::{Caller, Permission, Role};
-use users_client::totp::TotpApi;
+use users_client::totp::{TotpApi, TwoFactorStatus};
 use users_client::{UserFilter, UsersApi, UsersClient};
 
 use crate::accounts::export;
-use crate::accounts::totp::TwoFactorStatus;
 use crate::checkout::cart::Cart;
 use crate::integrations::metadata;
-use crate::integrations::metadata::MetadataItem;
 use crate::orders::order::Order;
 use crate::scope::Scope;
 
-/// An account, with the caller whose permissions apply to its nested fields. After a login, that is the user who has
-/// just logged in.
-#[derive(Debug, Clone)]
+/// A user account.
+#[derive(Debug, Clone, SimpleObject)]
+#[graphql(complex)]
 pub struct User {
+    #[graphql(flatten)]
     user: users_client::User,
+    #[graphql(skip)]
     caller: Caller,
 }
 
@@ -32,29 +32,8 @@ impl User {
     }
 }
 
-/// A user account.
-#[Object]
+#[ComplexObject]
 impl User {
-    /// The user's id.
-    fn id(&self) -> ID {
-        self.user.id.to_string().into()
-    }
-
-    /// The email address, as the user entered it.
-    fn email(&self) -> &str {
-        &self.user.email
-    }
-
-    /// The user's display name.
-    fn username(&self) -> &str {
-        &self.user.username
-    }
-
-    /// The user's role; USER for staff.
-    fn role(&self) -> Role {
-        self.user.role
-    }
-
     /// The user's permissions, including implied ones: all for an admin, those of their staff role for staff, and none
     /// for a customer.
     fn permissions(&self) -> Vec<Permission> {
@@ -74,23 +53,7 @@ impl User {
         if !self.user.two_factor_enabled {
             return Some(TwoFactorStatus::default());
         }
-        let status = or_null(ctx, Scope::of(ctx).clients.users.two_factor_status(&self.caller).await)?;
-        Some(TwoFactorStatus { enabled: status.enabled, recovery_codes_left: status.recovery_codes_left })
-    }
-
-    /// Whether the user has proved the email address, by a verification or password reset link.
-    fn email_verified(&self) -> bool {
-        self.user.email_verified
-    }
-
-    /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
-    fn is_guest(&self) -> bool {
-        self.user.is_guest
-    }
-
-    /// When the account was created.
-    fn created_at(&self) -> DateTime {
-        self.user.created_at
+        or_null(ctx, Scope::of(ctx).clients.users.two_factor_status(&self.caller).await)
     }
 
     /// Public metadata, sorted by key.

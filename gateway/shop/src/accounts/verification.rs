@@ -1,37 +1,17 @@
 //! Email verification, and the guest orders that it gives access to.
 
-use events::{Money, OrderStatus};
+use std::convert::identity;
+
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
 use gateway_core::payload;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
-use orders_client::customers::CustomersApi;
+use graphql::{Context, InputObject, Object, Result};
+use orders_client::customers::{CustomersApi, GuestOrder};
 use users_client::verification::{RequestVerification, VerificationApi, VerifyEmail};
 use users_client::{Secret, UsersClient};
 
 use crate::accounts::user::User;
 use crate::scope::Scope;
-
-/// An order that was placed as a guest with the caller's email address.
-#[derive(SimpleObject)]
-pub struct GuestOrder {
-    /// The order's id.
-    id: ID,
-    /// The order number.
-    number: String,
-    /// The current status.
-    status: OrderStatus,
-    /// Whether the order waits for the shopper to pay.
-    awaiting_payment: bool,
-    /// The order's total.
-    total: Money,
-    /// The total after edits, cancellations and refunds.
-    current_total: Money,
-    /// When it was placed.
-    created_at: DateTime,
-    /// The token with which `linkedOrder` returns the whole order.
-    token: String,
-}
 
 /// Guest order queries.
 #[derive(Default)]
@@ -50,16 +30,7 @@ impl GuestOrderQueries {
     ) -> Result<Connection<GuestOrder>> {
         let (scope, page) = (Scope::of(ctx), PageArguments::new(ctx, first, after).map_err(fault)?);
         let orders = scope.clients.orders.guest_orders(&scope.caller, page.query()).await.map_err(fault)?;
-        Ok(page.connection(orders, |order| GuestOrder {
-            id: order.id.into(),
-            number: order.number,
-            status: order.status,
-            awaiting_payment: order.awaiting_payment,
-            total: order.total,
-            current_total: order.current_total.unwrap_or(order.total),
-            created_at: order.created_at,
-            token: order.token,
-        }))
+        Ok(page.connection(orders, identity))
     }
 }
 

@@ -3,10 +3,9 @@
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result};
-use orders_client::returns::{RequestReturn, ReturnReason, ReturnsApi};
+use orders_client::returns::{RequestReturn, Return, ReturnReason, ReturnsApi};
 
 use crate::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
-use crate::after_sale::returns::Return;
 use crate::scope::Scope;
 
 /// Input for `requestReturn`.
@@ -63,6 +62,6 @@ impl ReturnRequestMutations {
             };
             scope.clients.orders.request_return(&caller, order, request).await
         };
-        RequestReturnPayload::new(request.await.map(Return::from))
+        RequestReturnPayload::new(request.await)
     }
 }

@@ -1,19 +1,10 @@
 //! The withdrawal form.
 
 use gateway_core::payload;
-use graphql::{Context, DateTime, InputObject, Object, Result, SimpleObject};
-use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
+use graphql::{Context, InputObject, Object, Result};
+use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalReceipt, WithdrawalsApi};
 
 use crate::scope::Scope;
-
-/// The acknowledgement of a withdrawal. It does not say whether the order exists.
-#[derive(Debug, SimpleObject)]
-pub struct WithdrawalReceipt {
-    /// When the shop received the withdrawal.
-    received_at: DateTime,
-    /// Whether a receipt is sent by email; false if the shop sends no email, or a limit on emails is reached.
-    emailed: bool,
-}
 
 /// Input for `submitWithdrawal`.
 #[derive(Debug, InputObject)]
@@ -63,8 +54,6 @@ impl WithdrawalFormMutations {
             };
             scope.clients.orders.submit_withdrawal(&caller, statement).await
         };
-        SubmitWithdrawalPayload::new(
-            submit.await.map(|done| WithdrawalReceipt { received_at: done.received_at, emailed: done.emailed }),
-        )
+        SubmitWithdrawalPayload::new(submit.await)
     }
 }

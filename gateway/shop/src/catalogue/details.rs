@@ -3,20 +3,9 @@
 use std::collections::BTreeMap;
 
 use events::Money;
-use graphql::{DateTime, Decimal, InputObject, SimpleObject};
+use graphql::{Decimal, InputObject, SimpleObject};
 use products_client::ContentUnit;
 use service::Error;
-
-/// The quantities of a variant that a shopper can order, counted over all its lines in a cart.
-#[derive(Debug, SimpleObject)]
-pub struct QuantityRule {
-    /// The smallest quantity.
-    pub min: u32,
-    /// The largest quantity in one order, if there is one.
-    pub max: Option<u32>,
-    /// Quantities must be multiples of this.
-    pub step: u32,
-}
 
 /// One choice that distinguishes a variant, such as Size: M.
 #[derive(Debug, SimpleObject, InputObject)]
@@ -69,22 +58,4 @@ pub struct UnitPrice {
     pub price: Money,
     /// KG, L, M, M2 or ITEM.
     pub unit: ContentUnit,
-}
-
-/// The unit price from a quantity on.
-#[derive(Debug, SimpleObject)]
-pub struct PriceTier {
-    /// The smallest quantity that gets the price.
-    pub min_quantity: u32,
-    /// The price per unit.
-    pub price: Money,
-}
-
-/// A price at which a variant was on sale.
-#[derive(Debug, SimpleObject)]
-pub struct PastPrice {
-    /// The price.
-    pub price: Money,
-    /// When the price was changed or the variant was unpublished.
-    pub ended_at: DateTime,
 }

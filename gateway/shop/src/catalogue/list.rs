@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use events::{CategoryId, Currency, FieldType, Language, Market, MetadataItem, Money};
+use events::{CategoryId, Currency, FieldType, Language, Market, MetadataItem};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
-use graphql::{Context, Decimal, ID, InputObject, Object, Result};
+use graphql::{ComplexObject, Context, Decimal, ID, InputObject, Object, Result, SimpleObject};
 use products_client::{AttributeFacets, CategoryCount, ProductSort};
 use service::{Caller, Error};
 use shop_settings::FieldOwner;
@@ -194,8 +194,11 @@ impl ProductConnection {
     }
 }
 
-/// The facets of a product list, with the list's filter.
-pub struct ProductFacets(Arc<products_client::ProductFacets>, products_client::ProductFilter);
+/// The facets of a product list. Each facet applies all filters except its own. If more than 10,000 products match,
+/// only the newest are counted; the price range covers all of them.
+#[derive(SimpleObject)]
+#[graphql(complex)]
+pub struct ProductFacets(#[graphql(flatten)] Arc<products_client::ProductFacets>, products_client::ProductFilter);
 
 impl ProductFacets {
     async fn attributes(&self, ctx: &Context<'_>) -> Result<Arc<AttributeFacets>> {
@@ -204,9 +207,7 @@ impl ProductFacets {
     }
 }
 
-/// The facets of a product list. Each facet applies all filters except its own. If more than 10,000 products match,
-/// only the newest are counted; the price range covers all of them.
-#[Object]
+#[ComplexObject]
 impl ProductFacets {
     /// The 50 most frequent brands.
     async fn brands(&self, ctx: &Context<'_>) -> Result<Vec<ValueCount>> {
@@ -259,42 +260,6 @@ impl ProductFacets {
         };
         let facets = futures_util::future::try_join_all(self.0.categories.iter().map(facet)).await.map_err(fault)?;
         Ok(facets.into_iter().flatten().collect())
-    }
-
-    /// false if the category counts may be too low. Categories that are not listed may then have matching products too.
-    fn categories_are_exact(&self) -> bool {
-        self.0.categories_are_exact
-    }
-
-    /// The number of products that can be bought now.
-    fn in_stock(&self) -> i32 {
-        self.0.in_stock
-    }
-
-    /// The number of sold-out products.
-    fn sold_out(&self) -> i32 {
-        self.0.sold_out
-    }
-
-    /// false if the inStock and soldOut counts may be too low.
-    fn stock_is_exact(&self) -> bool {
-        self.0.stock_is_exact
-    }
-
-    /// ISO 4217 currency code of the price range: the filter's, the request's or else the shop's, even if the catalogue
-    /// is empty.
-    fn currency_code(&self) -> &str {
-        self.0.currency.code()
-    }
-
-    /// The lowest price; null if no product matches.
-    fn min_price(&self) -> Option<Money> {
-        self.0.min_price
-    }
-
-    /// The highest price; null if no product matches.
-    fn max_price(&self) -> Option<Money> {
-        self.0.max_price
     }
 }
 

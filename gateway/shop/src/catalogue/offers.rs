@@ -1,5 +1,6 @@
 //! The advertised terms of variants. They depend on tax rates and settings, so the cached `Product` cannot have them.
 
+use cart_client::shipping::ShippingMethod;
 use events::{Money, ProductGroupId};
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use graphql::{Context, Date, ID, SimpleObject};
@@ -8,7 +9,6 @@ use service::Error;
 use crate::catalogue::types::Product;
 use crate::pricing::destinations::region;
 use crate::pricing::estimate::Estimates;
-use crate::pricing::shipping::ShippingMethod;
 use crate::scope::Scope;
 
 /// The terms that the product feed states for a variant, and that its page should show.
@@ -55,8 +55,7 @@ pub async fn of_group(
             shipping: estimates
                 .as_ref()
                 .filter(|_| variant.requires_shipping)
-                .and_then(|it| it.cheapest(variant, &tax))
-                .map(Into::into),
+                .and_then(|it| it.cheapest(variant, &tax)),
         }
     };
     Ok(variants.iter().map(offer).collect())

@@ -4,7 +4,7 @@ use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
 use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi};
 use products_client::reviews::{self, ReviewFilter, ReviewStatus, ReviewsApi};
 
@@ -12,66 +12,16 @@ use crate::catalogue::groups::ProductGroup;
 use crate::scope::Scope;
 
 /// A review of a product.
-#[derive(Debug, Clone)]
-pub struct Review(pub reviews::Review);
+#[derive(Debug, Clone, SimpleObject)]
+#[graphql(complex)]
+pub struct Review(#[graphql(flatten)] pub reviews::Review);
 
-/// A review of a product.
-#[Object]
+#[ComplexObject]
 impl Review {
-    /// The review's id.
-    fn id(&self) -> ID {
-        self.0.id.into()
-    }
-
     /// The product; null if it is deleted or hidden.
     async fn group(&self, ctx: &Context<'_>) -> Result<Option<ProductGroup>> {
         let scope = Scope::of(ctx);
         scope.loaders.group(&scope.caller, self.0.group_id).await.map_err(fault)
-    }
-
-    /// The id of the order that bought the product; null for the public.
-    fn order_id(&self) -> Option<ID> {
-        self.0.order_id.map(ID::from)
-    }
-
-    /// Whether an order of this shop proves the purchase. Otherwise the review is imported.
-    fn verified(&self) -> bool {
-        self.0.verified
-    }
-
-    /// 1 to 5 stars.
-    fn rating(&self) -> i32 {
-        self.0.rating
-    }
-
-    /// Plain text with line breaks; may be empty.
-    fn text(&self) -> &str {
-        &self.0.text
-    }
-
-    /// The name that the author chose to show; null for an anonymous review.
-    fn author_name(&self) -> Option<&str> {
-        self.0.author_name.as_deref()
-    }
-
-    /// The moderation status.
-    fn status(&self) -> ReviewStatus {
-        self.0.status
-    }
-
-    /// The reason why staff rejected the review.
-    fn rejection_reason(&self) -> Option<&str> {
-        self.0.rejection_reason.as_deref()
-    }
-
-    /// The shop's public reply, as plain text.
-    fn reply(&self) -> Option<&str> {
-        self.0.reply.as_deref()
-    }
-
-    /// When the review was written.
-    fn created_at(&self) -> DateTime {
-        self.0.created_at
     }
 }
 

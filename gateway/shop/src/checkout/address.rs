@@ -1,54 +1,7 @@
 //! GraphQL types for postal addresses, and queries for each country's address rules.
 
 use addresses::Field;
-use graphql::{ComplexObject, Enum, InputObject, Object, SimpleObject};
-
-/// A postal address.
-#[derive(Debug, Clone, SimpleObject, InputObject)]
-#[graphql(complex, name = "Address", input_name = "AddressInput")]
-pub struct Address {
-    /// The recipient's full name.
-    full_name: String,
-    /// The recipient's company.
-    company: Option<String>,
-    /// Street and house number.
-    line1: String,
-    /// Second address line, e.g. apartment or floor.
-    line2: Option<String>,
-    /// City or town. May be empty where the country does not require one.
-    city: String,
-    /// State or province: a code from `Country.regions`, e.g. OR, or a name. Never required.
-    region_code: Option<String>,
-    /// Postal code, in any case and spacing. May be empty where the country does not require one.
-    postal_code: String,
-    /// ISO 3166-1 alpha-2 country code, e.g. DE. As input, UK means GB.
-    country_code: String,
-    /// The recipient's phone number, for the carrier.
-    phone: Option<String>,
-}
-
-#[ComplexObject]
-impl Address {
-    /// The lines of the address in its country's layout, without the country's name and the phone number.
-    fn formatted(&self) -> Vec<String> {
-        events::Address::from(self.clone()).lines()
-    }
-}
-
-impl From<events::Address> for Address {
-    fn from(address: events::Address) -> Self {
-        let events::Address { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone } =
-            address;
-        Self { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone }
-    }
-}
-
-impl From<Address> for events::Address {
-    fn from(address: Address) -> Self {
-        let Address { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone } = address;
-        Self { full_name, company, line1, line2, city, region_code, postal_code, country_code, phone }
-    }
-}
+use graphql::{Enum, Object, SimpleObject};
 
 /// An address field whose use depends on the country.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]

@@ -2,54 +2,38 @@
 
 use std::sync::Arc;
 
-use cart_client::markets::{MarketChoice, MarketsApi};
+use cart_client::markets::{CountryMarket, MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
-use cart_client::quotes::CartPrice;
-use cart_client::{AddItem, CartApi, CartStatus, SendTo, UpdateItem};
-use events::{CartId, CartItemId, Money, ProductId};
+use cart_client::quotes::{BelowMinimum, CartPrice, CodeStatus};
+use cart_client::{AddItem, CartApi, SendTo, UpdateItem};
+use events::{CartId, CartItemId, MetadataItem, Money, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::problems::CheckoutStep;
 use service::{Error, Found};
 
-use super::markets::{self, Market};
+use super::markets;
 use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
-use crate::integrations::metadata::{MetadataInput, MetadataItem};
+use crate::integrations::metadata::MetadataInput;
 use crate::pricing::prices::AppliedDiscount;
 use crate::pricing::quote_address::{QuoteAddressInput, send_to};
-use crate::pricing::quotes::{CartDiscountCode, Charges, ShippingOption};
-use crate::pricing::vat_ids::VatIdCheck;
+use crate::pricing::quotes::{Charges, ShippingOption};
 use crate::scope::Scope;
 
 /// A shopping cart with its line items.
-#[derive(Debug)]
-pub struct Cart(pub cart_client::Cart);
+#[derive(Debug, SimpleObject)]
+#[graphql(complex)]
+pub struct Cart(#[graphql(flatten)] pub cart_client::Cart);
 
-/// A shopping cart with its line items.
-#[Object]
+#[ComplexObject]
 impl Cart {
-    /// The cart's id. Anyone who knows the id of an anonymous cart can use that cart.
-    fn id(&self) -> ID {
-        self.0.id.to_string().into()
-    }
-
-    /// The cart's status.
-    fn status(&self) -> CartStatus {
-        self.0.status
-    }
-
     /// The line items, in the order in which they were first added.
     fn items(&self) -> Vec<CartItem<'_>> {
         self.0.items.iter().map(|item| CartItem(item, self.0.id)).collect()
-    }
-
-    /// The sum of the line totals before discounts, without shipping or added tax.
-    fn total(&self) -> Money {
-        self.0.total
     }
 
     /// The country whose prices the cart has; null if the shopper has chosen none.
@@ -62,32 +46,12 @@ impl Cart {
         self.0.total.currency().code()
     }
 
-    /// Whether a price list has priced the cart. Its items then take the current prices whenever its shopper reads it.
-    fn has_list_prices(&self) -> bool {
-        self.0.has_list_prices
-    }
-
-    /// The buyer's VAT ID and the result of its check; null without a VAT ID.
-    fn vat_id_check(&self) -> Option<VatIdCheck> {
-        self.0.vat_id_check.clone().map(VatIdCheck::from)
-    }
-
-    /// Public metadata, sorted by key. Checkout copies it to the order.
-    fn metadata(&self) -> Vec<MetadataItem> {
-        metadata::items(&self.0.metadata)
-    }
-
     /// Private metadata, sorted by key (ORDERS_READ).
     #[graphql(complexity = "5 + child_complexity")]
     async fn private_metadata(&self, ctx: &Context<'_>) -> Option<Vec<MetadataItem>> {
         let scope = Scope::of(ctx);
         let lists = or_null(ctx, scope.loaders.private_cart_metadata(&scope.caller, self.0.id).await)?;
         Some(metadata::items(&lists.entries))
-    }
-
-    /// The total quantity of all line items.
-    fn item_count(&self) -> i64 {
-        self.0.item_count
     }
 
     /// The sum of the product and order discounts.
@@ -105,8 +69,7 @@ impl Cart {
     /// Null unless `subtotal` is below the shop's minimum order value. Checkout then fails with BELOW_MINIMUM_ORDER.
     #[graphql(complexity = "5 + child_complexity")]
     async fn below_minimum(&self, ctx: &Context<'_>) -> Result<Option<BelowMinimum>> {
-        let below = self.price(ctx).await?.below_minimum;
-        Ok(below.map(|it| BelowMinimum { minimum: it.minimum, missing: it.missing }))
+        Ok(self.price(ctx).await?.below_minimum)
     }
 
     /// The product and order discounts, in the order in which they apply. Shipping discounts are in `charges`.
@@ -117,8 +80,8 @@ impl Cart {
 
     /// The discount codes on the cart, in the order in which they were entered; at most 5.
     #[graphql(complexity = "5 + 2 * child_complexity")]
-    async fn discount_codes(&self, ctx: &Context<'_>) -> Result<Vec<CartDiscountCode>> {
-        Ok(self.price(ctx).await?.discount_codes.iter().cloned().map(CartDiscountCode::from).collect())
+    async fn discount_codes(&self, ctx: &Context<'_>) -> Result<Vec<CodeStatus>> {
+        Ok(self.price(ctx).await?.discount_codes.clone())
     }
 
     /// Whether any line item is shipped; true for an empty cart. If false, the cart has no shipping cost.
@@ -189,26 +152,13 @@ impl Cart {
     }
 }
 
-/// The gap between a cart's subtotal and the minimum order value.
-#[derive(SimpleObject)]
-struct BelowMinimum {
-    /// The minimum order value in the cart's currency.
-    minimum: Money,
-    /// The amount to add before checkout.
-    missing: Money,
-}
-
-/// A line item, with the id of its cart.
-pub struct CartItem<'a>(&'a cart_client::CartItem, CartId);
-
 /// A line item of a cart.
-#[Object]
-impl CartItem<'_> {
-    /// The line item's id.
-    fn id(&self) -> ID {
-        self.0.id.to_string().into()
-    }
+#[derive(SimpleObject)]
+#[graphql(complex)]
+pub struct CartItem<'a>(#[graphql(flatten)] &'a cart_client::CartItem, CartId);
 
+#[ComplexObject]
+impl CartItem<'_> {
     /// The product; null if it is no longer in the catalogue.
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
@@ -224,16 +174,6 @@ impl CartItem<'_> {
             return product.0.name.clone();
         }
         self.0.name.clone()
-    }
-
-    /// The number of units.
-    fn quantity(&self) -> i32 {
-        self.0.quantity
-    }
-
-    /// Public metadata, sorted by key. Checkout copies it to the order item.
-    fn metadata(&self) -> Vec<MetadataItem> {
-        metadata::items(&self.0.metadata)
     }
 
     /// Private metadata, sorted by key (ORDERS_READ).
@@ -262,16 +202,6 @@ impl CartItem<'_> {
         product
             .is_none_or(|product| events::ProductInput::accept(&product.0.rules.inputs, "", &self.0.metadata).is_ok())
     }
-
-    /// The price per unit that the shopper was shown and will pay, including the surcharges of inputs.
-    fn unit_price(&self) -> Money {
-        self.0.unit_price
-    }
-
-    /// The unit price multiplied by the quantity.
-    fn line_total(&self) -> Money {
-        self.0.line_total
-    }
 }
 
 /// Cart queries.
@@ -290,11 +220,11 @@ impl CartQueries {
     /// The choices for a country and currency selector. The first entry stands for all countries that have none of
     /// their own. Empty if prices depend on neither country nor currency.
     #[graphql(complexity = "10 + 5 * child_complexity")]
-    async fn markets(&self, ctx: &Context<'_>) -> Option<Vec<Market>> {
+    async fn markets(&self, ctx: &Context<'_>) -> Option<Vec<CountryMarket>> {
         let scope = Scope::of(ctx);
         // A cart service of an earlier release has no markets.
         let markets = or_null(ctx, scope.clients.cart.markets(&scope.visitor()).await.found())?;
-        Some(markets.into_iter().flatten().map(Market::from).collect())
+        Some(markets.into_iter().flatten().collect())
     }
 }
 

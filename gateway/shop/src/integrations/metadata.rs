@@ -1,16 +1,7 @@
 //! GraphQL types for metadata.
 
-use events::{Metadata, MetadataChange, UpdateMetadata};
-use graphql::{InputObject, SimpleObject};
-
-/// One metadata entry.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct MetadataItem {
-    /// The key, which is unique in its list.
-    key: String,
-    /// The value, as plain text.
-    value: String,
-}
+use events::{Metadata, MetadataChange, MetadataItem, UpdateMetadata};
+use graphql::InputObject;
 
 /// A change to one metadata entry. A list holds at most 50 entries and 8,192 bytes of keys and values; the list of a
 /// cart line or an order item holds 2,048 bytes.
@@ -24,7 +15,7 @@ pub struct MetadataInput {
 
 /// Converts a list for a response.
 pub fn items(metadata: &Metadata) -> Vec<MetadataItem> {
-    metadata.items().iter().map(|item| MetadataItem { key: item.key.clone(), value: item.value.clone() }).collect()
+    metadata.items().to_vec()
 }
 
 /// Converts an optional input list. An absent list changes nothing.

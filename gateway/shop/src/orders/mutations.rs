@@ -1,7 +1,7 @@
 //! Mutations for checkout, cancellation and address corrections.
 
 use cart_client::quotes::QuotesApi;
-use events::OrderId;
+use events::{Address, OrderId};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use graphql::{Context, ID, InputObject, Object, Result};
@@ -10,7 +10,6 @@ use orders_client::downloads::{DownloadsApi, SetDownloadConsent};
 use orders_client::{CancelOrder, CorrectAddress, OrdersApi, PlaceOrder};
 use service::{Error, Permission};
 
-use crate::checkout::address::Address;
 use crate::orders::order::Order;
 use crate::scope::Scope;
 
@@ -148,9 +147,9 @@ impl OrderMutations {
             scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let cart_id = id_of(&input.cart_id, "cart_id")?;
-            let billing_address = input.billing_address.map(events::Address::from);
+            let billing_address = input.billing_address;
             let shipping_address = match input.shipping_address {
-                Some(address) => address.into(),
+                Some(address) => address,
                 None => {
                     let prices = scope.clients.cart.cart_prices(&scope.caller, &[cart_id]).await?;
                     if prices.iter().any(|cart| cart.requires_shipping) {
@@ -230,10 +229,8 @@ impl OrderMutations {
         let correct = async {
             scope.caller.owner_filter(Permission::OrdersWrite)?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let address = CorrectAddress {
-                shipping_address: input.shipping_address.into(),
-                billing_address: input.billing_address.map(Into::into),
-            };
+            let address =
+                CorrectAddress { shipping_address: input.shipping_address, billing_address: input.billing_address };
             scope.clients.orders.correct_address(&caller, id_of(&input.id, "id")?, address).await
         };
         CorrectOrderAddressPayload::new(correct.await.map(|order| Order::new(order, scope.caller.clone())))
@@ -241,7 +238,7 @@ impl OrderMutations {
 }
 
 /// Checks the billing address of an order that ships nothing, so that errors name the field that was sent.
-fn only_address(billing: Option<events::Address>) -> Result<events::Address, Error> {
+fn only_address(billing: Option<Address>) -> Result<Address, Error> {
     let address = billing.ok_or_else(|| Error::invalid("billing_address", "required", "give a billing address"))?;
     service::validate(&address).map_err(|mut error| {
         error.fields.iter_mut().for_each(|it| it.field.insert_str(0, "billing_address."));

@@ -1,44 +1,43 @@
 //! GraphQL types and queries for orders.
 
-use events::{Currency, Money, OrderId, OrderItemId, OrderStatus};
+use events::{Currency, MetadataItem, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::id_of;
-use graphql::{Context, DateTime, Decimal, ID, InputObject, Object, Result, SimpleObject};
-use orders_client::fulfillments::FulfillmentStatus;
-use orders_client::summaries::{OrderPaymentStatus, OrderView};
-use orders_client::{OrderFilter, OrdersApi, PaymentMethodKind};
+use graphql::{ComplexObject, Context, DateTime, Decimal, ID, Object, Result, SimpleObject};
+use orders_client::downloads::Download;
+use orders_client::edits::OrderEdit;
+use orders_client::fulfillments::{Fulfillment, FulfillmentStatus};
+use orders_client::notes::OrderNote;
+use orders_client::refunds::OrderRefund;
+use orders_client::returns::Return;
+use orders_client::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
+use orders_client::{OrderFilter, OrdersApi, TimelineEntry};
+use payments_client::gift_cards::GiftCard;
 use service::{Caller, Error, Page, PageQuery, Permission};
 
 use crate::accounts::permissions::is_own_or;
 use crate::accounts::user::User;
-use crate::after_sale::edits::OrderEdit;
-use crate::after_sale::fulfillments::Fulfillment;
-use crate::after_sale::refunds::{OrderRefund, current_total};
-use crate::after_sale::returns::Return;
+use crate::after_sale::fulfillments::{parcel_with_link, with_link};
+use crate::after_sale::refunds::current_total;
 use crate::books::invoices::Invoice;
 use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
-use crate::checkout::address::Address;
-use crate::gift_cards::types::GiftCard;
 use crate::integrations::metadata;
-use crate::integrations::metadata::MetadataItem;
-use crate::orders::by_address;
 use crate::orders::current::CurrentOrder;
-use crate::orders::downloads::{self, Download};
-use crate::orders::notes::OrderNote;
 use crate::orders::payments::{Payment, name_of_method, open_page};
-use crate::orders::summaries::CustomerSummary;
-use crate::orders::waiting::BankTransferInstructions;
-use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
-use crate::pricing::vat_ids::VatIdCheck;
+use crate::orders::{by_address, downloads};
+use crate::pricing::prices::{AppliedDiscount, TaxLine};
 use crate::scope::Scope;
 use crate::settings::fields::OrderField;
 
-/// An order, with the caller whose permissions apply to its nested fields.
-#[derive(Debug, Clone)]
+/// An order.
+#[derive(Debug, Clone, SimpleObject)]
+#[graphql(complex)]
 pub struct Order {
+    #[graphql(flatten)]
     order: orders_client::Order,
+    #[graphql(skip)]
     caller: Caller,
 }
 
@@ -63,52 +62,16 @@ impl Order {
     }
 }
 
-/// An order.
-#[Object]
+#[ComplexObject]
 impl Order {
-    /// The order's id.
-    fn id(&self) -> ID {
-        self.order.id.to_string().into()
-    }
-
     /// The order's unique number, for people to quote, e.g. P-100001. Older orders have one like 420BB03E.
     fn number(&self) -> String {
         self.order.number_or_short()
     }
 
-    /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with `terms`.
-    fn terms_version(&self) -> Option<ID> {
-        self.order.terms_version.map(|version| version.to_string().into())
-    }
-
-    /// The shopper's note from the checkout; null if there is none, or once the order's address is erased.
-    fn customer_note(&self) -> Option<&str> {
-        self.order.customer_note.as_deref()
-    }
-
-    /// When the shopper agreed at checkout to receive the newsletter; null without consent.
-    fn newsletter_consent_at(&self) -> Option<DateTime> {
-        self.order.newsletter_consent_at
-    }
-
-    /// The buyer's VAT ID and its check; null if there is none.
-    fn vat_id_check(&self) -> Option<VatIdCheck> {
-        self.order.vat_id_check.as_deref().cloned().map(VatIdCheck::from)
-    }
-
     /// Whether the buyer accounts for the VAT on the goods, the services or both. Their amounts are then net.
     fn reverse_charge(&self) -> bool {
         self.order.is_reverse_charged()
-    }
-
-    /// The order's status.
-    fn status(&self) -> OrderStatus {
-        self.order.status
-    }
-
-    /// Whether no real money moved: a provider's test mode or a test gift card paid, or staff used `markOrderAsTest`.
-    fn test(&self) -> bool {
-        self.order.test
     }
 
     /// How much of the order has been shipped.
@@ -123,7 +86,7 @@ impl Order {
             return Ok(Vec::new());
         }
         let parcels = Scope::of(ctx).loaders.fulfillments(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(parcels.into_iter().map(|it| Fulfillment::new(it, self.order.shipping_address.as_ref())).collect())
+        Ok(parcels.into_iter().map(|it| parcel_with_link(it, self.order.shipping_address.as_ref())).collect())
     }
 
     /// The staff notes on the order, oldest first (ORDERS_READ).
@@ -131,7 +94,7 @@ impl Order {
     async fn notes(&self, ctx: &Context<'_>) -> Option<Vec<OrderNote>> {
         or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
         let notes = Scope::of(ctx).loaders.notes(&self.caller, self.order.id).await;
-        or_null(ctx, notes).map(|notes| notes.into_iter().map(OrderNote::from).collect())
+        or_null(ctx, notes)
     }
 
     /// Whether the order is paid or refunded.
@@ -148,23 +111,12 @@ impl Order {
     /// The record of the order's customer (ORDERS_READ). Null without CUSTOMERS_READ, or once the customer is erased.
     async fn customer_record(&self, ctx: &Context<'_>) -> Option<CustomerSummary> {
         or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
-        self.summary(ctx).await?.customer.map(Into::into)
-    }
-
-    /// Whether staff entered the order as already paid. Its paymentMethodKind is BANK_TRANSFER, because staff also send
-    /// its refunds.
-    fn paid_to_staff(&self) -> bool {
-        self.order.paid_to_staff
+        self.summary(ctx).await?.customer
     }
 
     /// The visible custom fields that have a public value, except rich text and pages.
     fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
         OrderField::list(Scope::of(ctx), &self.order.metadata)
-    }
-
-    /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
-    fn metadata(&self) -> Vec<MetadataItem> {
-        metadata::items(&self.order.metadata)
     }
 
     /// Private metadata, sorted by key (ORDERS_READ).
@@ -213,39 +165,9 @@ impl Order {
         self.order.tax_lines.iter().cloned().map(Into::into).collect()
     }
 
-    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
-    fn shipping_method(&self) -> Option<ChosenShippingMethod> {
-        self.order.shipping_method.clone().map(Into::into)
-    }
-
-    /// Whether any line item is shipped or picked up.
-    fn requires_shipping(&self) -> bool {
-        self.order.requires_shipping
-    }
-
-    /// The sum of the line totals, after product and order discounts.
-    fn subtotal(&self) -> Money {
-        self.order.subtotal
-    }
-
-    /// The shipping cost after discounts; zero if shipping was free.
-    fn shipping_total(&self) -> Money {
-        self.order.shipping_total
-    }
-
-    /// Tax added on top of the prices; zero if prices include tax.
-    fn tax_total(&self) -> Money {
-        self.order.tax_total
-    }
-
     /// Tax included in the prices; zero if tax was added on top.
     fn included_tax(&self) -> Money {
         self.order.included_tax.unwrap_or_else(|| Money::zero(self.order.total.currency()))
-    }
-
-    /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
-    fn total(&self) -> Money {
-        self.order.total
     }
 
     /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
@@ -302,7 +224,7 @@ impl Order {
             return Ok(Vec::new());
         }
         let edits = Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(edits.into_iter().map(Into::into).collect())
+        Ok(edits)
     }
 
     /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
@@ -312,11 +234,6 @@ impl Order {
         downloads::of_order(ctx, &self.caller, self.order.id, &self.order.items, None).await
     }
 
-    /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
-    fn download_consent_at(&self) -> Option<DateTime> {
-        self.order.download_consent_at
-    }
-
     /// The gift cards that the order bought or got as store credit; null if the payments service is unavailable.
     #[graphql(complexity = "5 + child_complexity")]
     async fn gift_cards(&self, ctx: &Context<'_>) -> Option<Vec<GiftCard>> {
@@ -324,68 +241,12 @@ impl Order {
             return Some(Vec::new());
         }
         let cards = or_null(ctx, Scope::of(ctx).loaders.gift_cards(&self.caller, self.order.id).await)?;
-        Some(cards.into_iter().map(Into::into).collect())
+        Some(cards)
     }
 
     /// Whether `editOrder` can add and remove units. A return can be exchanged later, too.
     fn editable(&self) -> bool {
         self.order.is_editable()
-    }
-
-    /// The shipping address.
-    fn shipping_address(&self) -> Option<Address> {
-        self.order.shipping_address.clone().map(Address::from)
-    }
-
-    /// The billing address; null if the shopper gave none, or once it is erased.
-    fn billing_address(&self) -> Option<Address> {
-        self.order.billing_address.clone().map(Address::from)
-    }
-
-    /// A fingerprint of the shipping address. Pass it to `shipOrder` as `expectedAddressStamp` to detect a changed
-    /// address.
-    fn address_stamp(&self) -> Option<&str> {
-        self.order.address_stamp.as_deref()
-    }
-
-    /// The correlation id of the order's saga, which appears in every event and log line about the order.
-    fn correlation_id(&self) -> ID {
-        self.order.correlation_id.to_string().into()
-    }
-
-    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED or EXPIRED.
-    fn failure_code(&self) -> Option<&str> {
-        self.order.failure_code.as_deref()
-    }
-
-    /// Why the order failed, in words for the shopper.
-    fn failure_reason(&self) -> Option<&str> {
-        self.order.failure_reason.as_deref()
-    }
-
-    /// Whether the order can still be cancelled; false once a parcel has left.
-    fn cancellable(&self) -> bool {
-        self.order.cancellable
-    }
-
-    /// The kind of payment method chosen at checkout.
-    fn payment_method_kind(&self) -> PaymentMethodKind {
-        self.order.payment_method_kind
-    }
-
-    /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
-    async fn awaiting_payment(&self) -> bool {
-        self.order.awaiting_payment
-    }
-
-    /// When the order expires unless it is paid; null unless `awaitingPayment` is true.
-    fn payment_due_at(&self) -> Option<DateTime> {
-        self.order.payment_due_at
-    }
-
-    /// How to pay; null unless a bank transfer is awaited.
-    fn bank_transfer(&self) -> Option<BankTransferInstructions> {
-        self.order.bank_transfer.clone().map(Into::into)
     }
 
     /// The customer. Null unless the caller is that customer or has CUSTOMERS_READ, and null once the account is
@@ -416,7 +277,7 @@ impl Order {
             return Ok(Vec::new());
         }
         let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(refunds.into_iter().map(OrderRefund::from).collect())
+        Ok(refunds)
     }
 
     /// The order's returns, oldest first.
@@ -426,7 +287,7 @@ impl Order {
             return Ok(Vec::new());
         }
         let found = Scope::of(ctx).loaders.returns(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(found.into_iter().flat_map(|found| found.returns).map(Return::from).collect())
+        Ok(found.into_iter().flat_map(|found| found.returns).collect())
     }
 
     /// The end of the return period; null unless the shopper can request a return now.
@@ -449,30 +310,10 @@ impl Order {
         open_page(&or_null(ctx, payments)?)
     }
 
-    /// When the order was placed.
-    fn created_at(&self) -> DateTime {
-        self.order.created_at
-    }
-
-    /// When the order last changed.
-    fn updated_at(&self) -> DateTime {
-        self.order.updated_at
-    }
-
-    /// When the order became SHIPPED, with no unit left to ship.
-    fn shipped_at(&self) -> Option<DateTime> {
-        self.order.shipped_at
-    }
-
     /// The tracking details of the newest parcel, if any were given.
     #[graphql(deprecation = "Use `fulfillments.tracking`, which covers every parcel.")]
     fn tracking(&self) -> Option<Tracking> {
-        self.order.tracking.clone().map(|it| Tracking::linked(it, self.order.shipping_address.as_ref()))
-    }
-
-    /// When the order was delivered.
-    fn delivered_at(&self) -> Option<DateTime> {
-        self.order.delivered_at
+        self.order.tracking.clone().map(|it| with_link(it, self.order.shipping_address.as_ref()))
     }
 
     /// The order's invoice and credit notes, oldest first.
@@ -489,7 +330,7 @@ impl Order {
     async fn timeline(&self, ctx: &Context<'_>) -> Result<Vec<TimelineEntry>> {
         let scope = Scope::of(ctx);
         let timeline = scope.loaders.timeline(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(timeline.into_iter().map(TimelineEntry::from).collect())
+        Ok(timeline)
     }
 }
 
@@ -498,20 +339,16 @@ pub fn or_zero(amount: Option<Money>, currency: Currency) -> Money {
     amount.unwrap_or_else(|| Money::zero(currency))
 }
 
-/// A line item, with the id of its order.
-pub struct OrderItem<'a>(pub(crate) &'a orders_client::OrderItem, pub(crate) OrderId);
-
 /// A line item of an order.
-#[Object]
+#[derive(SimpleObject)]
+#[graphql(complex)]
+pub struct OrderItem<'a>(#[graphql(flatten)] pub(crate) &'a orders_client::OrderItem, pub(crate) OrderId);
+
+#[ComplexObject]
 impl OrderItem<'_> {
     /// The line item's id.
     fn id(&self) -> ID {
         self.0.id.unwrap_or_else(|| OrderItemId::of(self.1, self.0.product_id)).to_string().into()
-    }
-
-    /// The product's id, even if the product is no longer in the catalogue.
-    fn product_id(&self) -> ID {
-        self.0.product_id.to_string().into()
     }
 
     /// The product; null if it is no longer in the catalogue.
@@ -520,45 +357,10 @@ impl OrderItem<'_> {
         Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
     }
 
-    /// The product's name when it was ordered.
-    fn name(&self) -> &str {
-        &self.0.name
-    }
-
-    /// The product's SKU when it was ordered; null in older orders.
-    fn sku(&self) -> Option<&str> {
-        self.0.sku.as_deref()
-    }
-
-    /// Whether the variant had files when it was ordered.
-    fn download(&self) -> bool {
-        self.0.download
-    }
-
-    /// Whether each unit is a gift card.
-    fn gift_card(&self) -> bool {
-        self.0.gift_card
-    }
-
-    /// The id of the edit that added the line; null for a line of the checkout.
-    fn edit_id(&self) -> Option<ID> {
-        self.0.edit_id.map(Into::into)
-    }
-
-    /// The number of units.
-    fn quantity(&self) -> u32 {
-        self.0.quantity
-    }
-
     /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.
     fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
         let scope = Scope::of(ctx);
         product_inputs::details(&self.0.inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
-    }
-
-    /// Public metadata, sorted by key; at first that of the cart line. Erased with the address.
-    fn metadata(&self) -> Vec<MetadataItem> {
-        metadata::items(&self.0.metadata)
     }
 
     /// Private metadata, sorted by key (ORDERS_READ).
@@ -609,22 +411,6 @@ impl OrderItem<'_> {
         self.0.units.unwrap_or_default().refund_failed
     }
 
-    /// The price per unit when the order was placed.
-    fn unit_price(&self) -> Money {
-        self.0.unit_price
-    }
-
-    /// The struck-out price per unit at checkout, such as the regular price during a sale. Null if there was none, if
-    /// the shop had no price lists, or if staff added the line.
-    fn compare_at_price(&self) -> Option<Money> {
-        self.0.compare_at_price
-    }
-
-    /// The unit price multiplied by the quantity, before discounts.
-    fn line_total(&self) -> Money {
-        self.0.line_total
-    }
-
     /// The line's share of the product and order discounts.
     fn discount(&self) -> Money {
         or_zero(self.0.discount, self.0.line_total.currency())
@@ -643,69 +429,6 @@ impl OrderItem<'_> {
     /// The line's tax rate in percent, e.g. "19"; null if no rate was recorded.
     fn tax_percent(&self) -> Option<Decimal> {
         self.0.tax_rate.as_ref().map(|rate| Decimal(rate.percent.to_string()))
-    }
-
-    /// Whether the product is shipped or picked up.
-    fn requires_shipping(&self) -> bool {
-        self.0.requires_shipping
-    }
-}
-
-/// An entry in an order's history.
-#[derive(Debug, SimpleObject)]
-pub struct TimelineEntry {
-    /// The event's type, e.g. StockReserved.
-    event: String,
-    /// When the event happened.
-    at: DateTime,
-    /// The service that reported the event.
-    service: String,
-    /// Further details, if any. The reason that staff gave for a cancellation is null without ORDERS_READ.
-    detail: Option<String>,
-}
-
-impl From<orders_client::TimelineEntry> for TimelineEntry {
-    fn from(entry: orders_client::TimelineEntry) -> Self {
-        Self { event: entry.event, at: entry.at, service: entry.service, detail: entry.detail }
-    }
-}
-
-/// The tracking details of a shipment.
-#[derive(Debug, Clone, SimpleObject, InputObject)]
-#[graphql(name = "Tracking", input_name = "TrackingInput")]
-pub struct Tracking {
-    /// The carrier's name, e.g. DHL.
-    carrier: String,
-    /// The tracking number.
-    number: String,
-    /// The https URL of the carrier's tracking page. If staff gave none, a parcel of a known carrier has its usual page.
-    url: Option<String>,
-}
-
-impl Tracking {
-    /// Returns the details of a parcel to this address, with a known carrier's page unless they have a URL.
-    pub fn linked(tracking: events::Tracking, to: Option<&events::Address>) -> Tracking {
-        let events::Tracking { carrier, number, url } = tracking;
-        let country = to.map_or("", |address| address.country_code.as_str());
-        Tracking {
-            url: url.or_else(|| orders_client::carriers::tracking_url(&carrier, &number, country)),
-            carrier,
-            number,
-        }
-    }
-}
-
-impl From<events::Tracking> for Tracking {
-    fn from(tracking: events::Tracking) -> Self {
-        let events::Tracking { carrier, number, url } = tracking;
-        Self { carrier, number, url }
-    }
-}
-
-impl From<Tracking> for events::Tracking {
-    fn from(tracking: Tracking) -> Self {
-        let Tracking { carrier, number, url } = tracking;
-        Self { carrier, number, url }
     }
 }
 

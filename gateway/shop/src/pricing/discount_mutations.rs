@@ -8,7 +8,6 @@ use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 
 use crate::checkout::cart::Cart;
-use crate::pricing::quotes::CartDiscountCode;
 use crate::scope::Scope;
 
 /// Input for `applyDiscountCode`.
@@ -39,7 +38,7 @@ pub struct ApplyDiscountCodePayload {
     /// The updated cart; null if there are userErrors.
     cart: Option<Cart>,
     /// The refused code, with any minimum that the cart misses; null unless the error code starts with DISCOUNT_.
-    refusal: Option<CartDiscountCode>,
+    refusal: Option<CodeStatus>,
     /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
 }
@@ -74,7 +73,7 @@ impl CartCodeMutations {
         let result = change.await;
         let refusal = result.as_ref().err().and_then(|error| CodeStatus::refused(input.code.trim(), error));
         let (cart, user_errors) = settle(result.map(Cart))?;
-        Ok(ApplyDiscountCodePayload { cart, refusal: refusal.map(CartDiscountCode::from), user_errors })
+        Ok(ApplyDiscountCodePayload { cart, refusal, user_errors })
     }
 
     /// Takes a discount code off a cart. A code that is not on the cart is no error.

@@ -91,36 +91,3 @@ impl From<events::TaxLine> for TaxLine {
         }
     }
 }
-
-/// The shipping method of a quote or order, as the shopper saw it.
-#[derive(Debug, Clone, SimpleObject)]
-pub struct ChosenShippingMethod {
-    /// The method's id.
-    method_id: ID,
-    /// The id that a shipping app gave this rate; null for a stored method.
-    app_option_id: Option<String>,
-    /// The method's name; null for a zone's default method that has none.
-    name: Option<String>,
-    /// Whether the shopper collects the order.
-    pickup: bool,
-    /// Text for the shopper, such as the pickup address and opening hours.
-    description: Option<String>,
-    /// The shortest estimated delivery time, in business days.
-    min_days: Option<i32>,
-    /// The longest estimated delivery time, in business days.
-    max_days: Option<i32>,
-}
-
-impl From<events::ChosenShipping> for ChosenShippingMethod {
-    fn from(method: events::ChosenShipping) -> Self {
-        ChosenShippingMethod {
-            method_id: method.id.to_string().into(),
-            app_option_id: method.app_option_id,
-            name: method.name,
-            pickup: method.pickup,
-            description: method.description,
-            min_days: method.min_days.map(i32::from),
-            max_days: method.max_days.map(i32::from),
-        }
-    }
-}

@@ -2,10 +2,10 @@
 
 use cart_client::quotes;
 use cart_client::quotes::{CodeStatus, ShippingLimit};
-use events::{CartItemId, Money, PriceBreakdown, PricedLine};
+use events::{CartItemId, ChosenShipping, Money, PriceBreakdown, PricedLine};
 use graphql::{ID, Object, SimpleObject};
 
-use crate::pricing::prices::{AppliedDiscount, ChosenShippingMethod, TaxLine};
+use crate::pricing::prices::{AppliedDiscount, TaxLine};
 
 /// The discounts, shipping, tax and total of a cart.
 #[derive(Debug)]
@@ -75,8 +75,8 @@ impl Charges {
     }
 
     /// The effect of the cart's discount codes at this address, in the order in which they were entered.
-    fn discount_codes(&self) -> Vec<CartDiscountCode> {
-        self.quote.discount_codes.iter().cloned().map(CartDiscountCode::from).collect()
+    fn discount_codes(&self) -> &[CodeStatus] {
+        &self.quote.discount_codes
     }
 
     /// One line per tax and rate; empty if the shop has no shipping zones.
@@ -86,8 +86,8 @@ impl Charges {
     }
 
     /// The shipping method; null if nothing is shipped, or for a default method without a name or other details.
-    fn shipping_method(&self) -> Option<ChosenShippingMethod> {
-        self.quote.breakdown.as_ref().and_then(|it| it.shipping_method.clone()).map(ChosenShippingMethod::from)
+    fn shipping_method(&self) -> Option<ChosenShipping> {
+        self.quote.breakdown.as_ref().and_then(|it| it.shipping_method.clone())
     }
 
     /// The price of each line item, in the cart's order.
@@ -121,45 +121,6 @@ impl ChargedLine {
             discount: line.discount,
             tax: line.tax,
             total: line.gross,
-        }
-    }
-}
-
-/// A discount code on a cart, and its effect.
-#[derive(Debug, SimpleObject)]
-pub struct CartDiscountCode {
-    /// The code.
-    code: String,
-    /// Whether the code applies. A shipping code applies if its conditions hold, whatever shipping will cost.
-    applied: bool,
-    /// Whether the code must be removed before checkout, for example because it has expired.
-    blocks_checkout: bool,
-    /// Why the code does not apply, as an error code such as DISCOUNT_EXPIRED; null if it applies.
-    problem_code: Option<String>,
-    /// Why the code does not apply, in English; null if it applies.
-    problem: Option<String>,
-    /// The minimum subtotal, if the cart misses it.
-    min_subtotal: Option<Money>,
-    /// The minimum quantity, if the cart misses it.
-    min_quantity: Option<u32>,
-    /// The shipping countries that the code is limited to, if that is why it does not apply; otherwise empty.
-    country_codes: Vec<String>,
-    /// The caller's unpaid order that has the code's last use. Cancelling that order frees the code.
-    unpaid_order_id: Option<ID>,
-}
-
-impl From<CodeStatus> for CartDiscountCode {
-    fn from(status: CodeStatus) -> Self {
-        CartDiscountCode {
-            code: status.code,
-            applied: status.problem_code.is_none(),
-            blocks_checkout: status.blocks_checkout,
-            problem_code: status.problem_code.map(|code| code.to_uppercase()),
-            problem: status.problem,
-            min_subtotal: status.min_subtotal,
-            min_quantity: status.min_quantity,
-            country_codes: status.country_codes,
-            unpaid_order_id: status.unpaid_order_id.map(|id| id.to_string().into()),
         }
     }
 }

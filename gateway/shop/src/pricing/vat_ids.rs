@@ -3,33 +3,10 @@
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, InputObject, Object, Result};
 
 use crate::checkout::cart::Cart;
 use crate::scope::Scope;
-
-/// A buyer's VAT ID, with the result of its check in the EU's VIES service.
-#[derive(Debug, SimpleObject)]
-pub struct VatIdCheck {
-    /// The VAT ID, in upper case and without separators.
-    vat_id: String,
-    /// Whether VIES confirmed the ID. If false, VIES did not respond, and VAT is charged.
-    verified: bool,
-    /// When VIES was asked.
-    checked_at: DateTime,
-    /// The registered name; null if VIES gave none, or once the order's address is erased.
-    name: Option<String>,
-    /// The reference with which the seller can prove the check; null if VIES gave none.
-    consultation_number: Option<String>,
-}
-
-impl From<events::VatIdCheck> for VatIdCheck {
-    fn from(
-        events::VatIdCheck { vat_id, verified, checked_at, name, consultation_number }: events::VatIdCheck,
-    ) -> Self {
-        VatIdCheck { vat_id, verified, checked_at, name, consultation_number }
-    }
-}
 
 /// Input for `setCartVatId`.
 #[derive(Debug, InputObject)]

@@ -1,67 +1,14 @@
 //! Blog posts.
 
-use cart_client::posts::{self, PostFilter, PostsApi};
+use std::convert::identity;
+
+use cart_client::posts::{Post, PostFilter, PostsApi};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use graphql::{Context, DateTime, ID, Object, Result, SimpleObject};
+use graphql::{Context, Object, Result};
 use service::PageQuery;
 
 use crate::scope::Scope;
-
-/// A blog post, at /blogs/BLOG/SLUG.
-#[derive(SimpleObject)]
-pub struct Post {
-    /// The post's id.
-    id: ID,
-    /// The blog's name in the URL.
-    blog: String,
-    /// The post's name in the URL.
-    slug: String,
-    /// The post's title.
-    title: String,
-    /// The author's public name.
-    author: Option<String>,
-    /// The excerpt as the merchant wrote it. Storefronts show `summary`.
-    excerpt: Option<String>,
-    /// The excerpt, or else the start of the content, as plain text in the request's language.
-    summary: String,
-    /// The URL of the main image.
-    image_url: Option<String>,
-    /// The content as the merchant wrote it; empty unless the caller has SETTINGS_READ.
-    markdown: String,
-    /// The content as sanitised HTML. Its headings start at h2.
-    #[graphql(complexity = 200)]
-    html: String,
-    /// Whether shoppers can see the post from its date on.
-    published: bool,
-    /// The post's date.
-    published_at: DateTime,
-    /// The number of saves so far. Pass it to `savePost` as `expectedRevision`.
-    revision: i32,
-}
-
-impl From<posts::Post> for Post {
-    fn from(post: posts::Post) -> Post {
-        let (id, published_at, revision) = (post.id.to_string().into(), post.published_at, post.revision);
-        let posts::Post { blog, slug, title, author, excerpt, summary, image_url, markdown, html, published, .. } =
-            post;
-        Post {
-            id,
-            blog,
-            slug,
-            title,
-            author,
-            excerpt,
-            summary,
-            image_url,
-            markdown,
-            html,
-            published,
-            published_at,
-            revision,
-        }
-    }
-}
 
 /// Queries about blog posts.
 #[derive(Default)]
@@ -82,7 +29,7 @@ impl PostQueries {
         let selects = |name: &str| ctx.look_ahead().field("edges").field("node").field(name).exists();
         let filter = PostFilter { blog, slug: None, with_content: Some(selects("html") || selects("markdown")) };
         let page = scope.clients.cart.list_posts(&scope.caller, &filter, &arguments.query()).await.map_err(fault)?;
-        Ok(arguments.connection(page, Post::from))
+        Ok(arguments.connection(page, identity))
     }
 
     /// A blog post; null unless `posts` lists it for the caller.
@@ -95,6 +42,6 @@ impl PostQueries {
     ) -> Option<Post> {
         let (scope, first) = (Scope::of(ctx), PageQuery::first(1));
         let filter = PostFilter { blog: Some(blog), slug: Some(slug), with_content: Some(true) };
-        found(ctx, scope.clients.cart.list_posts(&scope.caller, &filter, &first).await)?.items.pop().map(Post::from)
+        found(ctx, scope.clients.cart.list_posts(&scope.caller, &filter, &first).await)?.items.pop()
     }
 }

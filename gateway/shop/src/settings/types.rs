@@ -6,14 +6,14 @@ use events::{ExchangeRates, Money};
 use gateway_core::errors::or_null;
 use graphql::{ComplexObject, Context, ID, Object, SimpleObject};
 use service::Permission;
-use shop_settings::{BankTransfer, CashOnDelivery, Home, InvoiceTiming, ReturnSettings, Seller, Shop};
+use shop_settings::{
+    BankTransfer, CashOnDelivery, EmailText, FilterSettings, Home, InvoiceTiming, ReminderSettings, ReturnSettings,
+    ReviewSettings, Seller, Shop, Theme, TrackingSettings,
+};
 
 use crate::pricing::rates;
 use crate::scope::Scope;
-use crate::settings::emails::EmailText;
-use crate::settings::reviews::ReviewSettings;
-use crate::storefront::reminders::ReminderSettings;
-use crate::storefront::theme::{PasswordPage, Theme};
+use crate::storefront::theme::PasswordPage;
 
 /// The shop's settings.
 pub struct ShopType(pub Arc<Shop>);
@@ -57,8 +57,8 @@ impl ShopType {
     }
 
     /// The business that runs the shop.
-    fn seller(&self) -> SellerType<'_> {
-        SellerType(&self.0.seller)
+    fn seller(&self) -> &Seller {
+        &self.0.seller
     }
 
     /// The default currency, as an ISO 4217 code. Products in other currencies still sell.
@@ -82,8 +82,8 @@ impl ShopType {
     }
 
     /// The storefront's appearance.
-    fn theme(&self) -> Theme {
-        self.0.theme.clone().into()
+    fn theme(&self) -> &Theme {
+        &self.0.theme
     }
 
     /// The page that hides the storefront from the public.
@@ -92,21 +92,18 @@ impl ShopType {
     }
 
     /// The analytics and advertising providers.
-    fn tracking(&self) -> TrackingSettings {
-        let shop_settings::TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain } =
-            self.0.tracking.clone();
-        TrackingSettings { google_analytics_id, google_ads_id, meta_pixel_id, plausible_domain }
+    fn tracking(&self) -> &TrackingSettings {
+        &self.0.tracking
     }
 
     /// The filters and tags that the storefront shows.
-    fn filters(&self) -> FilterSettings {
-        let shop_settings::FilterSettings { limit_tags, tags, hidden } = self.0.filters.clone();
-        FilterSettings { limit_tags, tags, hidden }
+    fn filters(&self) -> &FilterSettings {
+        &self.0.filters
     }
 
     /// The content of the home page's default sections, which apply until `saveSections` publishes others.
-    fn home(&self) -> HomeType<'_> {
-        HomeType(&self.0.home)
+    fn home(&self) -> &Home {
+        &self.0.home
     }
 
     /// The settings for payment by bank transfer.
@@ -135,8 +132,7 @@ impl ShopType {
 
     /// The reminders that shoppers can ask for.
     fn reminders(&self) -> ReminderSettings {
-        let shop_settings::ReminderSettings { abandoned_checkout, delay_minutes, back_in_stock } = self.0.reminders;
-        ReminderSettings { abandoned_checkout, delay_minutes: delay_minutes.into(), back_in_stock }
+        self.0.reminders
     }
 
     /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
@@ -166,13 +162,12 @@ impl ShopType {
 
     /// Product reviews.
     fn reviews(&self) -> ReviewSettings {
-        let shop_settings::ReviewSettings { enabled, invite, invitation_days } = self.0.reviews;
-        ReviewSettings { enabled, invite, invitation_days }
+        self.0.reviews
     }
 
     /// The settings for returns.
-    fn returns(&self) -> ReturnSettingsType<'_> {
-        ReturnSettingsType(&self.0.returns)
+    fn returns(&self) -> &ReturnSettings {
+        &self.0.returns
     }
 
     /// The settings for invoices and credit notes.
@@ -208,121 +203,13 @@ impl ShopType {
     /// The customer emails that the merchant has reworded (SETTINGS_READ).
     fn email_texts(&self, ctx: &Context<'_>) -> Option<Vec<EmailText>> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead))?;
-        Some(self.0.email_texts.iter().cloned().map(EmailText::from).collect())
+        Some(self.0.email_texts.clone())
     }
 
     /// The addresses that get an email for each new order and withdrawal (SETTINGS_READ). If empty, the seller's is
     /// used.
     fn notification_emails(&self, ctx: &Context<'_>) -> Option<&Vec<String>> {
         or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead).map(|_| &self.0.notification_emails))
-    }
-}
-
-/// The business that runs the shop.
-pub struct SellerType<'a>(&'a Seller);
-
-/// The business that runs the shop.
-#[Object(name = "Seller")]
-impl SellerType<'_> {
-    /// Legal name.
-    fn company(&self) -> Option<&str> {
-        self.0.company.as_deref()
-    }
-
-    /// Street and house number.
-    fn line1(&self) -> Option<&str> {
-        self.0.line1.as_deref()
-    }
-
-    /// Second address line.
-    fn line2(&self) -> Option<&str> {
-        self.0.line2.as_deref()
-    }
-
-    /// City or town.
-    fn city(&self) -> Option<&str> {
-        self.0.city.as_deref()
-    }
-
-    /// State or province, e.g. OR.
-    fn region_code(&self) -> Option<&str> {
-        self.0.region_code.as_deref()
-    }
-
-    /// Postal code.
-    fn postal_code(&self) -> Option<&str> {
-        self.0.postal_code.as_deref()
-    }
-
-    /// ISO 3166-1 alpha-2 country code.
-    fn country_code(&self) -> Option<&str> {
-        self.0.country_code.as_deref()
-    }
-
-    /// The legal name and the address in its country's layout, without the country's name.
-    fn formatted(&self) -> Vec<String> {
-        addresses::format(&addresses::Parts {
-            name: "",
-            company: self.0.company.as_deref().unwrap_or_default(),
-            line1: self.0.line1.as_deref().unwrap_or_default(),
-            line2: self.0.line2.as_deref().unwrap_or_default(),
-            city: self.0.city.as_deref().unwrap_or_default(),
-            region_code: self.0.region_code.as_deref().unwrap_or_default(),
-            postal_code: self.0.postal_code.as_deref().unwrap_or_default(),
-            country_code: self.0.country_code.as_deref().unwrap_or_default(),
-        })
-    }
-
-    /// Contact email address.
-    fn email(&self) -> Option<&str> {
-        self.0.email.as_deref()
-    }
-
-    /// Contact phone number.
-    fn phone(&self) -> Option<&str> {
-        self.0.phone.as_deref()
-    }
-
-    /// VAT or tax number.
-    fn vat_id(&self) -> Option<&str> {
-        self.0.vat_id.as_deref()
-    }
-
-    /// Entry in a company register.
-    fn registration(&self) -> Option<&str> {
-        self.0.registration.as_deref()
-    }
-}
-
-/// The content of the home page.
-pub struct HomeType<'a>(&'a Home);
-
-/// The content of the home page.
-#[Object(name = "HomePage")]
-impl HomeType<'_> {
-    /// The headline.
-    fn headline(&self) -> Option<&str> {
-        self.0.headline.as_deref()
-    }
-
-    /// The text below the headline.
-    fn text(&self) -> Option<&str> {
-        self.0.text.as_deref()
-    }
-
-    /// The image's URL.
-    fn image_url(&self) -> Option<&str> {
-        self.0.image_url.as_deref()
-    }
-
-    /// The ids of the featured categories, in order. They may include deleted ones.
-    fn featured_category_ids(&self) -> Vec<ID> {
-        self.0.featured_category_ids.iter().map(ID::from).collect()
-    }
-
-    /// The ids of the featured products, in order. They may include deleted ones.
-    fn featured_product_ids(&self) -> Vec<ID> {
-        self.0.featured_product_ids.iter().map(ID::from).collect()
     }
 }
 
@@ -376,24 +263,6 @@ impl BankTransferType<'_> {
     }
 }
 
-/// The settings for returns.
-pub struct ReturnSettingsType<'a>(&'a ReturnSettings);
-
-/// The settings for returns.
-#[Object(name = "ReturnSettings")]
-impl ReturnSettingsType<'_> {
-    /// The number of days after delivery, or else after the last parcel, in which a shopper can request a return.
-    /// 0 turns requests off.
-    fn days(&self) -> u32 {
-        self.0.days
-    }
-
-    /// Instructions for sending items back. The approval email includes this text.
-    fn instructions(&self) -> &str {
-        &self.0.instructions
-    }
-}
-
 /// The settings for invoices and credit notes.
 pub struct InvoiceSettingsType<'a>(&'a Shop);
 
@@ -429,28 +298,4 @@ impl InvoiceSettingsType<'_> {
     fn missing_seller_fields(&self) -> Vec<&str> {
         self.0.seller.missing_for_invoices()
     }
-}
-
-/// The analytics and advertising providers. Google and Meta need the visitor's consent.
-#[derive(SimpleObject)]
-pub struct TrackingSettings {
-    /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.
-    google_analytics_id: Option<String>,
-    /// The conversion ID of Google Ads, with the label of the purchase conversion, e.g. `AW-123456789/AbC-d3`.
-    google_ads_id: Option<String>,
-    /// The ID of the Meta pixel, e.g. `1234567890123456`.
-    meta_pixel_id: Option<String>,
-    /// The site's domain in Plausible, e.g. `shop.example.com`.
-    plausible_domain: Option<String>,
-}
-
-/// The filters and tags that the storefront shows.
-#[derive(SimpleObject)]
-pub struct FilterSettings {
-    /// Whether filters and product pages show only the tags in `tags`, instead of all.
-    limit_tags: bool,
-    /// Up to 100 tags that shoppers see.
-    tags: Vec<String>,
-    /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
-    hidden: Vec<String>,
 }

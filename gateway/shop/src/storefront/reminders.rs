@@ -9,17 +9,6 @@ use orders_client::reminders::{CheckoutReminder, RecoverCart, ReminderLink, Remi
 use crate::checkout::cart::Cart;
 use crate::scope::Scope;
 
-/// The reminders that shoppers can ask for. They need a mail server.
-#[derive(SimpleObject)]
-pub struct ReminderSettings {
-    /// Whether checkout offers one email about an unfinished order.
-    pub abandoned_checkout: bool,
-    /// Minutes from the consent, or the cart's last change, until that email: 1 to 10,080; 60 by default.
-    pub delay_minutes: i32,
-    /// Whether a sold-out variant offers one email when it is back in stock.
-    pub back_in_stock: bool,
-}
-
 /// Input for `setCheckoutReminder`.
 #[derive(InputObject)]
 pub struct SetCheckoutReminderInput {

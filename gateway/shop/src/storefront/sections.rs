@@ -1,6 +1,6 @@
 //! Sections of the home page and of content pages.
 
-use cart_client::storefront::{self, LayoutQuery, RenderedSection, SectionKind, StorefrontApi};
+use cart_client::storefront::{LayoutQuery, Question, RenderedSection, SectionKind, StorefrontApi};
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
@@ -15,15 +15,6 @@ use crate::storefront::menus::largest_categories;
 
 /// Maximum number of products or categories in a section.
 const MAX_ITEMS: u16 = 12;
-
-/// An entry of an FAQ.
-#[derive(SimpleObject)]
-struct Question {
-    /// The question, as plain text.
-    question: String,
-    /// The answer, as plain text with line breaks.
-    answer: String,
-}
 
 /// A part of the home page or of a content page. Fields that its kind does not use are null or empty.
 #[derive(SimpleObject)]
@@ -97,7 +88,6 @@ impl Section {
     ) -> Result<Vec<Section>, Error> {
         let links: Vec<_> = sections.iter().filter_map(|rendered| rendered.section.link.as_ref()).collect();
         let targets = Targets::of(clients, caller, &links).await?;
-        let question = |storefront::Question { question, answer }| Question { question, answer };
         let convert = |RenderedSection { section, html }| Section {
             kind: section.kind,
             hidden: section.hidden,
@@ -111,7 +101,7 @@ impl Section {
             limit: section.limit,
             category_ids: section.category_ids.iter().map(ID::from).collect(),
             product_ids: section.product_ids.iter().map(ID::from).collect(),
-            questions: section.questions.into_iter().map(question).collect(),
+            questions: section.questions,
         };
         Ok(sections.into_iter().map(convert).collect())
     }

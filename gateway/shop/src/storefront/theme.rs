@@ -1,33 +1,10 @@
 //! GraphQL types of the theme and the password page.
 
 use gateway_core::errors::or_null;
-use graphql::{Context, Object, SimpleObject};
+use graphql::{Context, Object};
 use service::Permission;
-use shop_settings::{CornerStyle, FontPair};
 
 use crate::scope::Scope;
-
-/// The storefront's appearance.
-#[derive(SimpleObject)]
-pub struct Theme {
-    /// The fonts of headings and text.
-    fonts: FontPair,
-    /// The corners of buttons, fields and images.
-    corners: CornerStyle,
-    /// The text of the bar above the header.
-    announcement: Option<String>,
-    /// The link of the bar above the header.
-    announcement_url: Option<String>,
-    /// The merchant's style sheet for the storefront.
-    custom_css: Option<String>,
-}
-
-impl From<shop_settings::Theme> for Theme {
-    fn from(theme: shop_settings::Theme) -> Theme {
-        let shop_settings::Theme { fonts, corners, announcement, announcement_url, custom_css } = theme;
-        Theme { fonts, corners, announcement, announcement_url, custom_css }
-    }
-}
 
 /// The settings of the password page.
 pub struct PasswordPage<'a>(pub &'a shop_settings::PasswordPage);

@@ -148,37 +148,39 @@ pub enum Rows {
     SagaOutcomes(Vec<OutcomeDay>),
 }
 
-/// Sales for one day and currency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The sales of one day in one currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct SalesDay {
-    /// Date in the shop's time zone.
+    /// The day, in the shop's time zone.
     pub day: NaiveDate,
-    /// Number of orders confirmed on this day.
+    /// The number of orders confirmed on this day.
     pub orders: i64,
-    /// Sum of those orders' totals, and of the amounts by which edits raised orders on this day.
+    /// The sum of the totals of the orders confirmed on this day, and of the amounts by which edits raised orders.
     pub gross: Money,
-    /// Number of refunds on this day, regardless of the order date. An exchange counts only if it lowers the total.
+    /// The number of refunds made on this day, regardless of when their orders were confirmed. An exchange counts only
+    /// if it lowers the total.
     pub refunds: i64,
-    /// Sum of those refunds.
+    /// The sum of the refunds made on this day.
     pub refunded: Money,
-    /// `gross` minus `refunded`.
+    /// Net revenue: gross minus refunded. May be negative.
+    #[graphql(name = "revenue")]
     pub net: Money,
-    /// Number of confirmed orders cancelled on this day, regardless of the order date.
+    /// The number of confirmed orders cancelled on this day, regardless of when they were confirmed.
     pub cancelled: i64,
 }
 
 /// Sales of one product.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ProductSales {
-    /// Product id.
+    /// The product's id.
     pub product_id: ProductId,
-    /// Product name in its most recent order.
+    /// The product's name when it was last ordered.
     pub name: String,
     /// Number of confirmed orders with this product, excluding cancelled orders.
     pub orders: i64,
     /// Units sold, excluding cancelled orders.
     pub units: i64,
-    /// Sum of line totals after discounts, excluding cancelled orders.
+    /// The sum of the product's line totals after discounts, excluding cancelled orders and refunded units.
     pub revenue: Money,
 }
 
@@ -203,14 +205,14 @@ pub struct FunnelDay {
     pub delivered: i64,
 }
 
-/// Abandoned carts: last changed on one day and not checked out since.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The carts in one currency that were last changed on one day, and not checked out since.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AbandonedDay {
-    /// Date in the shop's time zone.
+    /// The day, in the shop's time zone.
     pub day: NaiveDate,
-    /// Number of carts.
+    /// The number of abandoned carts.
     pub carts: i64,
-    /// Total value of the carts.
+    /// The total value of the abandoned carts.
     pub value: Money,
 }
 
@@ -226,17 +228,18 @@ pub enum Outcome {
     Cancelled,
 }
 
-/// Sagas that ended on one day with the same outcome.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The orders that ended with the same outcome on one day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "SagaOutcome")]
 pub struct OutcomeDay {
-    /// Date in the shop's time zone.
+    /// The day, in the shop's time zone.
     pub day: NaiveDate,
-    /// Outcome of the sagas.
+    /// The outcome of the orders.
     pub outcome: Outcome,
-    /// Failure code, if they failed, e.g. `PAYMENT_DECLINED`.
+    /// The failure code of failed orders, e.g. PAYMENT_DECLINED.
     pub code: Option<String>,
-    /// Number of sagas.
+    /// The number of orders.
     pub sagas: i64,
-    /// Mean time from checkout to the outcome, in milliseconds.
+    /// The mean time from checkout to the outcome, in milliseconds.
     pub mean_duration_ms: i64,
 }

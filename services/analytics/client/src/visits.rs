@@ -90,11 +90,11 @@ pub struct VisitBatch {
 }
 
 /// The visits of a day.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct VisitorDay {
     /// The day in the shop's time zone.
     pub day: NaiveDate,
-    /// Number of visits.
+    /// The number of visits.
     pub visits: i64,
     /// Number of visitors' orders that were confirmed, and neither cancelled nor refunded in full.
     pub orders: i64,
@@ -121,13 +121,13 @@ pub struct VisitorReport {
 }
 
 /// A path that visitors did not find.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MissingPath {
     /// The path as it was requested.
     pub path: String,
-    /// Number of requests.
+    /// The number of requests.
     pub requests: i64,
-    /// Time of the last request.
+    /// The time of the last request.
     pub last_requested_at: DateTime<Utc>,
 }
 

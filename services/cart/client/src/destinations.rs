@@ -26,6 +26,8 @@ pub enum Region {
     Elsewhere,
 }
 
+graphql::output_as!(Region => String);
+
 impl Region {
     /// The United Kingdom.
     pub const GB: Region = Region::Country(*b"GB");
@@ -90,18 +92,18 @@ impl From<Region> for String {
 }
 
 /// The shipping and tax rates of a shipping zone.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 pub struct Rate {
-    /// Shipping cost. The rate applies to carts in this amount's currency. One in the shop's currency is also
-    /// converted for other carts.
+    /// The shipping rate. The zone applies to carts in this currency. One in the shop's currency is also converted for
+    /// other carts.
     #[garde(custom(not_negative))]
     pub shipping: Money,
-    /// Minimum subtotal for free shipping. If absent, shipping is never free.
+    /// The minimum subtotal for free shipping; null if there is no such threshold.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(not_negative), custom(in_currency_of(&self.shipping))))]
     pub free_from: Option<Money>,
-    /// Tax rate in percent.
+    /// The tax rate in percent, e.g. "19".
     #[garde(skip)]
     pub tax_percent: Percent,
     /// Whether prices include tax. If false, tax is added to both goods and shipping.
@@ -110,24 +112,26 @@ pub struct Rate {
     /// How shipping is taxed. Absent in a request, it keeps its value. Absent in a response, it is `proportional`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
+    #[graphql(skip)]
     pub shipping_tax: Option<ShippingTax>,
-    /// Whether tax is added to shipping prices although `tax_included` is true. Absent in a request, it keeps its value.
-    /// Absent in a response, it is false.
+    /// Whether tax is added to shipping prices although `tax_included` is true. Absent in a request, it keeps its
+    /// value. Absent in a response, it is false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
+    #[graphql(skip)]
     pub shipping_excludes_tax: Option<bool>,
-    /// The tax class whose rate all shipping has, unless it is `untaxed`. Absent in a request, it keeps its value, and a
-    /// blank removes it. Absent in a response, the goods decide the rate.
+    /// The tax class whose rate all shipping has, unless it is untaxed; null if the goods decide the rate. A request
+    /// without it keeps its value, and a blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = events::MAX_TAX_CLASS_CHARS)))]
     #[schema(max_length = 100)]
     pub shipping_tax_class: Option<String>,
-    /// Why `tax_percent` is 0: `zero`, `exempt` or `export`. Absent in a request, it and `exemption_reason` keep their
-    /// values while the rate stays 0. Absent in a response, no reason is recorded.
+    /// Why the tax rate is 0; null if it is above 0, or no reason is recorded. A request without it keeps it and the
+    /// exemption reason while the rate stays 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub tax_category: Option<TaxCategory>,
-    /// The legal reason that invoices state. Required for `exempt`, and optional for `export`.
+    /// The legal reason for charging no tax, which invoices state. Required for an exemption, and optional for exports.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(max_length = 200)]
@@ -171,23 +175,27 @@ fn in_currency_of(other: &Money) -> impl FnOnce(&Money, &()) -> garde::Result {
 }
 
 /// A shipping zone with its shipping and tax rates.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Destination {
     /// ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
     #[schema(value_type = String, pattern = r"^([A-Z]{2}|\*)$", examples("DE"))]
+    #[graphql(skip)]
     pub country_code: Region,
     /// The zone's shipping and tax rates.
+    #[graphql(flatten)]
     pub rate: Rate,
     /// True if `tax_percent` is 0, and a tax app or a rate above 0 applies somewhere in the zone. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub taxed_by_rates: bool,
-    /// True if the default method has prices per item or shipping class, beside `rate.shipping`. Absent if false.
+    /// Whether the default method adds prices per item or shipping class to the shipping rate.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_surcharges: bool,
-    /// Id of the zone of many countries that this country belongs to, and of its default method; absent if there is none.
+    /// The id that the countries of one zone share, which is also that of its default method; null if the country was
+    /// saved on its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_id: Option<Uuid>,
-    /// Name of that zone; absent if it has none.
+    /// The name of the zone of many countries; null if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_name: Option<String>,
     /// When the zone was last updated.

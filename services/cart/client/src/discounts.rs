@@ -17,31 +17,33 @@ pub const MAX_AUTOMATIC: i64 = 2_000;
 pub const MAX_CODES_PER_PAGE: u16 = 1_000;
 
 /// The value and conditions of a discount. Exactly one of `percent` and `amount` is required.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct DiscountTerms {
     /// The amount that the discount reduces.
     pub target: DiscountTarget,
-    /// Percentage off, above 0.
+    /// The percentage off, above 0; null for a fixed amount.
     pub percent: Option<Percent>,
     /// Fixed amount off, once per order. In other currencies it is converted at their exchange rate.
     /// An automatic discount is converted only from the shop's currency.
     pub amount: Option<Money>,
-    /// Name shown to shoppers.
+    /// The name shown to shoppers.
     #[garde(length(chars, max = 100))]
     #[schema(max_length = 100)]
     pub name: Option<String>,
-    /// The code that shoppers enter, in any letter case. Without one the discount is automatic, unless `requires_code`.
+    /// The code that all shoppers can enter, in any letter case. Without one the discount is automatic, unless it
+    /// requires generated codes.
     #[garde(length(chars, min = 1, max = MAX_CODE_CHARS))]
     #[schema(min_length = 1, max_length = 64)]
     pub code: Option<String>,
     /// True for a discount that has only generated codes. Default: false.
     #[serde(default)]
+    #[graphql(skip)]
     pub requires_code: bool,
-    /// First day, in the shop's time zone.
+    /// The first day, in the shop's time zone.
     pub starts_on: Option<NaiveDate>,
-    /// Last day, in the shop's time zone.
+    /// The last day, in the shop's time zone.
     pub ends_on: Option<NaiveDate>,
     /// Eligible products or single variants. If all three lists are empty, every product is eligible.
     #[serde(default)]
@@ -53,7 +55,7 @@ pub struct DiscountTerms {
     #[garde(length(max = 500))]
     #[schema(max_items = 500)]
     pub product_group_ids: Vec<ProductGroupId>,
-    /// Eligible categories, including their subcategories and the products that match their rules.
+    /// Eligible categories, with their subcategories and the products that match their rules.
     #[serde(default)]
     #[garde(length(max = 500))]
     #[schema(max_items = 500)]
@@ -63,7 +65,7 @@ pub struct DiscountTerms {
     pub exclude_sale_items: bool,
     /// Minimum sum of the eligible line items. It is converted like `amount`.
     pub min_subtotal: Option<Money>,
-    /// Minimum number of eligible units.
+    /// The minimum number of eligible units.
     #[garde(range(min = 1, max = 100_000))]
     #[schema(minimum = 1, maximum = 100_000)]
     pub min_quantity: Option<i32>,
@@ -76,11 +78,11 @@ pub struct DiscountTerms {
     #[garde(length(max = 300))]
     #[schema(max_items = 300, max_length = 2)]
     pub country_codes: Vec<String>,
-    /// Maximum number of orders. Failed and cancelled orders do not count.
+    /// The maximum number of orders. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub usage_limit: Option<i32>,
-    /// Maximum number of orders per account or email address.
+    /// The maximum number of orders per account or email address.
     #[garde(range(min = 1, max = 1_000_000_000))]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub per_customer_limit: Option<i32>,
@@ -95,32 +97,32 @@ pub struct DiscountTerms {
 }
 
 /// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 pub struct BuyXGetY {
-    /// Number of qualifying units to buy.
+    /// The number of qualifying units to buy, 1 to 999.
     #[garde(range(min = 1, max = 999))]
     #[schema(minimum = 1, maximum = 999)]
     pub buy_quantity: i32,
-    /// Number of further eligible units that are discounted, cheapest first.
+    /// The number of further eligible units that are discounted, cheapest first, 1 to 999.
     #[garde(range(min = 1, max = 999))]
     #[schema(minimum = 1, maximum = 999)]
     pub get_quantity: i32,
-    /// Maximum number of times that it applies to one order.
+    /// The maximum number of times that it applies to one order, 1 to 999.
     #[garde(range(min = 1, max = 999))]
     #[schema(minimum = 1, maximum = 999)]
     pub max_per_order: Option<i32>,
-    /// Qualifying products or single variants.
+    /// Up to 500 qualifying products or single variants.
     #[serde(default)]
     #[garde(length(max = 500))]
     #[schema(max_items = 500)]
     pub product_ids: Vec<ProductId>,
-    /// Qualifying products with all their variants.
+    /// Up to 500 qualifying products with all their variants.
     #[serde(default)]
     #[garde(length(max = 500))]
     #[schema(max_items = 500)]
     pub product_group_ids: Vec<ProductGroupId>,
-    /// Qualifying categories, including their subcategories.
+    /// Up to 500 qualifying categories. Their subcategories qualify too.
     #[serde(default)]
     #[garde(length(max = 500))]
     #[schema(max_items = 500)]
@@ -276,25 +278,27 @@ pub enum DiscountStatus {
 }
 
 /// A discount with its usage.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Discount {
-    /// Discount id.
+    /// The discount's id.
     pub id: DiscountId,
     /// Its value and conditions.
+    #[graphql(flatten)]
     pub terms: DiscountTerms,
-    /// Whether it can be used today.
+    /// Whether the discount can be used today.
     pub status: DiscountStatus,
-    /// Number of single-use codes.
+    /// The number of single-use codes.
     pub generated_code_count: i64,
     /// Number of pending and confirmed orders that use it, plus its uses before it was imported.
     pub usage_count: i64,
-    /// Sum of the totals of its confirmed orders, per currency.
+    /// The sum of the totals of its confirmed orders, per currency. Cancelled orders are left out; other refunds are
+    /// not deducted.
     pub revenue: Vec<Money>,
-    /// Sum that it saved on its confirmed orders, per currency.
+    /// The sum that the discount saved on its confirmed orders, per currency.
     pub discounted: Vec<Money>,
-    /// When it was created.
+    /// When the discount was created.
     pub created_at: DateTime<Utc>,
-    /// When an admin last changed it.
+    /// When an admin last changed the discount.
     pub updated_at: DateTime<Utc>,
 }
 
@@ -332,12 +336,13 @@ pub struct GeneratedCodes {
     pub codes: Vec<String>,
 }
 
-/// A generated code.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A generated single-use code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "DiscountCode")]
 pub struct SingleUseCode {
     /// The code.
     pub code: String,
-    /// Whether a pending or confirmed order uses it.
+    /// Whether a pending or confirmed order uses the code.
     pub used: bool,
 }
 

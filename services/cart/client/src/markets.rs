@@ -9,15 +9,18 @@ use service::{Caller, Error};
 use crate::{Cart, CartClient, Destination, DestinationList};
 
 /// A country with the currencies in which its shoppers can buy.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "Market")]
 pub struct CountryMarket {
-    /// Two-letter country code; null for every other country.
+    /// ISO 3166-1 alpha-2 country code; null for every other country.
     pub country_code: Option<String>,
-    /// The default currency.
+    /// The default currency, as an ISO 4217 code.
     #[schema(value_type = String)]
+    #[graphql(name = "currencyCode")]
     pub currency: Currency,
     /// The currencies to choose from, the default first.
     #[schema(value_type = Vec<String>)]
+    #[graphql(name = "currencyCodes")]
     pub currencies: Vec<Currency>,
 }
 

@@ -34,18 +34,18 @@ pub enum PageKind {
     Other,
 }
 
-/// A page without its content.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A content page without its content.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PageSummary {
-    /// The page's name in its URL.
+    /// The page's name in its URL, /pages/SLUG.
     pub slug: String,
-    /// Title.
+    /// The page's title.
     pub title: String,
-    /// Purpose.
+    /// The page's purpose.
     pub kind: PageKind,
     /// Whether shoppers can see the page.
     pub published: bool,
-    /// Id of the current version.
+    /// The id of the current version.
     pub version: Uuid,
     /// When the current version was saved.
     pub updated_at: DateTime<Utc>,
@@ -98,24 +98,25 @@ impl PageList {
     }
 }
 
-/// One version of a page. A version never changes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// One version of a content page. A version never changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Page {
-    /// The page's name in its URL.
+    /// The page's name in its URL, /pages/SLUG.
     pub slug: String,
-    /// Title.
+    /// The page's title.
     pub title: String,
-    /// Purpose.
+    /// The page's purpose.
     pub kind: PageKind,
     /// Whether shoppers can see the page.
     pub published: bool,
     /// The content as the merchant wrote it; empty unless the caller has SETTINGS_READ.
     pub markdown: String,
-    /// The content as sanitised HTML. Its headings start at `h2`.
+    /// The content as sanitised HTML. Its headings start at h2.
     pub html: String,
     /// The content as plain text.
+    #[graphql(skip)]
     pub text: String,
-    /// Id of this version.
+    /// The id of this version.
     pub version: Uuid,
     /// When this version was saved.
     pub updated_at: DateTime<Utc>,

@@ -10,36 +10,38 @@ use uuid::Uuid;
 
 use crate::CartClient;
 
-/// A blog post.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A blog post, at /blogs/BLOG/SLUG.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Post {
-    /// Id.
+    /// The post's id.
     pub id: Uuid,
     /// The blog's name in the URL.
     pub blog: String,
     /// The post's name in the URL.
     pub slug: String,
-    /// Title.
+    /// The post's title.
     pub title: String,
     /// The author's public name.
     pub author: Option<String>,
-    /// The merchant's summary.
+    /// The excerpt as the merchant wrote it. Storefronts show `summary`.
     pub excerpt: Option<String>,
-    /// The excerpt, or else the start of the content, as plain text.
+    /// The excerpt, or else the start of the content, as plain text in the request's language.
     pub summary: String,
-    /// URL of the main image.
+    /// The URL of the main image.
     pub image_url: Option<String>,
-    /// The content as the merchant wrote it; empty without `with_content` or SETTINGS_READ.
+    /// The content as the merchant wrote it; empty unless the caller has SETTINGS_READ.
     pub markdown: String,
-    /// The content as sanitised HTML; empty without `with_content`.
+    /// The content as sanitised HTML, whose headings start at h2. In REST it is empty without `with_content`.
+    #[graphql(complexity = 200)]
     pub html: String,
     /// Whether shoppers can see the post from its date on.
     pub published: bool,
     /// The post's date.
     pub published_at: DateTime<Utc>,
-    /// Number of saves so far.
+    /// The number of saves so far. Pass it as the expected revision of the next save.
     pub revision: i32,
     /// When it was last saved.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
 }
 

@@ -29,7 +29,7 @@ pub struct CartPrice {
 }
 
 /// The gap between a cart's subtotal and the minimum order value.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct BelowMinimum {
     /// The minimum order value in the cart's currency.
     pub minimum: Money,
@@ -37,27 +37,42 @@ pub struct BelowMinimum {
     pub missing: Money,
 }
 
-/// The effect of a discount code on its cart.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A discount code on a cart, and its effect.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "CartDiscountCode", complex)]
 pub struct CodeStatus {
     /// The code.
     pub code: String,
-    /// True if the code must be removed before checkout, for example because it has expired.
+    /// Whether the code must be removed before checkout, for example because it has expired.
     pub blocks_checkout: bool,
     /// Why the code does not apply, as an error code; null if it applies.
+    #[graphql(skip)]
     pub problem_code: Option<String>,
     /// Why the code does not apply, in English; null if it applies.
     pub problem: Option<String>,
-    /// The minimum subtotal that the cart misses.
+    /// The minimum subtotal, if the cart misses it.
     pub min_subtotal: Option<Money>,
-    /// The minimum quantity that the cart misses.
+    /// The minimum quantity, if the cart misses it.
     pub min_quantity: Option<u32>,
-    /// The shipping countries that the code is limited to; absent unless that is why it does not apply.
+    /// The shipping countries that the code is limited to, if that is why it does not apply; otherwise empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub country_codes: Vec<String>,
-    /// The caller's unpaid order that has the code's last use; absent if there is none.
+    /// The caller's unpaid order that has the code's last use. Cancelling that order frees the code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unpaid_order_id: Option<OrderId>,
+}
+
+#[graphql::ComplexObject]
+impl CodeStatus {
+    /// Whether the code applies. A shipping code applies if its conditions hold, whatever shipping will cost.
+    fn applied(&self) -> bool {
+        self.problem_code.is_none()
+    }
+
+    /// Why the code does not apply, as an error code such as DISCOUNT_EXPIRED; null if it applies.
+    fn problem_code(&self) -> Option<String> {
+        self.problem_code.as_ref().map(|code| code.to_uppercase())
+    }
 }
 
 impl CodeStatus {

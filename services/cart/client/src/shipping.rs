@@ -21,22 +21,24 @@ pub const MAX_DAYS: i32 = 365;
 /// Maximum number of shipping classes with a price in one method.
 pub const MAX_CLASS_PRICES: usize = 100;
 
-/// The amounts that a cart's contents add to a shipping method's price, in its currency.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The amounts that a cart's contents add to the price of a shipping method. Free shipping waives them too.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default, deny_unknown_fields)]
+#[graphql(name = "ShippingSurcharges")]
 pub struct Surcharges {
     /// The price of each shipped unit.
     pub item_price: Option<Money>,
     /// The prices of shipping classes. Each class in the cart is charged once.
     #[schema(max_items = 100)]
     pub classes: Vec<ClassPrice>,
-    /// True if only the most expensive class in the cart is charged.
+    /// Whether only the most expensive class in the cart is charged.
     pub highest_class_only: bool,
 }
 
 /// The price of shipping products of one class.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(name = "ShippingClassPrice")]
 pub struct ClassPrice {
     /// The class, in any letter case; null for products that have none.
     #[schema(max_length = 100)]
@@ -56,35 +58,36 @@ impl Surcharges {
 }
 
 /// The name, price and limits of a shipping method. All limits are inclusive.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ShippingTerms {
-    /// Name shown to the shopper. Only a zone's default method may have none.
+    /// The name shown to the shopper; null for a default method that has none.
     pub name: Option<String>,
-    /// True if the shopper collects the order.
+    /// Whether the shopper collects the order.
     pub pickup: bool,
-    /// The place at which a pickup is taxed. Absent for the seller's address.
+    /// The place at which a pickup is taxed; null for the seller's address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup_place: Option<Place>,
     /// Text for the shopper, such as the pickup address and opening hours.
     pub description: Option<String>,
     /// The price, in the zone's currency.
     pub price: Money,
-    /// Prices per item and per shipping class, which `free_from` waives too. Absent if there are none.
+    /// Prices per item and per shipping class, which are added to `price`; null if there are none. Free shipping waives
+    /// them too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surcharges: Option<Surcharges>,
-    /// Subtotal after discounts from which the method is free.
+    /// The subtotal after discounts from which the method is free.
     pub free_from: Option<Money>,
-    /// Minimum weight of the shipped lines, in grams.
+    /// The minimum weight of the shipped items, in grams.
     pub min_weight_grams: Option<i32>,
-    /// Maximum weight of the shipped lines, in grams.
+    /// The maximum weight of the shipped items, in grams.
     pub max_weight_grams: Option<i32>,
-    /// Minimum subtotal after discounts.
+    /// The minimum subtotal after discounts.
     pub min_subtotal: Option<Money>,
-    /// Maximum subtotal after discounts.
+    /// The maximum subtotal after discounts.
     pub max_subtotal: Option<Money>,
-    /// Shortest estimated delivery time, in business days.
+    /// The shortest estimated delivery time, in business days.
     pub min_days: Option<i32>,
-    /// Longest estimated delivery time, in business days.
+    /// The longest estimated delivery time, in business days.
     pub max_days: Option<i32>,
 }
 
@@ -111,19 +114,30 @@ impl ShippingTerms {
     }
 }
 
-/// A shipping method.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A shipping method of a shipping zone. All limits are inclusive.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct ShippingMethod {
-    /// Method id.
+    /// The method's id.
     pub id: ShippingMethodId,
     /// The zone's ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
     #[schema(value_type = String, pattern = r"^([A-Z]{2}|\*)$", examples("DE"))]
+    #[graphql(skip)]
     pub country_code: Region,
-    /// True for the method that applies if a checkout names none.
+    /// Whether the method applies if a checkout names none. Its price is the zone's shipping rate.
     pub is_default: bool,
     /// Name, price and limits.
     #[serde(flatten)]
+    #[graphql(flatten)]
     pub terms: ShippingTerms,
+}
+
+#[graphql::ComplexObject]
+impl ShippingMethod {
+    /// The zone's ISO 3166-1 alpha-2 country code; null for the rest of the world.
+    fn country_code(&self) -> Option<Region> {
+        Some(self.country_code).filter(|region| *region != Region::Elsewhere)
+    }
 }
 
 /// All shipping methods of the shop.

@@ -89,13 +89,13 @@ pub struct EnteredItem {
 }
 
 /// A discount that staff give on one order. It has either `percent` or `amount`.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ManualDiscount {
-    /// The percentage off.
+    /// The percentage off; null for an amount.
     pub percent: Option<Percent>,
-    /// The amount off, at most the sum of the items.
+    /// The amount off before reverse charge, at most the sum of the items; null for a percentage.
     pub amount: Option<Money>,
     /// The name that the customer sees.
     #[garde(inner(length(chars, max = 100)))]

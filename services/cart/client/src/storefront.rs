@@ -134,14 +134,14 @@ pub enum SectionKind {
 }
 
 /// An entry of an FAQ.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// Plain text.
+    /// The question, as plain text.
     #[garde(length(chars, max = 200), custom(rules::filled), custom(rules::line))]
     #[schema(min_length = 1, max_length = 200)]
     pub question: String,
-    /// Plain text with line breaks.
+    /// The answer, as plain text with line breaks.
     #[garde(length(chars, max = 2000), custom(rules::filled), custom(rules::lines))]
     #[schema(min_length = 1, max_length = 2000)]
     pub answer: String,

@@ -19,16 +19,17 @@ pub const MAX_TAX_RATES: usize = 100_000;
 pub const TAX_RATE_UPLOAD: UploadRoute =
     UploadRoute { path: "/tax-rate-imports", limit_bytes: 16_000_000, timeout: Duration::from_secs(300) };
 
-/// The parts of an address that decide its tax.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate)]
+/// The parts of a pickup address that decide its tax.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 #[schema(as = TaxPlace)]
+#[graphql(name = "PickupPlace")]
 pub struct Place {
-    /// Two-letter country code, or `*` for the rest of the world.
+    /// ISO 3166-1 alpha-2 country code. In a tax lookup, `*` is the rest of the world.
     #[garde(skip)]
     #[schema(value_type = String, pattern = r"^([A-Za-z]{2}|\*)$", example = "US")]
     pub country_code: Region,
-    /// State or province: its code or name.
+    /// State or province code, without the country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     #[schema(max_length = 100)]
@@ -66,30 +67,30 @@ impl Place {
 }
 
 /// A tax rate. For each priority the most specific matching rate applies, and the priorities add up.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[schema(as = StoredTaxRate)]
 pub struct TaxRate {
-    /// Id of the rate.
+    /// The rate's id.
     pub id: TaxRateId,
-    /// Two-letter country code; null for every country.
+    /// ISO 3166-1 alpha-2 code; null for every country.
     pub country_code: Option<String>,
     /// State or province code, without the country; null for every region.
     pub region_code: Option<String>,
-    /// Postal codes, prefixes (`902*`) and ranges (`90210...90215`); empty for all.
+    /// Postal codes, prefixes (902*) and ranges (90210...90215); empty for all.
     pub postal_codes: Vec<String>,
     /// Cities; empty for all.
     pub cities: Vec<String>,
-    /// The tax class, in lower case with hyphens.
+    /// The tax class, in lower case with hyphens, e.g. reduced-rate.
     pub tax_class: String,
     /// Rates of different priority add up.
     pub priority: u16,
-    /// The rate in percent.
+    /// The rate in percent, e.g. "19".
     pub percent: Percent,
-    /// Name shown to shoppers, such as `VAT`.
+    /// The name shown to shoppers, e.g. VAT.
     pub name: Option<String>,
     /// The VAT category.
     pub category: TaxCategory,
-    /// Legal reason why no tax is charged.
+    /// The legal reason why no tax is charged.
     pub exemption_reason: Option<String>,
     /// Whether the rate also applies to shipping.
     pub taxes_shipping: bool,

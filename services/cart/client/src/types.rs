@@ -62,34 +62,39 @@ impl FromStr for CartStatus {
 }
 
 /// A cart with its lines.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Cart {
-    /// Cart id.
+    /// The cart's id. Anyone who knows the id of an anonymous cart can use that cart.
     pub id: CartId,
     /// Id of the owner. Null for an anonymous cart.
+    #[graphql(skip)]
     pub user_id: Option<UserId>,
-    /// Cart status.
+    /// The cart's status.
     pub status: CartStatus,
     /// The cart's lines, in the order in which they were first added.
+    #[graphql(skip)]
     pub items: Vec<CartItem>,
-    /// Sum of the lines.
+    /// The sum of the line totals before discounts, without shipping or added tax.
     pub total: Money,
-    /// Sum of the quantities.
+    /// The total quantity of all line items.
     pub item_count: i64,
     /// When the cart was created.
+    #[graphql(skip)]
     pub created_at: DateTime<Utc>,
     /// When the cart last changed.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
-    /// Public metadata; absent if empty.
+    /// Public metadata, sorted by key. Checkout copies it to the order.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
     /// The shopper's country, and the currency if it is not the shop's; absent for the base market.
     #[serde(default, skip_serializing_if = "Market::is_default")]
+    #[graphql(skip)]
     pub market: Market,
-    /// Whether a price list has priced the cart. Its lines then take the current prices whenever its shopper reads it.
+    /// Whether a price list has priced the cart. Its items then take the current prices whenever its shopper reads it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_list_prices: bool,
-    /// The buyer's VAT ID and the result of its check; absent without a VAT ID.
+    /// The buyer's VAT ID and the result of its check; null without a VAT ID.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub vat_id_check: Option<VatIdCheck>,
 }
@@ -102,31 +107,37 @@ impl Cart {
 }
 
 /// One line of a cart.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct CartItem {
-    /// Line id.
+    /// The line item's id.
     pub id: CartItemId,
     /// Product id.
+    #[graphql(skip)]
     pub product_id: ProductId,
     /// The line's key, if an earlier line has the same product; otherwise absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub line_key: Option<ProductId>,
     /// Product name, as last seen by the cart service.
+    #[graphql(skip)]
     pub name: String,
     /// Product SKU, as last seen by the cart service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub sku: Option<String>,
-    /// Number of units.
+    /// The number of units.
     pub quantity: i32,
-    /// Unit price that the shopper sees. The order is charged this price, or the current one if that is lower.
+    /// The price per unit that the shopper sees, including the surcharges of inputs. The order is charged this price,
+    /// or the current one if that is lower.
     pub unit_price: Money,
-    /// Unit price times quantity.
+    /// The unit price multiplied by the quantity.
     pub line_total: Money,
-    /// Public metadata; absent if empty.
+    /// Public metadata, sorted by key. Checkout copies it to the order item.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
     /// The inputs that the metadata fills in. `unit_price` includes their surcharges. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
     pub inputs: Vec<LineInput>,
 }
 

@@ -30,9 +30,10 @@ impl From<TaxPeriod> for SalesPeriod {
 }
 
 /// The sales of a period in one currency. Orders count when they were confirmed, and refunds when they succeeded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct SalesSummary {
-    /// Number of confirmed orders, including those that were cancelled later.
+    /// The number of confirmed orders, including those that were cancelled later.
     pub orders: i64,
     /// Products before discounts, without tax.
     pub gross_sales: Money,
@@ -43,15 +44,24 @@ pub struct SalesSummary {
     /// Products that were exchanged for others, without tax. They count in neither `gross_sales` nor `refunds`. Absent
     /// if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub exchanges: Option<Money>,
-    /// `gross_sales` minus `discounts` and `refunds`.
+    /// Gross sales minus discounts and refunds.
     pub net_sales: Money,
     /// Shipping after its discounts and refunds, without tax.
     pub shipping: Money,
     /// Tax charged minus tax refunded.
     pub tax: Money,
-    /// Sum of `net_sales`, `shipping` and `tax`.
+    /// The sum of net sales, shipping and tax.
     pub total: Money,
+}
+
+#[graphql::ComplexObject]
+impl SalesSummary {
+    /// Products that were exchanged for others, without tax. They count in neither gross sales nor refunds.
+    fn exchanges(&self) -> Money {
+        self.exchanges.unwrap_or(Money::zero(self.total.currency()))
+    }
 }
 
 /// A CSV file of the books. Each has one row per entry and tax rate.

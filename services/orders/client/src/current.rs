@@ -9,43 +9,47 @@ use serde::{Deserialize, Serialize};
 use crate::{LinkedOrder, Order, OrderItem};
 
 /// An order after its edits, cancellations and refunds.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct CurrentOrder {
     /// The units that the customer gets. Returned units count until they are refunded or exchanged.
+    #[graphql(skip)]
     pub items: Vec<CurrentItem>,
     /// The units that were cancelled or refunded, and not exchanged for others.
+    #[graphql(skip)]
     pub removed_items: Vec<CurrentItem>,
-    /// Sum of the line totals of `items`, before discounts.
+    /// The sum of the line totals of `items`, before discounts.
     pub items_total: Money,
-    /// Sum of the product and order discounts on `items`.
+    /// The sum of the product and order discounts on `items`.
     pub discount_total: Money,
     /// The discounts, each with the amount that it still saves.
+    #[graphql(skip)]
     pub discounts: Vec<AppliedDiscount>,
-    /// `items_total` minus `discount_total`.
+    /// The items' total minus the discounts on them.
     pub subtotal: Money,
-    /// Shipping cost after discounts; zero once it is refunded.
+    /// The shipping cost after discounts; zero once it is refunded.
     pub shipping_total: Money,
-    /// Sum of the shipping discounts, which `shipping_total` already reflects.
+    /// The sum of the shipping discounts, which the shipping total already reflects.
     pub shipping_discount: Money,
     /// Refunds without units, such as goodwill. Includes tax only if the prices do.
     pub adjustment: Money,
-    /// Tax added to the prices, after `adjustment`.
+    /// Tax added on top of the prices, after `adjustment`.
     pub tax_total: Money,
     /// Tax included in the prices, after `adjustment`.
     pub included_tax: Money,
     /// One line per tax and rate, after `adjustment`. Empty if no rate was recorded.
+    #[graphql(skip)]
     pub tax_lines: Vec<TaxLine>,
-    /// `subtotal + shipping_total - adjustment + tax_total`, which equals `paid - refunded - refund_pending + due`.
+    /// Subtotal + shipping - adjustment + added tax. It equals paid - refunded - pending refunds + due.
     pub total: Money,
-    /// Money received, including gift cards. Zero for an order that ended before it was confirmed.
+    /// Money received, including gift cards. Zero for an order that ended before it was confirmed; see its `payments`.
     pub paid: Money,
-    /// Money paid back, including store credit.
+    /// Money paid back, including store credit. Amounts deducted from the balance due do not count.
     pub refunded: Money,
-    /// Money that the shop has yet to pay back.
+    /// Money that the shop has yet to pay back, including failed refunds of units.
     pub refund_pending: Money,
     /// Money that the customer has yet to pay.
     pub due: Money,
-    /// Amount to collect on delivery or at pickup for a parcel with all unshipped units; absent if there is none.
+    /// The amount to collect on delivery or at pickup for a parcel with all unshipped units; null if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount_to_collect: Option<Money>,
     /// Whether an edit or an exchange replaced units with others.
@@ -53,23 +57,26 @@ pub struct CurrentOrder {
 }
 
 /// Some units of a line item, and their share of its amounts.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct CurrentItem {
     /// Id of the line item.
+    #[graphql(skip)]
     pub item_id: OrderItemId,
     /// Product name at the time of the order.
+    #[graphql(skip)]
     pub name: String,
-    /// Number of units.
+    /// The number of units.
     pub quantity: u32,
     /// Price per unit.
+    #[graphql(skip)]
     pub unit_price: Money,
-    /// Price of the units before discounts.
+    /// The price of the units before discounts.
     pub line_total: Money,
-    /// Their share of the product and order discounts.
+    /// The units' share of the product and order discounts.
     pub discount: Money,
     /// The tax in `total`.
     pub tax: Money,
-    /// Price of the units after discounts, including tax.
+    /// The price of the units after discounts, including tax.
     pub total: Money,
 }
 

@@ -13,42 +13,45 @@ use crate::summaries::is_tag;
 use crate::withdrawals::Withdrawal;
 
 /// The account and the guests who share an email address, with their orders.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Customer {
-    /// Id of the record.
+    /// The id of the record.
     pub id: CustomerId,
-    /// Email address; empty for an imported customer without one.
+    /// The email address; empty for an imported customer without one.
     pub email: String,
     /// The name that staff entered, or else that of the first order.
     pub name: Option<String>,
     /// The phone number that staff entered.
     pub phone: Option<String>,
-    /// Note for staff.
+    /// The note for staff.
     pub note: Option<String>,
-    /// Tags, in alphabetical order.
+    /// The tags, in alphabetical order.
     pub tags: Vec<String>,
     /// The addresses that staff entered.
     pub saved_addresses: Vec<Address>,
-    /// Those, and then the shipping addresses of the last ten orders, newest first and each once.
+    /// The addresses that staff entered, and then those of the last ten orders, newest first and each once.
     pub addresses: Vec<Address>,
     /// When the customer last agreed to the newsletter; null without consent.
     pub newsletter_consent_at: Option<DateTime<Utc>>,
-    /// The account with this address, if there is one.
+    /// The id of the user who logs in with this address; null if there is none.
     pub account_id: Option<UserId>,
-    /// Number of paid orders that are not cancelled, including imported ones.
+    /// The number of paid orders that are not cancelled, including imported ones.
     pub order_count: i32,
     /// Money received less money paid back, for the confirmed orders that are not cancelled. One amount per currency.
     pub total_spent: Vec<Money>,
-    /// The newest of those orders that was placed in Prost.
+    /// The newest paid order that was placed in Prost and is not cancelled.
     pub last_order: Option<LastOrder>,
     /// The orders from the shop's previous software; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub imported: Option<ImportedHistory>,
     /// The record's public metadata, without that of its account; absent if empty.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
+    #[graphql(skip)]
     pub metadata: Metadata,
     /// The record's private metadata, likewise.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
+    #[graphql(skip)]
     pub private_metadata: Metadata,
     /// When the address was first used.
     pub created_at: DateTime<Utc>,
@@ -90,12 +93,12 @@ pub struct CustomerEventQuery {
     pub since: Option<DateTime<Utc>>,
 }
 
-/// A customer's newest paid order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// A customer's newest order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct LastOrder {
-    /// Order id.
+    /// The order's id.
     pub id: OrderId,
-    /// Order number.
+    /// The order number.
     pub number: String,
     /// When it was placed.
     pub created_at: DateTime<Utc>,
@@ -210,14 +213,15 @@ pub struct FormSubmission {
     pub message: Option<String>,
 }
 
-/// An order that a guest placed with the caller's verified address.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// An order that was placed as a guest with the caller's email address.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct GuestOrder {
-    /// Order id.
+    /// The order's id.
     pub id: OrderId,
-    /// Order number.
+    /// The order number.
     pub number: String,
-    /// Current status.
+    /// The current status.
     pub status: OrderStatus,
     /// Whether the order waits for the shopper to pay.
     pub awaiting_payment: bool,
@@ -225,11 +229,20 @@ pub struct GuestOrder {
     pub total: Money,
     /// The total after edits, cancellations and refunds. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub current_total: Option<Money>,
     /// When it was placed.
     pub created_at: DateTime<Utc>,
-    /// The token for `POST /orders/{id}/view`.
+    /// The token of the order's link, which opens the whole order.
     pub token: String,
+}
+
+#[graphql::ComplexObject]
+impl GuestOrder {
+    /// The total after edits, cancellations and refunds.
+    fn current_total(&self) -> Money {
+        self.current_total.unwrap_or(self.total)
+    }
 }
 
 /// Keeps customer records.

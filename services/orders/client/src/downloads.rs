@@ -28,17 +28,17 @@ pub trait DownloadsApi: Send + Sync {
 }
 
 /// A file that an order gives access to.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Download {
-    /// Id of the file.
+    /// The file's id.
     pub file_id: ProductFileId,
-    /// The line item that bought it.
+    /// The id of the line item that bought it.
     pub item_id: OrderItemId,
-    /// File name.
+    /// The file name.
     pub name: String,
-    /// Size in bytes.
+    /// The size in bytes.
     pub size_bytes: u32,
-    /// Signed path on the gateway. It opens only this file, for 90 days.
+    /// A signed path on this server. It needs no login, and opens only this file, for 90 days or until access ends.
     pub url: String,
 }
 

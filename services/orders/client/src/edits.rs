@@ -76,32 +76,33 @@ pub struct EditOrder {
 }
 
 /// Units that an edit adds or removes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderEditLine {
-    /// Id of the line item. In a preview, that of an added line is provisional.
+    /// The id of the line item. In a preview, that of an added line is provisional.
     pub item_id: OrderItemId,
     /// The product's name.
     pub name: String,
-    /// Number of units.
+    /// The number of units.
     pub quantity: u32,
-    /// Amount, including tax.
+    /// The amount, including tax.
     pub amount: Money,
-    /// Tax included in `amount`.
+    /// The tax included in `amount`.
     pub tax: Money,
-    /// Price of one added unit, before discounts. Absent for removed units, and in edits of earlier releases.
+    /// The price of one added unit, before discounts. Null for removed units, and in edits of earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unit_price: Option<Money>,
-    /// The discounts on the added units; absent if there are none.
+    /// The discounts on the added units; null if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub discount: Option<Money>,
 }
 
-/// An edit of an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A change that staff made to a confirmed order's line items.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderEdit {
-    /// Id of the edit.
+    /// The edit's id.
     pub id: OrderEditId,
     /// Id of the order.
+    #[graphql(skip)]
     pub order_id: OrderId,
     /// The added units.
     pub added: Vec<OrderEditLine>,
@@ -109,7 +110,7 @@ pub struct OrderEdit {
     pub removed: Vec<OrderEditLine>,
     /// The added amount less the removed one; negative if the order became cheaper.
     pub difference: Money,
-    /// The return, if the edit is an exchange.
+    /// The id of the return, if the edit is an exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
     /// When the edit was made.
@@ -117,7 +118,7 @@ pub struct OrderEdit {
 }
 
 /// The effect that an edit would have.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderEditPreview {
     /// The added units.
     pub added: Vec<OrderEditLine>,
@@ -125,9 +126,9 @@ pub struct OrderEditPreview {
     pub removed: Vec<OrderEditLine>,
     /// The added amount less the removed one; negative if the order becomes cheaper.
     pub difference: Money,
-    /// Amount that is paid out to the customer.
+    /// The amount that is paid out to the customer.
     pub refund: Money,
-    /// The order's balance afterwards.
+    /// The order's balance due afterwards.
     pub balance_due: Money,
 }
 

@@ -68,38 +68,39 @@ pub struct ItemUnits {
 }
 
 /// One parcel of an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Fulfillment {
-    /// Fulfilment id.
+    /// The fulfilment's id.
     pub id: FulfillmentId,
     /// Order id.
+    #[graphql(skip)]
     pub order_id: OrderId,
-    /// Position among the order's fulfilments, from 1.
+    /// The position among the order's fulfilments, from 1.
     pub number: u32,
     /// The parcel's contents.
     pub items: Vec<FulfillmentItem>,
-    /// Amount to collect for this parcel on delivery or at pickup, fixed when it ships. Absent if there is none, or if the
-    /// parcel is cancelled.
+    /// The amount to collect for this parcel on delivery or at pickup, fixed when it ships. Null if there is none, or
+    /// if the parcel is cancelled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount_to_collect: Option<Money>,
-    /// Tracking information, if provided and not erased.
+    /// The tracking details; null if none were given, and once they are erased.
     pub tracking: Option<Tracking>,
     /// When the parcel was shipped.
     pub created_at: DateTime<Utc>,
-    /// When the fulfilment was cancelled.
+    /// When the fulfilment was cancelled; null unless it was.
     pub cancelled_at: Option<DateTime<Utc>>,
 }
 
 /// The units of one line item in a parcel.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct FulfillmentItem {
-    /// Id of the line item.
+    /// The id of the `OrderItem`.
     pub item_id: OrderItemId,
-    /// Product name at the time of the order.
+    /// The product's name when it was ordered.
     pub name: String,
-    /// SKU at the time of the order; null on older orders.
+    /// The product's SKU when it was ordered; null in older orders.
     pub sku: Option<String>,
-    /// Number of units.
+    /// The number of units.
     pub quantity: u32,
 }
 

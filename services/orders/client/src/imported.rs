@@ -75,36 +75,40 @@ pub enum ImportedFulfillment {
 }
 
 /// An item or a fee of an imported order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(name = "ImportedOrderItem")]
 pub struct ImportedItem {
     /// The product's name, with its variant.
     #[garde(length(chars, max = 1000))]
     #[schema(max_length = 1000)]
     pub name: String,
-    /// SKU.
+    /// The SKU.
     #[garde(inner(length(chars, max = 255)))]
     #[schema(max_length = 255)]
     pub sku: Option<String>,
-    /// Number of units.
+    /// The number of units.
     #[garde(range(max = 1_000_000_000))]
     #[schema(maximum = 1_000_000_000)]
     pub quantity: u32,
     /// The price of all units, before discounts.
+    #[graphql(name = "lineTotal")]
     pub total: Money,
 }
 
-/// An order of the previous shop. Its amounts share a currency, and are stored as given. Its addresses may be incomplete.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+/// An order of the previous shop. Its amounts share a currency, and are stored as given. Its addresses may be
+/// incomplete.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderRecord {
     /// Identifies the order within its source: Shopify's name, or WooCommerce's id.
     #[garde(length(chars, min = 1, max = 100))]
     #[schema(min_length = 1, max_length = 100)]
+    #[graphql(skip)]
     pub key: String,
-    /// The number that the customer knows, e.g. `#1001`.
+    /// The number that it had, e.g. #1001.
     #[garde(length(chars, min = 1, max = 100), custom(is_line))]
     #[schema(min_length = 1, max_length = 100)]
     pub number: String,
@@ -113,49 +117,56 @@ pub struct OrderRecord {
     /// The `source_id` of the customer whose account placed it; null for a guest.
     #[garde(inner(length(chars, max = 100)))]
     #[schema(max_length = 100)]
+    #[graphql(skip)]
     pub customer_source_id: Option<String>,
-    /// The buyer's email address.
+    /// The buyer's email address at that time. Staff need CUSTOMERS_READ.
     #[schema(max_length = 254)]
     pub email: Option<String>,
     /// The buyer's phone number.
     #[schema(max_length = 40)]
     pub phone: Option<String>,
-    /// Payment status.
+    /// The payment status at the last import.
+    #[graphql(name = "paymentStatus")]
     pub payment: ImportedPayment,
-    /// Fulfilment status.
+    /// The fulfilment status at the last import.
+    #[graphql(name = "fulfillmentStatus")]
     pub fulfillment: ImportedFulfillment,
     /// Whether it was cancelled.
     pub is_cancelled: bool,
-    /// Items and fees.
+    /// The items and fees.
     #[garde(length(max = 1000), dive)]
     #[schema(max_items = 1000)]
     pub items: Vec<ImportedItem>,
     /// The sum of the discounts, as a positive amount.
+    #[graphql(name = "discountTotal")]
     pub discount: Money,
     /// The shipping price.
+    #[graphql(name = "shippingTotal")]
     pub shipping: Money,
     /// The tax.
+    #[graphql(name = "taxTotal")]
     pub tax: Money,
     /// Whether the items and the shipping price include the tax.
     pub tax_included: bool,
-    /// The total, before refunds.
+    /// The total before refunds, as the source states it.
     pub total: Money,
     /// The sum of the refunds, as a positive amount.
+    #[graphql(name = "refundedTotal")]
     pub refunded: Money,
     /// The discount codes that it used.
     #[serde(default)]
     #[garde(length(max = 50), inner(length(chars, max = 255)))]
     #[schema(max_items = 50, max_length = 255)]
     pub discount_codes: Vec<String>,
-    /// Name of the shipping method.
+    /// The name of the shipping method.
     #[schema(max_length = 255)]
     pub shipping_method: Option<String>,
-    /// Name of the payment method.
+    /// The name of the payment method.
     #[schema(max_length = 255)]
     pub payment_method: Option<String>,
-    /// Shipping address.
+    /// The shipping address, of which any part may be empty; null if missing or erased.
     pub shipping_address: Option<Address>,
-    /// Billing address.
+    /// The billing address, of which any part may be empty; null if missing or erased.
     pub billing_address: Option<Address>,
     /// The order's note. Staff may have written it, so shoppers do not see it.
     #[schema(max_length = 5000)]
@@ -203,17 +214,33 @@ pub struct ImportedAccounts {
     pub ids: Vec<u32>,
 }
 
-/// A stored order of the previous shop.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// A read-only order from the shop's previous software. It is not in `orders` or in the books.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct ImportedOrder {
     /// Its id in Prost.
     pub id: ImportedOrderId,
     /// The software that it comes from.
+    #[graphql(skip)]
     pub source: Source,
-    /// The customer record; null for an anonymous or erased buyer, and for shoppers.
+    /// The id of the customer record (CUSTOMERS_READ); null for an anonymous or erased buyer.
     pub customer_id: Option<CustomerId>,
     /// The order, without the data that was erased.
+    #[graphql(flatten)]
     pub record: OrderRecord,
+}
+
+#[graphql::ComplexObject]
+impl ImportedOrder {
+    /// The name on the billing address, or else on the shipping address.
+    fn customer_name(&self) -> Option<&str> {
+        self.record.customer_name()
+    }
+
+    /// The software that it comes from, e.g. Shopify.
+    fn source_name(&self) -> &str {
+        self.source.name()
+    }
 }
 
 /// Filter for listing imported orders.
@@ -244,24 +271,25 @@ pub struct ImportedPeriod {
 }
 
 /// The sums of imported orders in one currency.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ImportedSales {
     /// The month's first day; null for the whole period.
     pub month: Option<NaiveDate>,
-    /// Number of orders, whatever their status.
+    /// The number of orders, whatever their status.
     pub orders: i64,
-    /// Their totals.
+    /// The totals of all orders, before refunds.
     pub total: Money,
-    /// Number of paid orders that are not cancelled.
+    /// The number of paid orders that are not cancelled.
     pub paid_orders: i64,
-    /// The totals of those orders, less their refunds.
+    /// The totals of the paid orders with tax and shipping, less their refunds.
     pub net: Money,
-    /// Their refunds.
+    /// The refunds of the paid orders, whenever they were made.
     pub refunded: Money,
 }
 
 /// The imported orders of a period, which are in no other report.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ImportedOrderReport")]
 pub struct ImportedReport {
     /// One row per currency.
     pub totals: Vec<ImportedSales>,

@@ -28,36 +28,37 @@ pub enum InvoiceKind {
 }
 
 /// An issued invoice or credit note. It never changes, and its amounts are never negative.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Invoice {
-    /// Id of the document.
+    /// The document's id.
     pub id: InvoiceId,
     /// The type of document.
     pub kind: InvoiceKind,
-    /// Its unique number.
+    /// The document's unique number, e.g. INV-2026-000001.
     #[schema(example = "INV-2026-000001")]
     pub number: String,
-    /// Date of issue, in the shop's time zone.
+    /// The date of issue, in the shop's time zone.
     pub issued_on: NaiveDate,
-    /// Id of the order, which may have been deleted since.
+    /// The id of the order, which may have been deleted since.
     pub order_id: OrderId,
-    /// Number of the order.
+    /// The order's number.
     pub order_number: String,
     /// The buyer's company, or else their name.
     pub buyer_name: String,
-    /// Amount without tax.
+    /// The amount without tax.
     pub net: Money,
     /// The tax.
     pub tax: Money,
-    /// Amount with tax.
+    /// The amount with tax.
     pub total: Money,
-    /// The refund of a credit note or correcting invoice.
+    /// The id of the refund, for a credit note or a correcting invoice.
     pub refund_id: Option<RefundId>,
-    /// Number of the document that this one corrects.
+    /// The number of the document that this one corrects.
     pub corrects_number: Option<String>,
     /// Whether the document has EN 16931 XML. That standard cannot express some, e.g. those with three decimals.
+    #[graphql(skip)]
     pub has_xml: bool,
-    /// True if the document is marked as a test, and has a number from a test series; otherwise absent.
+    /// Whether the document is marked as a test, and has a number from a test series.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test: bool,
 }

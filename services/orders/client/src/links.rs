@@ -28,111 +28,128 @@ impl fmt::Debug for OpenLink {
 }
 
 /// The part of an order that its link shows. It does not identify the account, cart or payment.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct LinkedOrder {
-    /// Order id.
+    /// The order's id.
     pub id: OrderId,
-    /// Order number.
+    /// The order's unique number, e.g. P-100001.
     #[schema(example = "P-100001")]
     pub number: String,
-    /// Current status.
+    /// The order's status.
     pub status: OrderStatus,
     /// How much of the order has been shipped. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub fulfillment_status: Option<FulfillmentStatus>,
     /// The order's parcels, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
     pub fulfillments: Vec<Fulfillment>,
-    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED.
     pub failure_code: Option<String>,
-    /// When the order expires unless it is paid. Absent unless it waits for the shopper to pay.
+    /// When the order expires unless it is paid; null unless it awaits payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_due_at: Option<DateTime<Utc>>,
-    /// How to pay. Absent unless a bank transfer is awaited.
+    /// How to pay; null unless a bank transfer is awaited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bank_transfer: Option<BankTransferInstructions>,
     /// The order after its edits, cancellations and refunds. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub current: Option<Box<CurrentOrder>>,
     /// Line items, including cancelled and replaced ones.
+    #[graphql(skip)]
     pub items: Vec<OrderItem>,
     /// Sum of the line totals, before discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub items_total: Option<Money>,
     /// Sum of the product and order discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub discount_total: Option<Money>,
     /// Sum of the shipping discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub shipping_discount: Option<Money>,
     /// The discounts, in the order in which they were applied.
     #[serde(default)]
+    #[graphql(skip)]
     pub discounts: Vec<AppliedDiscount>,
     /// One line per tax and rate. Empty if no rate was recorded.
     #[serde(default)]
+    #[graphql(skip)]
     pub tax_lines: Vec<TaxLine>,
-    /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method: Option<ChosenShipping>,
     /// Whether any line item is shipped or picked up.
     #[serde(default = "crate::types::is_shipped_by_default")]
     pub requires_shipping: bool,
-    /// Sum of the line totals, after product and order discounts.
+    /// The sum of the line totals, after product and order discounts.
     pub subtotal: Money,
-    /// Shipping cost after discounts; zero for free shipping.
+    /// The shipping cost after discounts; zero if shipping was free.
     pub shipping_total: Money,
-    /// Tax added to the prices; zero if prices include tax.
+    /// Tax added on top of the prices; zero if prices include tax.
     pub tax_total: Money,
-    /// Tax included in the prices; zero if tax is added to them.
+    /// Tax included in the prices; zero if tax was added on top.
     pub included_tax: Money,
-    /// Amount to pay: subtotal, shipping and added tax.
+    /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
     pub total: Money,
     /// Amount that the customer has yet to pay; absent if nothing is due.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub balance_due: Option<Money>,
     /// Amount that gift cards pay; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub gift_card_total: Option<Money>,
-    /// The checkout's payment method, which is `card` for any card token. Absent only in responses from the previous release.
+    /// The payment method chosen at checkout: card, hosted, paypal, bank_transfer, cash_on_delivery, pay_at_pickup,
+    /// gift_card (if gift cards cover the total), paid (as entered by staff), none, or a payment app's app_….
+    /// Later releases may add methods.
     #[serde(default)]
     pub payment_method: String,
     /// True while the result of a delayed checkout payment is awaited; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub payment_processing: bool,
     /// True if the order bought gift cards or got store credit; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub has_gift_cards: bool,
-    /// Edits, oldest first.
+    /// The order's edits and exchanges, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub edits: Vec<crate::edits::OrderEdit>,
-    /// Refunds, oldest first.
+    /// The order's refunds, oldest first. One of a plain amount may be missing while it is pending.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub refunds: Vec<OrderRefund>,
-    /// The returns, oldest first.
+    /// The order's returns, oldest first.
     #[serde(default)]
     pub returns: Vec<crate::returns::Return>,
-    /// The end of the return period. Absent unless the shopper can request a return now.
+    /// The end of the return period; null unless the shopper can request a return now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub returnable_until: Option<DateTime<Utc>>,
-    /// Shipping address; null once it is erased.
+    /// The shipping address; null once it is erased.
     pub shipping_address: Option<Address>,
-    /// Billing address; absent if the shopper gave none, or once it is erased.
+    /// The billing address; null if the shopper gave none, or once it is erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub billing_address: Option<Address>,
     /// Tracking information, if provided and not erased.
+    #[graphql(skip)]
     pub tracking: Option<Tracking>,
     /// Invoices and credit notes, oldest first.
     #[serde(default)]
+    #[graphql(skip)]
     pub invoices: Vec<crate::invoices::Invoice>,
-    /// Version of the terms that the shopper accepted, if any. The cart service returns them at `/terms/{version}`.
+    /// The version of the terms that the shopper accepted, by which they can be read; null if the checkout named none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<uuid::Uuid>,
-    /// When the shopper gave up the right of withdrawal for the downloads; absent without that consent.
+    /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub download_consent_at: Option<DateTime<Utc>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
-    /// Public metadata; absent if empty.
+    /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
 }

@@ -9,7 +9,7 @@ use crate::OrdersClient;
 use crate::tax_report::TaxPeriod;
 
 /// The margin of a period's orders in one currency.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MarginReport {
     /// The sum of all variants.
     pub total: Margin,
@@ -18,26 +18,26 @@ pub struct MarginReport {
 }
 
 /// The margin of one variant.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ProductMargin {
-    /// The variant.
+    /// The variant's id.
     pub product_id: ProductId,
-    /// Its name in its latest order.
+    /// The variant's name in its latest order.
     pub name: String,
-    /// Its figures.
+    /// The variant's figures.
     pub margin: Margin,
 }
 
 /// Sales after discounts and refunds, without tax and shipping, and their cost.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Margin {
     /// Sales of variants that had a cost when they were sold.
     pub net_sales: Money,
-    /// The cost of those units, except restocked and cancelled ones.
+    /// The cost of the sold units at that time, except restocked and cancelled ones.
     pub cost: Money,
-    /// `net_sales` minus `cost`.
+    /// Net sales minus cost.
     pub profit: Money,
-    /// The other sales, which count in none of these figures.
+    /// Sales of variants that had no cost. They count in no other figure.
     pub sales_without_cost: Money,
 }
 

@@ -13,16 +13,17 @@ use crate::{ListTimelines, OrdersClient};
 /// Maximum number of notes on one order.
 pub const MAX_NOTES: i64 = 200;
 
-/// A staff note on an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A staff note on an order, which the shopper never sees.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderNote {
-    /// Note id.
+    /// The note's id.
     pub id: Uuid,
     /// Order id.
+    #[graphql(skip)]
     pub order_id: OrderId,
-    /// Plain text.
+    /// The note, as plain text.
     pub text: String,
-    /// Username of its author, or the name of the API key.
+    /// The username of its author, or the name of the API key.
     pub author: String,
     /// When it was written.
     pub created_at: DateTime<Utc>,

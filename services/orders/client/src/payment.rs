@@ -36,14 +36,14 @@ impl PaymentMethodKind {
 }
 
 /// Instructions for paying an order by bank transfer.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct BankTransferInstructions {
     /// The shop's current bank details, as plain text with line breaks.
     pub instructions: String,
     /// The reference to quote in the transfer: the order number.
     #[schema(example = "P-100001")]
     pub reference: String,
-    /// Amount to transfer.
+    /// The amount to transfer.
     pub amount: Money,
     /// When the order expires unless staff have marked it as paid.
     pub due_at: DateTime<Utc>,

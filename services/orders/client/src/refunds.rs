@@ -25,62 +25,78 @@ pub enum OrderRefundStatus {
 }
 
 /// A line item's share of a refund.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderRefundItem {
-    /// Id of the line item.
+    /// The line item's id.
     pub item_id: OrderItemId,
     /// The product's name when it was ordered.
     pub name: String,
-    /// Number of units refunded; 0 for an amount without units.
+    /// The number of units refunded; 0 for an amount without units.
     pub quantity: u32,
-    /// Amount, including tax.
+    /// The amount, including tax.
     pub amount: Money,
-    /// Tax included in `amount`.
+    /// The tax included in `amount`.
     pub tax: Money,
 }
 
 /// A refund of an order, divided among its line items and shipping.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct OrderRefund {
-    /// Refund id, which the payment's refund has too.
+    /// The refund's id. In an order with one payment and no balance, the payment's `Refund` has it too.
     pub id: RefundId,
     /// Order id.
+    #[graphql(skip)]
     pub order_id: OrderId,
-    /// Current status.
+    /// The refund's status.
     pub status: OrderRefundStatus,
     /// Whether staff chose the units; false for a plain amount.
     pub by_item: bool,
-    /// Amount, including shipping and tax.
+    /// The amount, including shipping and tax.
     pub amount: Money,
-    /// Tax included in `amount`.
+    /// The tax included in `amount`.
     pub tax: Money,
-    /// Shipping included in `amount`, with its tax.
+    /// The shipping cost included in `amount`, with its tax.
     pub shipping: Money,
     /// The shares of the line items.
     pub items: Vec<OrderRefundItem>,
-    /// Reason for the refund. Needs ORDERS_READ.
+    /// The reason for the refund; null without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Why the refund failed. Needs ORDERS_READ.
+    /// Why the refund failed; null without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
-    /// The return that it refunds.
+    /// The id of the return that it refunds, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// The edit that made it.
+    /// The id of the edit that made it, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit_id: Option<OrderEditId>,
-    /// True if that edit replaced the units with others; otherwise absent.
+    /// Whether an edit replaced its units with others.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub exchange: bool,
     /// The part of `amount` that is deducted from the balance due instead of being paid out; absent if none is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub offset: Option<Money>,
-    /// True if it is paid as a new gift card; otherwise absent.
+    /// Whether it is paid as a new gift card.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub store_credit: bool,
     /// When the refund was requested.
     pub created_at: DateTime<Utc>,
+}
+
+#[graphql::ComplexObject]
+impl OrderRefund {
+    /// The part of `amount` that is deducted from the balance due instead of being paid out.
+    fn offset(&self) -> Money {
+        self.offset.unwrap_or(Money::zero(self.amount.currency()))
+    }
+
+    /// The part of `amount` that the customer receives; zero for an even exchange.
+    fn paid_out(&self) -> Money {
+        self.amount.minus(self.offset()).expect("the offset is a part of the amount")
+    }
 }
 
 /// An amount to refund on one line item, whose units the customer keeps.
@@ -201,25 +217,35 @@ pub struct PreviewRefund {
 }
 
 /// Preview of a refund: its amounts and units.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct RefundPreview {
-    /// Amount, including shipping and tax.
+    /// The amount, including shipping and tax. Pass it as the expected amount of the refund.
     pub amount: Money,
-    /// Tax included in `amount`.
+    /// The tax included in `amount`.
     pub tax: Money,
-    /// Shipping included in `amount`, with its tax.
+    /// The shipping cost included in `amount`, with its tax.
     pub shipping: Money,
     /// The shipping cost that is not yet refunded, with its tax.
     pub refundable_shipping: Money,
     /// The part of `amount` that is deducted from the balance due instead of being paid out; absent if none is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub offset: Option<Money>,
     /// The shares of the line items.
     pub items: Vec<OrderRefundItem>,
-    /// Number of unshipped units that would no longer ship.
+    /// The number of unshipped units that would no longer ship.
     pub cancelled_quantity: u32,
     /// Whether the whole order would be cancelled.
     pub cancels_order: bool,
+}
+
+#[graphql::ComplexObject]
+impl RefundPreview {
+    /// The part of `amount` that is deducted from the balance due instead of being paid out.
+    fn offset(&self) -> Money {
+        self.offset.unwrap_or(Money::zero(self.amount.currency()))
+    }
 }
 
 /// The result of refunding or cancelling units.

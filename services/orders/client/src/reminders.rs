@@ -96,7 +96,7 @@ pub enum ReminderStatus {
 }
 
 /// A checkout whose shopper agreed to a reminder, and did not order before it.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AbandonedCheckout {
     /// The reminder's id.
     pub id: Uuid,
@@ -104,20 +104,20 @@ pub struct AbandonedCheckout {
     pub email: String,
     /// When the shopper agreed.
     pub created_at: DateTime<Utc>,
-    /// The cart's lines, such as `2 × Mug`.
+    /// The cart's lines, such as "2 × Mug".
     pub items: Vec<String>,
     /// Sum of the lines.
     pub total: Money,
     /// The reminder's state.
     pub status: ReminderStatus,
-    /// The order that followed the reminder.
+    /// The first confirmed order from this cart or address within 7 days of the reminder.
     pub order_id: Option<OrderId>,
     /// That order's total.
     pub order_total: Option<Money>,
 }
 
 /// The results of the last 30 days' reminders.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AbandonedCheckoutSummary {
     /// Number of reminders sent.
     pub sent: i32,

@@ -56,52 +56,52 @@ pub enum ReturnReason {
     Other,
 }
 
-/// A return.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// Shipped units of an order that the shopper sends back.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Return {
-    /// Id of the return.
+    /// The return's id.
     pub id: ReturnId,
-    /// The order's number and the position among its returns.
+    /// The return's number: the order's, and the position among its returns, e.g. P-100001-R1.
     #[schema(example = "P-100001-R1")]
     pub number: String,
-    /// Id of the order.
+    /// The order's id.
     pub order_id: OrderId,
-    /// Number of the order.
+    /// The order's number.
     pub order_number: String,
-    /// Current status.
+    /// The return's status.
     pub status: ReturnStatus,
     /// Why the items are returned.
     pub reason: ReturnReason,
-    /// The comment of the request. It is erased with the order's address.
+    /// The comment of the request; null once the order's address is erased.
     pub comment: Option<String>,
-    /// The latest message from staff to the shopper. It is erased with the order's address.
+    /// The latest message from staff to the shopper; null once the order's address is erased.
     pub staff_message: Option<String>,
     /// The units to send back. Empty for a withdrawal from an order that has not shipped.
     pub items: Vec<ReturnItem>,
-    /// The refund that closed the return.
+    /// The id of the `OrderRefund` that closed the return.
     pub refund_id: Option<RefundId>,
-    /// The withdrawal that opened the return.
+    /// The id of the withdrawal that opened the return.
     pub withdrawal_id: Option<Uuid>,
-    /// When it was requested.
+    /// When the return was requested.
     pub created_at: DateTime<Utc>,
     /// When its status last changed.
     pub updated_at: DateTime<Utc>,
 }
 
 /// The units of one line item in a return.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ReturnItem {
-    /// Id of the order's line item.
+    /// The id of the order's line item.
     pub item_id: OrderItemId,
     /// The product's name when it was ordered.
     pub name: String,
-    /// The product's SKU when it was ordered.
+    /// The product's SKU when it was ordered; null in older orders.
     pub sku: Option<String>,
-    /// Units to send back.
+    /// The number of units to send back.
     pub quantity: u32,
-    /// Units that have arrived.
+    /// The number of units that have arrived.
     pub received_quantity: u32,
-    /// Units that went back into stock.
+    /// The number of units that went back into stock.
     pub restocked_quantity: u32,
 }
 

@@ -62,15 +62,15 @@ pub struct OrderSummary {
 }
 
 /// The customer of an order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct CustomerSummary {
-    /// Id of the customer record.
+    /// The id of the customer record.
     pub id: CustomerId,
-    /// Name, if known.
+    /// The name, if known.
     pub name: Option<String>,
-    /// Email address.
+    /// The email address.
     pub email: String,
-    /// Number of confirmed orders that are not cancelled.
+    /// The number of paid orders that are not cancelled.
     pub order_count: i32,
 }
 

@@ -44,43 +44,47 @@ impl TaxPeriod {
 }
 
 /// The tax on the orders that were confirmed in a period, minus the refunds that succeeded in it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TaxReport {
-    /// The rows, by currency, country, region and falling rate.
+    /// The rows, by currency, country, region and falling rate. At most 10,000.
     pub rows: Vec<TaxReportRow>,
     /// The same rows as a CSV file.
     pub csv: String,
 }
 
-/// The sales with one currency, country, region, rate and category.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The sales with one currency, country, region, tax rate and VAT category.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct TaxReportRow {
-    /// Country of the shipping address or pickup place; null if it was erased before it could be recorded.
+    /// The country of the shipping address or pickup place; null if it was erased before it could be recorded.
     pub country_code: Option<String>,
-    /// State or province of the shipping address or pickup place, if it has one.
+    /// The state or province of the shipping address or pickup place, if it has one.
     pub region_code: Option<String>,
-    /// The rate; null for orders without a recorded rate.
+    /// The tax rate in percent, e.g. "19"; null for orders without a recorded rate.
     pub percent: Option<Percent>,
     /// The VAT category; null for orders without a recorded rate.
     pub category: Option<TaxCategory>,
     /// Set if the buyers account for the VAT. The category is then `exempt`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub reverse_charge: Option<ReverseCharge>,
-    /// Name of the tax, where several taxes add up. The same sale then counts in the `net` of each.
+    /// The name of the tax, e.g. GST, where several taxes add up; otherwise null. The same sale counts in the `net` of
+    /// each of its taxes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Goods and shipping after discounts and refunds, without tax.
     pub net: Money,
     /// The tax.
     pub tax: Money,
-    /// Sum of `net` and `tax`.
+    /// Goods and shipping after discounts and refunds, with tax.
     pub gross: Money,
-    /// Number of orders. An order with several rates counts in each of their rows.
+    /// The number of orders. An order with several rates counts in each of their rows.
     pub orders: i64,
 }
 
+#[graphql::ComplexObject]
 impl TaxReportRow {
-    /// Returns the VAT category code in EN 16931.
+    /// The category's code in EN 16931: S, Z, E or G, and with reverse charge K for goods or AE for services.
     pub fn category_code(&self) -> Option<&'static str> {
         self.reverse_charge.map(ReverseCharge::code).or(self.category.map(TaxCategory::code))
     }

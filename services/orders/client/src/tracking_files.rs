@@ -41,13 +41,13 @@ pub enum TrackingRowStatus {
 }
 
 /// A row of a tracking file.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TrackingRow {
     /// The line in the file, from 1.
     pub line: u32,
     /// The order number as written.
     pub order_number: String,
-    /// The order, if there is one.
+    /// The order's id, if there is such an order.
     pub order_id: Option<OrderId>,
     /// The name in its shipping address.
     pub recipient: Option<String>,

@@ -204,25 +204,30 @@ pub struct OrdersOfUser {
 }
 
 /// An order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Order {
-    /// Order id.
+    /// The order's id.
     pub id: OrderId,
     /// Unique order number, for people to quote. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "P-100001")]
+    #[graphql(skip)]
     pub number: Option<String>,
     /// Id of the customer.
+    #[graphql(skip)]
     pub user_id: UserId,
     /// Id of the cart that the order was placed from.
+    #[graphql(skip)]
     pub cart_id: CartId,
-    /// Current status.
+    /// The order's status.
     pub status: OrderStatus,
-    /// True if it was paid with test money, or staff marked it as a test; otherwise absent.
+    /// Whether no real money moved: a provider's test mode or a test gift card paid, or staff marked the order as a
+    /// test.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test: bool,
     /// How much of the order has been shipped. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub fulfillment_status: Option<FulfillmentStatus>,
     /// Whether the order can still be cancelled; false once a parcel has left. The request can still fail if a parcel
     /// ships at the same time.
@@ -230,123 +235,141 @@ pub struct Order {
     /// The kind of payment method chosen at checkout.
     #[serde(default)]
     pub payment_method_kind: PaymentMethodKind,
-    /// True if staff entered the order as already paid; otherwise absent. Its kind of payment is `BANK_TRANSFER`.
+    /// Whether staff entered the order as already paid. Its kind of payment is `BANK_TRANSFER`, because staff also send
+    /// its refunds.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_to_staff: bool,
     /// `paypal`, a payment app's `app_…`, `cash_on_delivery`, `pay_at_pickup` or `gift_card`; absent if
     /// `payment_method_kind` names the method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub payment_method: Option<String>,
     /// True while the result of a delayed checkout payment, such as a SEPA debit, is awaited; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub payment_processing: bool,
     /// Amount that is still due for a confirmed order, or after a short transfer; otherwise absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub balance_due: Option<Money>,
     /// Amount that gift cards pay; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub gift_card_total: Option<Money>,
     /// True if staff have edited the order; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub edited: bool,
     /// True if staff chose store credit for a refund; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub has_store_credit: bool,
     /// The language of the checkout; absent if it named none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub language: Option<Language>,
     /// Whether stock is reserved and the shopper has to pay, on the hosted page or by bank transfer.
     #[serde(default)]
     pub awaiting_payment: bool,
-    /// When the order expires unless it is paid. Absent unless `awaiting_payment` is true.
+    /// When the order expires unless it is paid; null unless it awaits payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_due_at: Option<DateTime<Utc>>,
-    /// How to pay. Absent unless a bank transfer is awaited.
+    /// How to pay; null unless a bank transfer is awaited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bank_transfer: Option<BankTransferInstructions>,
     /// Version number, incremented on every change.
+    #[graphql(skip)]
     pub version: i64,
     /// The order after its edits, cancellations and refunds. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub current: Option<Box<CurrentOrder>>,
     /// Line items, including cancelled and replaced ones.
+    #[graphql(skip)]
     pub items: Vec<OrderItem>,
     /// Sum of the line totals, before discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub items_total: Option<Money>,
     /// Sum of the product and order discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub discount_total: Option<Money>,
     /// Sum of the shipping discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub shipping_discount: Option<Money>,
     /// The discounts, in the order in which they were applied.
     #[serde(default)]
+    #[graphql(skip)]
     pub discounts: Vec<AppliedDiscount>,
     /// One line per tax and rate. Empty if no rate was recorded.
     #[serde(default)]
+    #[graphql(skip)]
     pub tax_lines: Vec<TaxLine>,
-    /// The shipping method; absent if nothing is shipped, or for a zone's default method without any details.
+    /// The shipping method; null if nothing is shipped, or for a zone's default method without any details.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method: Option<ChosenShipping>,
     /// Whether any line item is shipped or picked up.
     #[serde(default = "is_shipped_by_default")]
     pub requires_shipping: bool,
-    /// Sum of the line totals, after product and order discounts.
+    /// The sum of the line totals, after product and order discounts.
     pub subtotal: Money,
-    /// Shipping cost after discounts; zero for free shipping.
+    /// The shipping cost after discounts; zero if shipping was free.
     pub shipping_total: Money,
-    /// Tax added to the prices; zero if prices include tax.
+    /// Tax added on top of the prices; zero if prices include tax.
     pub tax_total: Money,
     /// Tax included in the prices; zero if tax is added to them. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub included_tax: Option<Money>,
-    /// Amount to pay: subtotal, shipping and added tax.
+    /// The subtotal, shipping and added tax. It includes cancelled and removed units; see `current`.
     pub total: Money,
-    /// Shipping address.
+    /// The shipping address.
     pub shipping_address: Option<Address>,
-    /// Billing address; absent if the shopper gave none, or once it is erased.
+    /// The billing address; null if the shopper gave none, or once it is erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub billing_address: Option<Address>,
-    /// Fingerprint of the shipping address. Pass it as `expected_address_stamp` when shipping to detect an outdated
-    /// label.
+    /// A fingerprint of the shipping address. Pass it as the expected one when shipping, to detect a changed address.
     #[serde(default)]
     #[schema(example = "5D41402A")]
     pub address_stamp: Option<String>,
-    /// Correlation id of the order's saga, included in every log line and event.
+    /// The correlation id of the order's saga, which appears in every event and log line about the order.
     pub correlation_id: CorrelationId,
-    /// Machine-readable failure code: `PAYMENT_DECLINED`, `OUT_OF_STOCK`, `PRICE_CHANGED`, `EXPIRED`, …
+    /// Machine-readable reason why the order failed, e.g. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED or EXPIRED.
     pub failure_code: Option<String>,
-    /// Failure message for the shopper.
+    /// Why the order failed, in words for the shopper.
     pub failure_reason: Option<String>,
-    /// Version of the terms that the shopper accepted, if any. The cart service returns them at `/terms/{version}`.
+    /// The version of the terms that the shopper accepted, by which they can be read; null if the checkout named none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
-    /// The shopper's note from the checkout. Absent if there is none, or once the address is erased.
+    /// The shopper's note from the checkout; null if there is none, or once the order's address is erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub customer_note: Option<String>,
-    /// When the shopper agreed at checkout to receive the newsletter; absent without consent.
+    /// When the shopper agreed at checkout to receive the newsletter; null without consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newsletter_consent_at: Option<DateTime<Utc>>,
-    /// When the shopper gave up the right of withdrawal for the downloads; absent without that consent.
+    /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub download_consent_at: Option<DateTime<Utc>>,
-    /// The buyer's VAT ID and its check; absent if there is none.
+    /// The buyer's VAT ID and its check; null if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub vat_id_check: Option<Box<events::VatIdCheck>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
     /// When the order last changed.
     pub updated_at: DateTime<Utc>,
-    /// When the order was shipped.
+    /// When the order became SHIPPED, with no unit left to ship.
     pub shipped_at: Option<DateTime<Utc>>,
     /// Tracking information of the newest parcel, if provided.
+    #[graphql(skip)]
     pub tracking: Option<Tracking>,
     /// When the order was delivered.
     pub delivered_at: Option<DateTime<Utc>>,
     /// When the order was cancelled.
+    #[graphql(skip)]
     pub cancelled_at: Option<DateTime<Utc>>,
-    /// Public metadata, copied from the cart at checkout; absent if empty, and once the address is erased.
+    /// Public metadata, sorted by key; at first that of the cart. Erased with the address.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
 }
@@ -418,62 +441,72 @@ pub fn is_cancellable(status: OrderStatus) -> bool {
 }
 
 /// Line item of an order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct OrderItem {
     /// Id of the line item. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub id: Option<OrderItemId>,
-    /// Product id.
+    /// The product's id, even if the product is no longer in the catalogue.
     pub product_id: ProductId,
     /// The line's key, if an earlier line has the same product or an edit added the line; otherwise absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub line_key: Option<ProductId>,
-    /// Product name at the time of the order.
+    /// The product's name when it was ordered.
     pub name: String,
-    /// SKU at the time of the order; absent on older orders.
+    /// The product's SKU when it was ordered; null in older orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    /// Quantity ordered.
+    /// The number of units.
     pub quantity: u32,
-    /// Price per unit.
+    /// The price per unit when the order was placed.
     pub unit_price: Money,
-    /// The struck-out price of one unit at checkout; absent if there was none, or the shop had no price lists.
+    /// The struck-out price per unit at checkout, such as the regular price during a sale. Null if there was none, if
+    /// the shop had no price lists, or if staff added the line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub compare_at_price: Option<Money>,
-    /// Unit price multiplied by quantity, before discounts.
+    /// The unit price multiplied by the quantity, before discounts.
     pub line_total: Money,
     /// The line's share of the product and order discounts. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub discount: Option<Money>,
     /// The tax in `total`. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub tax: Option<Money>,
     /// Amount paid for the line, including tax. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub total: Option<Money>,
     /// The line's tax rate; absent if none was recorded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub tax_rate: Option<AppliedRate>,
-    /// True if the line sells gift cards; otherwise absent.
+    /// Whether each unit is a gift card.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gift_card: bool,
-    /// True if the variant had files when it was ordered; otherwise absent.
+    /// Whether the variant had files when it was ordered.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
-    /// The edit that added the line; absent for a line of the checkout.
+    /// The id of the edit that added the line; null for a line of the checkout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit_id: Option<OrderEditId>,
     /// Whether the product is shipped or picked up.
     #[serde(default = "is_shipped_by_default")]
     pub requires_shipping: bool,
-    /// The numbers of shipped, cancelled, returned and refunded units. Absent only in responses from the previous release.
+    /// The numbers of shipped, cancelled, returned and refunded units. Absent only in responses from the previous
+    /// release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub units: Option<ItemUnits>,
-    /// Public metadata, copied from the cart line at checkout; absent if empty, and once the address is erased.
+    /// Public metadata, sorted by key; at first that of the cart line. Erased with the address.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
     /// The inputs that the metadata fills in. `unit_price` includes their surcharges. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
     pub inputs: Vec<LineInput>,
 }
 
@@ -502,16 +535,16 @@ pub(crate) fn is_shipped_by_default() -> bool {
     true
 }
 
-/// Event in an order's timeline.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// An entry in an order's history.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TimelineEntry {
-    /// Event type, e.g. `StockReserved`.
+    /// The event's type, e.g. StockReserved.
     pub event: String,
-    /// When the event occurred.
+    /// When the event happened.
     pub at: DateTime<Utc>,
-    /// Service that published the event.
+    /// The service that reported the event.
     pub service: String,
-    /// Additional detail, such as a failure code or cancellation reason. A reason that staff gave needs ORDERS_READ.
+    /// Further details, if any. The reason that staff gave for a cancellation is null without ORDERS_READ.
     pub detail: Option<String>,
 }
 
@@ -547,31 +580,33 @@ pub struct SagaFilter {
 }
 
 /// Summary of an order's saga.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Saga {
-    /// Saga id.
+    /// The saga's id.
     pub id: Uuid,
-    /// Order id.
+    /// The id of the saga's order.
     pub order_id: OrderId,
     /// Order number. Absent only in responses from the previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "P-100001")]
+    #[graphql(skip)]
     pub order_number: Option<String>,
     /// Id of the customer.
+    #[graphql(skip)]
     pub user_id: UserId,
-    /// Correlation id used in events and logs.
+    /// The id that the saga's events and log lines share.
     pub correlation_id: CorrelationId,
-    /// Saga status: an order status or `STUCK`.
+    /// The saga's status: an OrderStatus value, or STUCK.
     pub status: String,
-    /// Pending compensations, in execution order.
+    /// Pending compensations, in the order in which they will run.
     pub owed: Vec<String>,
-    /// Number of attempts at the first pending compensation.
+    /// The number of times the next compensation has been requested.
     pub asked: i32,
     /// When the saga started.
     pub created_at: DateTime<Utc>,
     /// When the saga last changed.
     pub updated_at: DateTime<Utc>,
-    /// Deadline of the current state, after which the watchdog handles the saga.
+    /// When the current step times out and the watchdog checks the saga; null if the saga is not waiting.
     pub expires_at: Option<DateTime<Utc>>,
 }
 
@@ -593,15 +628,15 @@ pub struct SagaDetail {
     pub compensations: Vec<Compensation>,
 }
 
-/// Progress of one compensation.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// A compensation: a step that reverses part of a failed or cancelled order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Compensation {
-    /// Event that requests the compensation, e.g. `RefundRequested`.
+    /// The event that requests the compensation, e.g. RefundRequested.
     pub event: String,
-    /// `requested` or `completed`.
+    /// The compensation's status: `requested` or `completed`.
     pub status: String,
     /// When the compensation was first requested.
     pub created_at: DateTime<Utc>,
-    /// When the compensation completed.
+    /// When the compensation completed; null until then.
     pub completed_at: Option<DateTime<Utc>>,
 }

@@ -42,20 +42,21 @@ fn is_plain_line(text: &str, (): &()) -> garde::Result {
 }
 
 /// The acknowledgement of a withdrawal. It does not say whether the order exists.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct WithdrawalReceipt {
     /// Id of the withdrawal.
+    #[graphql(skip)]
     pub id: Uuid,
-    /// When the shop received it.
+    /// When the shop received the withdrawal.
     pub received_at: DateTime<Utc>,
     /// Whether a receipt is sent by email; false if the shop sends no email, or a limit on emails is reached.
     pub emailed: bool,
 }
 
-/// A stored withdrawal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A statement of withdrawal from a contract, sent through the withdrawal form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Withdrawal {
-    /// Id of the withdrawal.
+    /// The withdrawal's id.
     pub id: Uuid,
     /// When the shop received it.
     pub received_at: DateTime<Utc>,
@@ -67,12 +68,12 @@ pub struct Withdrawal {
     pub email: String,
     /// Whether a receipt was queued for that address.
     pub emailed: bool,
-    /// The order with that number; null if there is none. Needs ORDERS_READ.
+    /// The id of the order with that number; null if there is none, and without ORDERS_READ.
     pub order_id: Option<OrderId>,
-    /// The return that handles it; absent unless it came from the order's customer. Needs ORDERS_READ.
+    /// The id of the return that handles it; null unless it came from the order's customer, and without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// When staff marked it as done.
+    /// When staff marked it as done; null while it is open.
     pub done_at: Option<DateTime<Utc>>,
 }
 

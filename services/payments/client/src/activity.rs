@@ -87,20 +87,21 @@ impl FromStr for DisputeStatus {
 }
 
 /// A customer's dispute of a payment with their bank.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Dispute {
     /// The provider's id for the dispute.
     pub reference: String,
-    /// Disputed amount.
+    /// The disputed amount.
     pub amount: Money,
-    /// Current status.
+    /// The dispute's status.
     pub status: DisputeStatus,
-    /// The provider's code for the customer's reason, e.g. `product_not_received`.
+    /// The provider's code for the customer's reason, e.g. product_not_received.
     pub reason: String,
     /// When the dispute was opened.
     pub created_at: DateTime<Utc>,
     /// When the dispute last changed, if the provider reports that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub updated_at: Option<DateTime<Utc>>,
 }
 

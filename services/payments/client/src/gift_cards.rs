@@ -127,14 +127,15 @@ pub struct ImportedGiftCard {
     pub user_id: Option<UserId>,
 }
 
-/// The usable imported cards whose codes have not been emailed.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// The numbers of usable imported gift cards whose new codes have not been emailed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct UnsentGiftCards {
-    /// Number of those that have a customer.
+    /// The number of those cards that have a customer, and can therefore be sent.
     pub with_email: i32,
-    /// Number of the others.
+    /// The number of cards that have no email address.
     pub without_email: i32,
     /// Up to 500 of those that have a customer.
+    #[graphql(skip)]
     pub next: Vec<UnsentGiftCard>,
 }
 
@@ -167,10 +168,10 @@ impl fmt::Debug for GiftCardCode {
     }
 }
 
-/// A gift card.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// A gift card, without its code.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct GiftCard {
-    /// Gift card id.
+    /// The gift card's id.
     pub id: GiftCardId,
     /// The last four characters of its code.
     pub last_characters: String,
@@ -187,9 +188,9 @@ pub struct GiftCard {
     /// For an imported card, the last four characters of its code in the previous shop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// The order that bought it or got it as store credit.
+    /// The id of the order that bought it or got it as store credit.
     pub order_id: Option<OrderId>,
-    /// Note for staff; null without REFUNDS_READ.
+    /// The note for staff; null without REFUNDS_READ.
     pub note: Option<String>,
     /// When it was issued.
     pub created_at: DateTime<Utc>,
@@ -210,13 +211,13 @@ pub enum GiftCardSource {
 }
 
 /// A change of a gift card's balance.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct GiftCardTransaction {
     /// Why the balance changed.
     pub kind: GiftCardTransactionKind,
     /// The change; negative if the balance fell.
     pub amount: Money,
-    /// The order that caused it.
+    /// The id of the order that caused it.
     pub order_id: Option<OrderId>,
     /// When it happened.
     pub created_at: DateTime<Utc>,
@@ -329,22 +330,22 @@ pub struct GiftCardPeriod {
 }
 
 /// The movements of all gift cards of one currency in a period. No amount is negative.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct GiftCardTotals {
-    /// Sum of all balances at the start.
+    /// The sum of all balances at the start.
     pub opening: Money,
-    /// Cards that customers bought.
+    /// The value of the cards that customers bought.
     pub sold: Money,
-    /// Cards that staff created or imported.
+    /// The value of the cards that staff created or imported.
     pub given: Money,
-    /// Cards that paid refunds.
+    /// The value of the cards that paid refunds.
     pub store_credit: Money,
-    /// Paid for orders.
+    /// The amount that cards paid for orders.
     pub spent: Money,
     /// Returned to the cards that had paid, or after a failed refund or a won dispute.
     pub refunded: Money,
-    /// Taken off cards whose purchase was refunded, or that were spent in the previous shop.
+    /// The amount taken off cards whose purchase was refunded, or that were spent in the previous shop.
     pub withdrawn: Money,
-    /// Sum of all balances at the end, including disabled cards.
+    /// The sum of all balances at the end, including disabled cards.
     pub outstanding: Money,
 }

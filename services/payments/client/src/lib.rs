@@ -170,79 +170,87 @@ impl FromStr for PaymentStatus {
 }
 
 /// A payment of an order. Lists have an order's checkout payment first.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Payment {
-    /// Payment id.
+    /// The payment's id.
     pub id: PaymentId,
-    /// Order id.
+    /// The id of the payment's order.
     pub order_id: OrderId,
     /// Id of the customer.
+    #[graphql(skip)]
     pub user_id: UserId,
-    /// Amount due.
+    /// The amount requested.
     pub amount: Money,
-    /// Payment method, e.g. `pm_card_visa`.
+    /// The payment method, e.g. hosted, paypal, gift_card or pm_card_visa.
+    #[graphql(name = "method")]
     pub payment_method: String,
-    /// Payment provider, e.g. `test`.
+    /// The provider's name, e.g. stripe, paypal, gift_card or manual. For a payment app it equals `method`.
     pub provider: String,
     /// True if no real money moved, as with a test key or the transfer of a test order; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub test: bool,
-    /// Current status.
+    /// The payment's status.
     pub status: PaymentStatus,
-    /// Amount captured.
+    /// The amount captured.
     pub captured: Money,
-    /// Amount refunded.
+    /// The amount refunded.
     pub refunded: Money,
-    /// Machine-readable failure code, e.g. `PAYMENT_DECLINED`.
+    /// Machine-readable reason why the payment failed, e.g. PAYMENT_DECLINED.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_code: Option<String>,
-    /// Failure message for the shopper.
+    /// Why the payment failed, in words for the shopper.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
     /// Correlation id of the order's saga.
+    #[graphql(skip)]
     pub correlation_id: CorrelationId,
     /// The payment's refunds, including pending ones, oldest first.
     pub refunds: Vec<Refund>,
-    /// The payment's disputes, oldest first.
+    /// The payment's disputes, oldest first. Money that a dispute withdrew is also listed in `refunds`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub disputes: Vec<Dispute>,
-    /// The order's number; set for hosted payments and bank transfers.
+    /// The number of the payment's order; null for a card token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order_number: Option<String>,
     /// URL of the hosted payment page, while the shopper can pay there. The test provider's URL is relative to the
     /// gateway.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub payment_url: Option<String>,
-    /// Amount of a bank transfer that staff must send back by hand: its pending refunds, or all that is not refunded
-    /// once its order was cancelled or has expired.
+    /// The amount of a bank transfer that staff must send back by hand: its pending refunds, or all that is not
+    /// refunded once its order was cancelled or has expired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refund_due: Option<Money>,
-    /// Payment method used: the provider's name for the method, such as `sepa_debit`, or the last four characters of a
-    /// gift card's code.
+    /// Payment method used: the provider's name for the method, e.g. sepa_debit, or the last four characters of a gift
+    /// card's code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub method_used: Option<String>,
-    /// True while the result of a delayed method is awaited; otherwise absent.
+    /// Whether the result of a delayed method, such as a SEPA debit, is awaited.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub processing: bool,
-    /// Notices about the payment's state at its provider; absent if there are none.
+    /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only APPROVE_AGAIN.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notices: Vec<protection::PaymentNotice>,
-    /// The provider's code for why the payment is held or was refused, e.g. `ECHECK`. Only for staff.
+    /// The provider's code for why the payment is held or was refused, e.g. ECHECK; null without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub provider_reason: Option<String>,
     /// The name of the payment app that `payment_method` selects, also after its deletion.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub app_name: Option<String>,
-    /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts. Absent
-    /// if they agree.
+    /// How much less the provider holds than `captured` minus `refunded`, because it takes only rounded amounts, such
+    /// as whole forints; null if they agree.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rounding: Option<Money>,
     /// The order's account, on its checkout payment. Absent if this payment alone pays the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub account: Option<accounts::OrderAccount>,
     /// When the payment was requested.
     pub created_at: DateTime<Utc>,
     /// When the payment last changed.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
 }
 
@@ -280,44 +288,63 @@ impl FromStr for RefundStatus {
 }
 
 /// A full or partial refund of a payment.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct Refund {
-    /// Refund id.
+    /// The refund's id.
     pub id: RefundId,
     /// Id of the refunded payment.
+    #[graphql(skip)]
     pub payment_id: PaymentId,
-    /// Refund amount.
+    /// The refund's amount.
     pub amount: Money,
     /// Reason for the refund; empty without ORDERS_READ.
+    #[graphql(skip)]
     pub reason: String,
     /// Current status.
+    #[graphql(skip)]
     pub status: RefundStatus,
-    /// Why the refund failed. Needs ORDERS_READ.
+    /// Why the refund failed; null without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure_reason: Option<String>,
-    /// Whether this is a manual refund: made outside the shop and recorded by an admin. A manual refund can be
-    /// reverted.
+    /// Whether an admin recorded this refund as made outside the shop. Such a refund can be taken back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub returned_elsewhere: bool,
     /// Where the refund started.
     #[serde(default)]
     pub origin: RefundOrigin,
-    /// Whether the refund is pending and its outcome is still unknown after several attempts. An admin can resolve it.
+    /// Whether the refund's outcome is still unknown after several attempts. An admin can resend or abandon it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub stalled: bool,
     /// The order's refund of which this is a part; absent if the refund was not split.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub part_of: Option<RefundId>,
-    /// True if it returns money beyond the order's total; otherwise absent.
+    /// Whether it returns money that arrived beyond the order's total.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub overpayment: bool,
-    /// True if the amount went to a new gift card; otherwise absent.
+    /// Whether the amount went to a new gift card.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub store_credit: bool,
     /// When the refund was requested.
     pub created_at: DateTime<Utc>,
     /// When the refund last changed.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
+}
+
+#[graphql::ComplexObject]
+impl Refund {
+    /// PENDING until the provider has completed the refund, or staff have recorded that of a bank transfer; then
+    /// SUCCEEDED. FAILED if nothing was refunded.
+    fn status(&self) -> String {
+        self.status.as_str().to_uppercase()
+    }
+
+    /// The reason for the refund; null without ORDERS_READ.
+    fn reason(&self) -> Option<&str> {
+        Some(self.reason.as_str()).filter(|reason| !reason.is_empty())
+    }
 }
 
 /// Body of `POST /payments/{id}/refunds`.

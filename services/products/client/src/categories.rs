@@ -11,38 +11,40 @@ use crate::Product;
 use crate::rules::{is_label, is_picture_url, is_slug, named, not_blank};
 
 /// A category of the catalogue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Category {
-    /// Category id.
+    /// The category's id.
     pub id: CategoryId,
-    /// Unique among its siblings, ignoring case.
+    /// The category's name, unique among its siblings, ignoring case.
     pub name: String,
-    /// The category that contains it; null at the top.
+    /// The id of the parent category; null at the top level.
     #[serde(default)]
     pub parent_id: Option<CategoryId>,
-    /// Short description.
+    /// A short description of the category.
     pub description: Option<String>,
     /// When the category was created.
+    #[graphql(skip)]
     pub created_at: DateTime<Utc>,
     /// When it was last changed.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
-    /// Unique name for URLs. A rename does not change it.
+    /// Unique name for URLs, as in /collections/SLUG. A rename does not change it.
     // Empty in a response that a release without slugs stored.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub slug: String,
-    /// Its image: a path on the gateway, or an https URL.
+    /// The category's own image: a path on this server, or an https URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub image_url: Option<String>,
-    /// Sanitised HTML; absent if the description is plain text.
+    /// The description as sanitised HTML; null if there is only plain text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description_html: Option<String>,
-    /// The order of its products in a list without a sort order or search text.
+    /// The order of the category's products in a list without a sort order or search text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sort: Option<CategorySort>,
-    /// The product groups that come first in the manual order.
+    /// The ids of the product groups that come first if the sort is MANUAL.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub product_order: Vec<ProductGroupId>,
-    /// Products that match are members, besides those assigned by hand.
+    /// Products that match these rules are in the category, besides those assigned by hand.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rules: Option<CategoryRules>,
 }
@@ -85,20 +87,20 @@ pub enum CategorySort {
 }
 
 /// Conditions that fill a category. A product must meet each one that is set. Case and accents are ignored.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 pub struct CategoryRules {
-    /// It has one of these tags.
+    /// If not empty, the product must have one of these tags.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
     #[schema(max_items = 50, min_length = 1, max_length = 255)]
     pub tags: Vec<String>,
-    /// It is of one of these brands.
+    /// If not empty, the product must be of one of these brands.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
     #[schema(max_items = 50, min_length = 1, max_length = 255)]
     pub brands: Vec<String>,
-    /// It has a compare-at price.
+    /// If true, the product must have a compare-at price.
     #[serde(default)]
     #[garde(skip)]
     pub on_sale: bool,

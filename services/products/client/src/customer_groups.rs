@@ -51,10 +51,10 @@ pub trait CustomerGroupsApi: Send + Sync {
     async fn set_membership(&self, caller: &Caller, id: UserId, input: SetMembership) -> Result<Membership, Error>;
 }
 
-/// A customer group.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A group of customer accounts, to which price lists can be limited.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct CustomerGroup {
-    /// The group's id.
+    /// The customer group's id.
     pub id: CustomerGroupId,
     /// The name, for staff.
     pub name: String,

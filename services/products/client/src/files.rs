@@ -94,19 +94,20 @@ async fn fetch_part(request: Request<'_>) -> Result<Bytes, Error> {
 }
 
 /// A file of a variant.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ProductFile {
-    /// Its id, which stays when the file is replaced.
+    /// The file's id, which stays when the file is replaced.
     pub id: ProductFileId,
-    /// The variant.
+    /// The variant's id.
     pub product_id: ProductId,
-    /// The name under which it is saved.
+    /// The name under which buyers save the file.
     pub name: String,
-    /// Its size in bytes.
+    /// The file's size in bytes.
     pub size_bytes: u32,
     /// The upload that has its content.
+    #[graphql(skip)]
     pub upload_id: FileUploadId,
-    /// When it was attached or last replaced.
+    /// When the file was attached or last replaced.
     pub updated_at: DateTime<Utc>,
 }
 

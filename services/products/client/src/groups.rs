@@ -89,89 +89,99 @@ pub trait GroupsApi: Send + Sync {
 }
 
 /// A product with all its variants. The figures cover the variants that the caller can see.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ProductGroup {
-    /// Its id.
+    /// The group's id.
     pub id: ProductGroupId,
     /// The product's name, without options.
     pub name: String,
     /// Unique name for URLs.
     pub slug: String,
-    /// Sanitised HTML; null if the description is plain text.
+    /// The description as sanitised HTML; null if there is only the variants' plain text.
     pub description_html: Option<String>,
-    /// The manufacturer's name and contact details, as plain text.
+    /// The manufacturer's name and contact details, as plain text with line breaks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub manufacturer: Option<String>,
-    /// Warnings and safety information, as plain text.
+    /// Warnings and safety information, as plain text with line breaks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub safety_information: Option<String>,
-    /// The page title for search engines.
+    /// The page title for search engines; null if the name is used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seo_title: Option<String>,
-    /// The page description for search engines.
+    /// The page description for search engines; null if the description is used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seo_description: Option<String>,
     /// The alt texts of those images that have one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub image_alts: Vec<ImageAlt>,
-    /// The colours of those option values that have one.
+    /// The colours of those option values that were given one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub swatches: Vec<Swatch>,
     /// The hand-picked related groups. Absent if there are none, and without CATALOGUE_READ.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
     pub related_ids: Vec<ProductGroupId>,
-    /// The gallery.
+    /// The gallery: paths on this server, or https URLs.
     pub images: Vec<String>,
     /// The options with their values; empty for a simple product.
+    #[graphql(skip)]
     pub options: Vec<GroupOption>,
     /// Translations of the option names and values, by their stored text. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[graphql(skip)]
     pub option_labels: BTreeMap<String, String>,
     /// Number of variants.
     pub variant_count: i32,
-    /// Number of variants that are drafts.
+    /// Number of variants that are drafts; 0 for shoppers.
     pub draft_count: i32,
-    /// The summary of its published reviews; absent while reviews are off.
+    /// The summary of the published reviews; null while reviews are off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rating: Option<Rating>,
-    /// The lowest price.
+    /// The price of the cheapest variant.
     pub min_price: Money,
-    /// The highest price.
+    /// The price of the most expensive variant.
     pub max_price: Money,
     /// Whether any variant can be bought now.
     pub in_stock: bool,
-    /// Total stock of the counted variants; null if all are untracked.
+    /// Total stock of the variants whose stock is counted; null if all are untracked.
     pub stock_quantity: Option<i32>,
-    /// Increases with every change to the group as a whole.
+    /// Increases with every change to the group as a whole. Pass it as the expected version of an update.
     pub version: i64,
     /// The inputs that shoppers fill in, in the caller's language and currency. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
     pub inputs: Vec<ProductInput>,
 }
 
-/// The alt text of an image.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+/// The alt text of a product image.
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ImageAltInput")]
 pub struct ImageAlt {
     /// The image's address, as the product has it.
     #[garde(custom(is_picture_url))]
     #[schema(max_length = 2048)]
     pub url: String,
-    /// Describes the image. A blank text is not stored.
+    /// Describes the image, in up to 512 characters. A blank text is not stored.
     #[garde(length(chars, max = 512), custom(is_line))]
     #[schema(max_length = 512)]
     pub alt: String,
 }
 
 /// The colour of an option value.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "SwatchInput")]
 pub struct Swatch {
     /// The option value, such as Navy.
     #[garde(custom(is_label))]
     #[schema(min_length = 1, max_length = 255)]
     pub value: String,
-    /// The colour, as `#rrggbb`.
+    /// The colour, as #rrggbb.
     #[garde(custom(is_color))]
     #[schema(pattern = "^#[0-9a-fA-F]{6}$")]
     pub color: String,

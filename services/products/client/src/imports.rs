@@ -120,6 +120,8 @@ pub struct RemoteImages {
 #[schema(value_type = Uuid)]
 pub struct ImportId(pub Uuid);
 
+graphql::output_as!(ImportId => graphql::ID);
+
 impl fmt::Display for ImportId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
@@ -149,13 +151,14 @@ pub struct CreateImport {
 }
 
 /// How a file is read and applied.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportOptions {
     /// Currency of prices for which the file names none. By default new variants get the shop's currency, and
     /// existing ones keep theirs.
     #[garde(skip)]
     #[schema(value_type = Option<String>, example = "EUR", pattern = "^[A-Z]{3}$")]
+    #[graphql(name = "currencyCode")]
     pub currency: Option<Currency>,
     /// Headings that are read as other headings.
     #[garde(length(max = 1000), dive)]
@@ -165,23 +168,23 @@ pub struct ImportOptions {
     #[garde(length(chars, max = 40))]
     #[schema(max_length = 40)]
     pub encoding: Option<String>,
-    /// Detected by default.
+    /// The decimal separator that was chosen for the last preview; null if it is detected.
     #[garde(skip)]
     pub decimal_separator: Option<DecimalSeparator>,
-    /// Sets the stock of existing variants to the file's, even if units have been sold since the last import.
+    /// Whether the file's stock replaces that of existing variants, even if units have been sold since the last import.
     #[garde(skip)]
     pub reset_stock: bool,
-    /// Downloads the images from their URLs after the import, and stores them in the shop.
+    /// Whether the images are downloaded from their URLs after the import, and stored in the shop.
     #[garde(skip)]
     pub download_images: bool,
-    /// Keeps the products' values that were edited in the shop since their last import.
+    /// Whether products keep the values that were edited in the shop since their last import.
     #[garde(skip)]
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keep_edits: bool,
 }
 
-/// A heading of the file and its meaning.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+/// A heading of an imported file and its meaning.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
 #[serde(deny_unknown_fields)]
 pub struct HeadingMapping {
     /// The heading in the file.
@@ -204,33 +207,50 @@ pub enum DecimalSeparator {
     Comma,
 }
 
-/// An import job. It is deleted 7 days after its last change.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// An import of products or other records, from its upload to its report. It is deleted 7 days after its last change.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ProductImport", complex)]
 pub struct Import {
-    /// Its id.
+    /// The import's id.
     pub id: ImportId,
     /// The name of its file.
     pub file_name: String,
     /// The size of its file.
+    #[graphql(skip)]
     pub size_bytes: u32,
-    /// Its state.
+    /// The import's status.
     pub status: ImportStatus,
-    /// The records in its file. Absent until the file has been read.
+    /// The records in the file; null until it has been read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<ImportKind>,
     /// The kind of records, if `kind` cannot name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub record_kind: Option<RecordKind>,
     /// The options of the last preview.
+    #[graphql(flatten)]
     pub options: ImportOptions,
-    /// The preview's counts and, once the import has started, the report's. Null until the file has been read.
+    /// The preview's totals and, once the import has started, the report's. Null until the file has been read.
     pub summary: Option<ImportSummary>,
-    /// Why it failed.
+    /// Why the import FAILED.
     pub failure: Option<ImportFailure>,
     /// The headings that a heading of the file can be mapped to.
     pub standard_headings: Vec<String>,
     /// When it was created.
     pub created_at: DateTime<Utc>,
+}
+
+#[graphql::ComplexObject]
+impl Import {
+    /// The size in bytes of every uploaded chunk except the last.
+    fn chunk_bytes(&self) -> usize {
+        CHUNK_BYTES
+    }
+
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    fn record_kind(&self) -> Option<RecordKind> {
+        self.kind.map(|kind| kind.with(self.record_kind))
+    }
 }
 
 impl Import {
@@ -264,13 +284,15 @@ pub enum ImportStatus {
 }
 
 /// The totals of a preview or an import, so far.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
+#[graphql(name = "ProductImportSummary", complex)]
 pub struct ImportSummary {
     /// The records that are counted.
     pub kind: ImportKind,
     /// The kind of records, if `kind` cannot name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub record_kind: Option<RecordKind>,
     /// The sum of the orders that are imported, per currency.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -285,7 +307,7 @@ pub struct ImportSummary {
     pub unused_columns: Vec<String>,
     /// Records in the file. For products: variants, without rows that could not be read.
     pub total: u32,
-    /// How many of `total` are done.
+    /// How many of the total are done.
     pub processed: u32,
     /// New products.
     pub created_products: u32,
@@ -307,16 +329,36 @@ pub struct ImportSummary {
     pub stock_kept: u32,
     /// Images to download, counted once per product.
     pub images: u32,
-    /// How many of `images` are stored in the shop.
+    /// Images that have been downloaded.
     pub images_downloaded: u32,
-    /// How many of `images` could not be downloaded, and stay at their URLs.
+    /// Images that could not be downloaded, and stay at their URLs.
     pub images_failed: u32,
     /// New categories.
     pub created_categories: u32,
-    /// The first 100 new categories, such as `Clothing > Hats`.
+    /// The first 100 new categories, such as "Clothing > Hats".
     pub category_paths: Vec<String>,
     /// The first prices, to check the currency and the decimal separator.
+    #[graphql(skip)]
     pub sample_prices: Vec<SamplePrice>,
+}
+
+#[graphql::ComplexObject]
+impl ImportSummary {
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    fn record_kind(&self) -> RecordKind {
+        self.kind.with(self.record_kind)
+    }
+
+    /// The first prices, to check the currency and the decimal separator.
+    fn sample_prices(&self) -> Vec<ImportLine> {
+        let line = |SamplePrice { line, name, price }| ImportLine {
+            line,
+            name: Some(name),
+            price: Some(price),
+            ..ImportLine::default()
+        };
+        self.sample_prices.iter().cloned().map(line).collect()
+    }
 }
 
 impl ImportSummary {
@@ -338,9 +380,10 @@ pub struct SamplePrice {
 }
 
 /// Why an import failed as a whole.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ProductImportFailure")]
 pub struct ImportFailure {
-    /// Machine code, such as `UNKNOWN_FORMAT`.
+    /// Machine code, such as UNKNOWN_FORMAT.
     pub code: String,
     /// The cause and the fix, in English.
     pub message: String,
@@ -378,13 +421,14 @@ pub struct LineQuery {
     pub kind: LineKind,
 }
 
-/// One entry of a preview or report.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+/// One entry of an import's preview or report.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
+#[graphql(name = "ProductImportLine")]
 pub struct ImportLine {
-    /// The line on which the row starts, counted from 1.
+    /// The line of the file on which the row starts, counted from 1.
     pub line: u32,
-    /// The variant's SKU.
+    /// The variant's SKU, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
     /// The name of the product or variant, or another record's email address, number, code or path.
@@ -401,10 +445,11 @@ pub struct ImportLine {
     pub message: Option<String>,
 }
 
-/// A changed field. Long values are shortened.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A field that an import changes. Long values are shortened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ProductImportChange")]
 pub struct FieldChange {
-    /// Such as `price` or `compare_at_price`.
+    /// Such as price or compare_at_price.
     pub field: String,
     /// The value before the import.
     pub from: String,

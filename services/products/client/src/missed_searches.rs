@@ -23,12 +23,12 @@ pub struct MissedSearches {
 }
 
 /// A search that found no product. It is kept for 30 days after its last use.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MissedSearch {
     /// The search text, in lower case.
     pub text: String,
-    /// Number of searches. Repeats within a few seconds may count once.
+    /// The number of searches. Repeats within a few seconds may count once.
     pub count: i32,
-    /// When it was last used.
+    /// When the text was last searched for.
     pub last_searched_at: DateTime<Utc>,
 }

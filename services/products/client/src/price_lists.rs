@@ -1,5 +1,6 @@
 //! Price lists: sales, other currencies, and prices for customer groups and quantities.
 
+use std::fmt;
 use std::str::FromStr;
 
 use axum::body::Bytes;
@@ -72,6 +73,14 @@ pub trait PriceListsApi: Send + Sync {
 #[schema(value_type = String, pattern = r"^[0-9]+(\.[0-9]+)?$", examples("0.95"))]
 pub struct Number(pub Decimal);
 
+graphql::output_as!(Number => graphql::Decimal);
+
+impl fmt::Display for Number {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
 impl FromStr for Number {
     type Err = String;
 
@@ -97,7 +106,7 @@ impl From<Number> for String {
 }
 
 /// The conditions of a price list, and its rule for variants without a fixed price.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PriceListTerms {
     /// The name, for staff.
     pub name: String,
@@ -108,7 +117,7 @@ pub struct PriceListTerms {
     pub country_codes: Vec<String>,
     /// The quantity of one variant from which the list applies.
     pub min_quantity: u32,
-    /// The categories to which the percentage applies; empty for all products.
+    /// The categories to which the percentage applies, with their subcategories; empty for all products.
     pub category_ids: Vec<CategoryId>,
     /// The customer group whose members get the prices; null for all shoppers.
     pub customer_group_id: Option<CustomerGroupId>,
@@ -131,6 +140,7 @@ pub struct PriceListTerms {
     pub price_ending: Option<Number>,
     /// The shop's currency when the exchange rate was set. The rate converts only base prices in it.
     #[schema(value_type = Option<String>)]
+    #[graphql(skip)]
     pub converts_from: Option<Currency>,
 }
 
@@ -147,13 +157,14 @@ impl PriceListTerms {
 }
 
 /// A price list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PriceList {
-    /// The list's id.
+    /// The price list's id.
     pub id: PriceListId,
     /// The list's terms.
+    #[graphql(flatten)]
     pub terms: PriceListTerms,
-    /// The number of fixed prices.
+    /// The number of fixed prices, including those of deleted variants.
     pub price_count: i64,
     /// When the list was created.
     pub created_at: DateTime<Utc>,
@@ -244,10 +255,10 @@ pub struct PriceChange {
     pub amount: Option<Number>,
 }
 
-/// A fixed price in a list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A fixed price in a price list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ListPrice {
-    /// The variant.
+    /// The variant's id.
     pub product_id: ProductId,
     /// The variant's SKU.
     pub sku: String,
@@ -259,8 +270,8 @@ pub struct ListPrice {
     pub price: Money,
 }
 
-/// The result of a price import.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The effect of a price import.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PriceImport {
     /// The number of added and changed prices.
     pub changed: i64,
@@ -282,7 +293,8 @@ pub struct PriceExportQuery {
 }
 
 /// A part of a price export. The parts joined together are the file.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "PriceListExport")]
 pub struct PriceExport {
     /// Complete CSV rows.
     pub csv: String,

@@ -131,12 +131,12 @@ fn is_market(market: &Market, (): &()) -> garde::Result {
     }
 }
 
-/// The price of one unit from a quantity upwards.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// The unit price from a quantity on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PriceTier {
-    /// The smallest quantity with this price.
+    /// The smallest quantity that gets the price.
     pub min_quantity: u32,
-    /// The unit price.
+    /// The price per unit.
     pub price: Money,
 }
 

@@ -60,22 +60,24 @@ pub trait RedirectsApi: Send + Sync {
 #[serde(transparent)]
 pub struct RedirectId(pub Uuid);
 
+graphql::output_as!(RedirectId => graphql::ID);
+
 impl std::fmt::Display for RedirectId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         self.0.fmt(f)
     }
 }
 
-/// A redirect. It applies while the shop has no page at `from`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A permanent redirect (301). It applies while the shop has no page at its old path.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Redirect {
-    /// Its id.
+    /// The redirect's id.
     pub id: RedirectId,
     /// The old path: percent-decoded, in lower case, and without a trailing slash.
     pub from: String,
-    /// A path, or an http or https URL.
+    /// The target: a path, or an http or https URL.
     pub to: String,
-    /// When it was created.
+    /// When the redirect was created.
     pub created_at: DateTime<Utc>,
 }
 

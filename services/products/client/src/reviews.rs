@@ -52,38 +52,41 @@ pub enum ReviewStatus {
 }
 
 /// A review of a product.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Review {
-    /// Its id.
+    /// The review's id.
     pub id: ReviewId,
     /// The product.
+    #[graphql(skip)]
     pub group_id: ProductGroupId,
-    /// The order that bought it; null for the public.
+    /// The id of the order that bought the product; null for the public.
     pub order_id: Option<OrderId>,
     /// Whether an order of this shop proves the purchase. Otherwise the review is imported.
     pub verified: bool,
     /// Whether that is a test order. A live shop leaves such reviews out.
+    #[graphql(skip)]
     pub test: bool,
     /// 1 to 5 stars.
     pub rating: i32,
     /// Plain text with line breaks; may be empty.
     pub text: String,
-    /// The name that the author chose to show.
+    /// The name that the author chose to show; null for an anonymous review.
     pub author_name: Option<String>,
-    /// Its status.
+    /// The moderation status.
     pub status: ReviewStatus,
-    /// The reason why staff rejected it.
+    /// The reason why staff rejected the review.
     pub rejection_reason: Option<String>,
     /// The shop's public reply, as plain text.
     pub reply: Option<String>,
-    /// When it was written.
+    /// When the review was written.
     pub created_at: DateTime<Utc>,
 }
 
-/// The summary of a product's published reviews.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+/// The summary of a product's published reviews. A live shop leaves out those of test orders.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "ProductRating")]
 pub struct Rating {
-    /// Mean number of stars, to two decimal places; null without reviews.
+    /// The mean number of stars, from 1 to 5 with two decimal places; null without reviews.
     pub average: Option<f64>,
     /// Number of reviews.
     pub count: i32,

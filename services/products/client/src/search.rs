@@ -170,28 +170,33 @@ pub struct SuggestionQuery {
 ///
 /// Each facet applies all filters except its own, so it shows what selecting another value would return. Counts cover
 /// at most the newest 10,000 matches. Prices are exact.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ProductFacets {
     /// Number of matching products, capped at 10,000.
+    #[graphql(skip)]
     pub total_count: i32,
     /// `false` if there are more than `total_count`.
+    #[graphql(skip)]
     pub total_count_is_exact: bool,
     /// Categories with matching products, largest count first.
+    #[graphql(skip)]
     pub categories: Vec<CategoryCount>,
-    /// `false` if the category counts may be incomplete. Unlisted categories may then have matches too.
+    /// false if the category counts may be too low. Categories that are not listed may then have matching products too.
     pub categories_are_exact: bool,
-    /// Number of products in stock.
+    /// The number of products that can be bought now.
     pub in_stock: i32,
-    /// Number of sold-out products.
+    /// The number of sold-out products.
     pub sold_out: i32,
-    /// `false` if the stock counts may be incomplete.
+    /// False if the counts of products in stock and sold out may be too low.
     pub stock_is_exact: bool,
-    /// Currency of the price range: the filter's currency, or the shop's by default.
+    /// ISO 4217 currency code of the price range: the filter's, the request's or else the shop's, even if the catalogue
+    /// is empty.
     #[schema(value_type = String, example = "EUR")]
+    #[graphql(name = "currencyCode")]
     pub currency: Currency,
-    /// Lowest price. `null` if no product matches.
+    /// The lowest price; null if no product matches.
     pub min_price: Option<Money>,
-    /// Highest price. `null` if no product matches.
+    /// The highest price; null if no product matches.
     pub max_price: Option<Money>,
 }
 

@@ -19,56 +19,60 @@ use crate::{NetContent, ProductOption, StockPolicy};
 pub struct CatalogueVersion(pub u128);
 
 /// One variant of a product: the thing that has a SKU, a price and stock, and goes into a cart.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Product {
-    /// Product id.
+    /// The product's id.
     pub id: ProductId,
-    /// Display name.
+    /// The name, including the values of its options.
     pub name: String,
-    /// Plain-text description.
+    /// The description as plain text. The product group may also have it as HTML.
     pub description: Option<String>,
     /// Stock keeping unit, unique in the catalogue.
     pub sku: String,
-    /// Unit price, after the price lists of the caller's market and customer group.
+    /// The price per unit, after the price lists of the caller's country, currency and customer group.
     pub price: Money,
-    /// Units available for sale, excluding reserved stock. Never negative.
+    /// Units in stock that are not reserved; never negative. It limits sales only under the stock policy `TRACKED`.
     pub stock_quantity: i32,
-    /// Whether at least one unit can be sold now.
+    /// Whether at least one unit can be bought now.
     pub in_stock: bool,
     /// Main category, if any.
+    #[graphql(skip)]
     pub category_id: Option<CategoryId>,
-    /// Main image: a path on the gateway or an https URL.
+    /// The main image: a path on this server, or an https URL.
     pub image_url: Option<String>,
-    /// All images, starting with `image_url`.
+    /// All images of the product, starting with its main image.
     #[serde(default)]
     pub images: Vec<String>,
     /// Id of the supplier in the shop's own records.
+    #[graphql(skip)]
     pub supplier_id: Option<Uuid>,
-    /// Incremented by every change to the product, except stock changes.
+    /// Increases with every change to the product except stock movements. Pass it as the expected version of an update.
     pub version: i64,
     /// When the product was created.
     pub created_at: DateTime<Utc>,
     /// When the product or its stock was last edited. Sales do not count.
     pub updated_at: DateTime<Utc>,
-    /// The group that it shares with its other variants.
+    /// The id of the group that it shares with its other variants.
     #[serde(default = "unknown_group")]
     pub group_id: ProductGroupId,
     /// The choices that distinguish it within its group; empty for a simple product.
     #[serde(default)]
+    #[graphql(skip)]
     pub options: Vec<ProductOption>,
-    /// Shoppers cannot list, find or buy a draft.
+    /// Whether the product is a draft. Shoppers cannot list, find or buy a draft.
     #[serde(default)]
     pub draft: bool,
-    /// True if it sells by its link, and is in no list or search. Absent if false.
+    /// Whether the product sells only by its link, and is in no list, search, sitemap or feed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unlisted: bool,
-    /// The struck-out price; always higher than `price`.
+    /// The struck-out price; always higher than the price.
     #[serde(default)]
     pub compare_at_price: Option<Money>,
-    /// The lowest price of the 30 days before the current price began. Only with a compare-at price.
+    /// The lowest price of the 30 days before the current price began, which EU shops must show beside a reduction.
+    /// Null without a compare-at price, or if the price has never changed.
     #[serde(default)]
     pub lowest_prior_price: Option<Money>,
-    /// Whether stock limits sales.
+    /// Whether stock limits its sales.
     #[serde(default)]
     pub stock_policy: StockPolicy,
     /// Units sold beyond the stock.
@@ -77,10 +81,10 @@ pub struct Product {
     /// Shipping weight in grams.
     #[serde(default)]
     pub weight_grams: Option<i32>,
-    /// Tax class, which selects the tax rate; null is the standard class.
+    /// Tax class, which selects the tax rate. Null is the standard class.
     #[serde(default)]
     pub tax_class: Option<String>,
-    /// Shipping class, for which shipping methods can have a price; absent if there is none.
+    /// Shipping class, for which shipping methods can have a price; null if the variant has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_class: Option<String>,
     /// False for a product that is not shipped, such as a download.
@@ -91,6 +95,7 @@ pub struct Product {
     pub barcode: Option<String>,
     /// The quantity in one unit, for the unit price.
     #[serde(default)]
+    #[graphql(skip)]
     pub net_content: Option<NetContent>,
     /// Brand or vendor.
     #[serde(default)]
@@ -100,24 +105,29 @@ pub struct Product {
     pub tags: Vec<String>,
     /// All its categories; the first is `category_id`.
     #[serde(default)]
+    #[graphql(skip)]
     pub category_ids: Vec<CategoryId>,
-    /// Public metadata. Absent if there is none.
+    /// Public metadata, sorted by key.
     #[serde(default, skip_serializing_if = "Metadata::is_empty")]
     pub metadata: Metadata,
     /// The stored prices. Absent unless a price list has replaced them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub base: Option<BasePrices>,
-    /// Lower unit prices for larger quantities, smallest quantity first. Absent if there are none.
+    /// Lower unit prices for larger quantities, smallest quantity first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub price_tiers: Vec<PriceTier>,
     /// Translations of the option names, option values and tags, by their stored text. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[graphql(skip)]
     pub option_labels: BTreeMap<String, String>,
     /// Translations of the values in `metadata`, by key. Absent if there are none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[graphql(skip)]
     pub field_texts: BTreeMap<String, String>,
     /// Inputs, quantity rule and downloads. Absent if the product has none.
     #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
+    #[graphql(skip)]
     pub rules: PurchaseRules,
 }
 
@@ -295,22 +305,26 @@ pub struct StockHistory {
     pub entries: Page<StockEntry>,
 }
 
-/// One manual adjustment in a product's stock history.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A manual stock adjustment. Reservations and sales are not included.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "StockChange")]
 pub struct StockEntry {
-    /// Entry id, ordered by time.
+    /// The adjustment's id.
     pub id: Uuid,
     /// Product id.
+    #[graphql(skip)]
     pub product_id: ProductId,
-    /// Units added, or removed if negative.
+    /// The number of units added; negative if units were removed.
     pub change: i32,
-    /// Available stock after the adjustment.
+    /// The number of units available for sale after the adjustment.
     pub stock_quantity: i32,
-    /// Reason for the adjustment.
+    /// The reason for the adjustment.
     pub reason: String,
-    /// Who made the adjustment: a user id, `seed`, or `orders` for a correction after a refund or return.
+    /// The actor: a user's id, `key:` followed by the id of an API key, `seed`, or `orders` after a refund or return.
+    #[graphql(nullable)]
     pub actor: String,
     /// When the adjustment was made.
+    #[graphql(name = "at")]
     pub created_at: DateTime<Utc>,
 }
 

@@ -129,9 +129,10 @@ mod decimal_text {
 }
 
 /// A price at which a variant was on sale.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct PastPrice {
     /// The variant.
+    #[graphql(skip)]
     pub product_id: ProductId,
     /// The price.
     pub price: Money,

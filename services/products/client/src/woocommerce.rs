@@ -134,10 +134,11 @@ impl fmt::Debug for FetchWooCommerce {
     }
 }
 
-/// The progress of fetching from WooCommerce.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// The progress of fetching from another shop.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct WooCommerceFetch {
     /// The import that stores the records.
+    #[graphql(name = "productImport")]
     pub import: Import,
     /// Number of records fetched so far.
     pub fetched: u32,

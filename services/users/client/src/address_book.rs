@@ -7,10 +7,10 @@ use service::{Caller, Error};
 
 use crate::UsersClient;
 
-/// An entry in an address book.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// An entry in a customer's address book.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct SavedAddress {
-    /// Id of the entry.
+    /// The entry's id.
     pub id: SavedAddressId,
     /// The address.
     pub address: Address,

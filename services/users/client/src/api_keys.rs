@@ -13,10 +13,10 @@ use service::{Caller, Error, Json, Page, PageQuery, Permission};
 
 use crate::{Secret, UsersClient};
 
-/// An API key, without its secret.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A credential with which another system calls the shop. Send its secret as a bearer token.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ApiKey {
-    /// Key id. The audit log names the key as `key:<id>`.
+    /// The key's id. The audit log names the key as `key:` followed by this id.
     pub id: ApiKeyId,
     /// Name of the system that uses the key.
     pub name: String,
@@ -24,15 +24,15 @@ pub struct ApiKey {
     pub prefix: String,
     /// The permissions as granted, without those that they include.
     pub permissions: Vec<Permission>,
-    /// When the key stops working; `null` if it does not expire.
+    /// When the key stops working; null if it does not expire.
     pub expires_at: Option<DateTime<Utc>>,
     /// When the key was created.
     pub created_at: DateTime<Utc>,
-    /// Username of its creator; `null` if that account is closed.
+    /// The username of its creator; null if that account is closed.
     pub created_by: Option<String>,
-    /// When the key was last used, to within two minutes.
+    /// When the key was last used, to within two minutes; null if it has never been used.
     pub last_used_at: Option<DateTime<Utc>>,
-    /// When the key was revoked.
+    /// When the key was revoked; null unless it was.
     pub revoked_at: Option<DateTime<Utc>>,
 }
 

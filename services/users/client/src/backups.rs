@@ -16,7 +16,8 @@ pub struct Backups {
 }
 
 /// The schedule of backups, and its last result.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "BackupStatus", complex)]
 pub struct BackupSchedule {
     /// The folder or S3 URL that receives the backups.
     pub destination: String,
@@ -31,21 +32,30 @@ pub struct BackupSchedule {
     /// File name of the last verified backup.
     pub last_name: Option<String>,
     /// Size of the last verified backup.
+    #[graphql(skip)]
     pub last_size_bytes: Option<i64>,
-    /// Why the last attempt failed, if it did.
+    /// Why the last attempt failed, in English; null if it succeeded.
     pub failure: Option<String>,
     /// Whether changes are also backed up continuously.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub continuous: bool,
-    /// The earliest moment that continuous backup can restore.
+    /// The earliest moment that continuous backup can restore; null without it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recoverable_from: Option<DateTime<Utc>>,
-    /// The latest moment that any backup can restore.
+    /// The latest moment that any backup can restore; null before the first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recoverable_until: Option<DateTime<Utc>>,
-    /// Why continuous backup is interrupted, if it is.
+    /// Why continuous backup is interrupted, in English; null if it works or is off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub continuous_failure: Option<String>,
+}
+
+#[graphql::ComplexObject]
+impl BackupSchedule {
+    /// Size of the last verified backup. A Float, because it can exceed 32 bits.
+    fn last_size_bytes(&self) -> Option<f64> {
+        self.last_size_bytes.map(|bytes| bytes as f64)
+    }
 }
 
 /// Scheduled backups.
@@ -80,8 +90,8 @@ pub trait BackupConnectionApi: Send + Sync {
     async fn disconnect_backups(&self, caller: &Caller, input: Confirmation) -> Result<ConnectionStatus, Error>;
 }
 
-/// `GET /connections/backups`
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+/// The connection to the bucket for backups.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct BackupConnection {
     /// The connection's state.
     pub status: ConnectionStatus,
@@ -90,11 +100,11 @@ pub struct BackupConnection {
     pub supported: bool,
     /// The saved bucket's S3 URL.
     pub url: Option<String>,
-    /// The saved storage server.
+    /// The saved storage server; null for Amazon S3.
     pub endpoint: Option<String>,
-    /// The saved region.
+    /// The saved bucket's region.
     pub region: Option<String>,
-    /// The public half of the recovery key.
+    /// The public half of the recovery key, as its file states it.
     pub public_key: Option<String>,
 }
 

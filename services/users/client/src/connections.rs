@@ -69,15 +69,15 @@ pub enum ConnectionSource {
 }
 
 /// The state of a connection, without its values.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct ConnectionStatus {
-    /// Where it is configured.
+    /// The source of the connection's settings.
     pub source: ConnectionSource,
-    /// Whether the saved values cannot be decrypted or used.
+    /// Whether the saved values cannot be decrypted or used, and must be entered again.
     pub unreadable: bool,
-    /// Whether it only finishes open payments and refunds, and is deleted after them.
+    /// Whether the provider takes no new payments. Its key is deleted once its open payments and refunds have ended.
     pub disconnecting: bool,
-    /// When it was saved in the console.
+    /// When the connection was saved; null unless its source is CONSOLE.
     pub saved_at: Option<DateTime<Utc>>,
 }
 

@@ -74,9 +74,9 @@ pub struct PreviewEmail {
 }
 
 /// A customer email with example data.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct EmailPreview {
-    /// The subject.
+    /// The subject line.
     pub subject: String,
     /// The plain-text part.
     pub text: String,

@@ -14,39 +14,58 @@ pub const MAX_ROLES: i64 = 100;
 /// Maximum number of members, and of invitations, in a list.
 pub const MAX_LISTED: i64 = 1000;
 
-/// A named set of permissions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// A named set of permissions for staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct StaffRole {
-    /// Role id.
+    /// The role's id.
     pub id: Uuid,
     /// Name, unique ignoring case.
     pub name: String,
     /// The role's permissions, including implied ones.
     #[schema(value_type = Vec<Permission>)]
+    #[graphql(skip)]
     pub permissions: Permissions,
-    /// Number of accounts with this role.
+    /// The number of accounts with this role.
     pub member_count: i32,
 }
 
+#[graphql::ComplexObject]
+impl StaffRole {
+    /// The role's permissions, including implied ones.
+    fn permissions(&self) -> Vec<Permission> {
+        self.permissions.iter().collect()
+    }
+}
+
 /// An admin, or an account with a staff role.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct StaffMember {
-    /// User id.
+    /// The user's id.
     pub id: UserId,
-    /// Email address.
+    /// The account's email address.
     pub email: String,
-    /// Display name.
+    /// The account's display name.
     pub username: String,
-    /// The staff role; `None` for an admin.
+    /// The staff role; null for an admin.
     pub role: Option<StaffRole>,
     /// Whether logging in needs a second factor.
     pub two_factor_enabled: bool,
 }
 
-/// An invitation that can still be accepted.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[graphql::ComplexObject]
+impl StaffMember {
+    /// Whether the account has the ADMIN role, and so every permission.
+    fn is_admin(&self) -> bool {
+        self.role.is_none()
+    }
+}
+
+/// An invitation to a staff role that can still be accepted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct StaffInvitation {
-    /// Invitation id.
+    /// The invitation's id.
     pub id: Uuid,
     /// The invited email address.
     pub email: String,
@@ -54,7 +73,7 @@ pub struct StaffInvitation {
     pub role: StaffRole,
     /// When the invitation was created.
     pub created_at: DateTime<Utc>,
-    /// When the invitation expires.
+    /// When the invitation expires, 7 days after it was created.
     pub expires_at: DateTime<Utc>,
 }
 
@@ -125,13 +144,13 @@ pub struct InvitationToken {
 }
 
 /// An invitation as the holder of its link sees it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct InvitationPreview {
     /// The invited email address.
     pub email: String,
-    /// Name of the role that the invitation grants.
+    /// The name of the role that the invitation grants.
     pub role_name: String,
-    /// Whether an account has this email address.
+    /// Whether an account has this email address. Accepting then needs its password.
     pub has_account: bool,
 }
 

@@ -7,11 +7,11 @@ use service::{Caller, Error};
 use crate::{ChangePassword, LoginAnswer, Secret, UsersClient};
 
 /// The state of an account's two-factor authentication.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TwoFactorStatus {
-    /// Whether logging in needs a second factor.
+    /// Whether logging in needs a TOTP or recovery code.
     pub enabled: bool,
-    /// Number of unused recovery codes.
+    /// The number of unused recovery codes.
     pub recovery_codes_left: i32,
 }
 

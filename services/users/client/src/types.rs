@@ -210,33 +210,35 @@ pub struct ByIds {
 }
 
 /// An account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct User {
-    /// User id.
+    /// The user's id.
     pub id: UserId,
     /// Email address, in the case in which it was entered.
     pub email: String,
-    /// Display name.
+    /// The user's display name.
     pub username: String,
-    /// The account's role.
+    /// The user's role; USER for staff.
     pub role: Role,
-    /// Whether the owner has verified the email address.
+    /// Whether the user has proved the email address, by a verification or password reset link.
     pub email_verified: bool,
-    /// Whether this is a guest, who orders without an account, has no password and may share an email address with
-    /// others.
+    /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
     // Older releases do not send this field.
     #[serde(default)]
     pub is_guest: bool,
     /// The permissions of the account's staff role. Absent for customers, and for admins, who have them all.
     #[serde(default, skip_serializing_if = "Permissions::is_empty")]
     #[schema(value_type = Vec<service::Permission>)]
+    #[graphql(skip)]
     pub permissions: Permissions,
     /// Whether logging in needs a second factor. Absent if it does not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub two_factor_enabled: bool,
     /// When the account was created.
     pub created_at: DateTime<Utc>,
     /// When the account last changed.
+    #[graphql(skip)]
     pub updated_at: DateTime<Utc>,
 }
 

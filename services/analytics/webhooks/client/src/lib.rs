@@ -14,30 +14,30 @@ service::client! {
     WebhooksClient, "analytics"
 }
 
-/// An endpoint that receives events.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// An endpoint that receives the shop's events as signed HTTP requests.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct Webhook {
-    /// Webhook id.
+    /// The webhook's id.
     pub id: Uuid,
     /// The URL that events are posted to.
     pub url: String,
     /// A note for staff.
     pub description: Option<String>,
-    /// The subscribed event types.
+    /// The subscribed event types, e.g. order.confirmed.
     pub events: Vec<String>,
     /// Whether events are sent. A disabled webhook keeps its pending deliveries and gets no new events.
     pub enabled: bool,
     /// Why the shop disabled the webhook; null if it is enabled, or staff disabled it.
     pub disabled_reason: Option<String>,
-    /// When it was created.
+    /// When the webhook was created.
     pub created_at: DateTime<Utc>,
     /// Until when the previous secret also signs; null if only one secret does.
     pub previous_secret_expires_at: Option<DateTime<Utc>>,
-    /// Number of pending deliveries.
+    /// The number of pending deliveries.
     pub pending_count: i64,
-    /// Number of deliveries whose retries are used up.
+    /// The number of deliveries whose retries are used up.
     pub failed_count: i64,
-    /// When a delivery last succeeded.
+    /// When a delivery last succeeded; null if none has.
     pub last_success_at: Option<DateTime<Utc>>,
 }
 
@@ -97,13 +97,13 @@ pub struct UpdateWebhook {
 }
 
 /// An event type that a webhook can subscribe to.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct WebhookEventType {
-    /// The name, e.g. `order.confirmed`.
+    /// The name, e.g. order.confirmed.
     pub name: String,
-    /// When the event is sent.
+    /// When the event is sent, in English.
     pub description: String,
-    /// The permission needed to subscribe to it, and to read its payloads.
+    /// The permission needed to subscribe to the event, and to read its payloads.
     pub permission: Permission,
 }
 
@@ -119,43 +119,44 @@ pub enum WebhookDeliveryStatus {
     Failed,
 }
 
-/// One event for one webhook.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// One event for one webhook, with its attempts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct WebhookDelivery {
-    /// Delivery id.
+    /// The delivery's id.
     pub id: Uuid,
-    /// Webhook id.
+    /// The webhook's id.
     pub webhook_id: Uuid,
-    /// The `webhook-id` header, which is the same in every attempt.
+    /// The webhook-id header, which is the same in every attempt.
     pub message_id: String,
-    /// The event type.
+    /// The event type, e.g. order.confirmed.
     pub event_type: String,
-    /// Id of the order, product or webhook that the event is about.
+    /// The id of the order, product or webhook that the event is about.
+    #[graphql(nullable)]
     pub object_id: Uuid,
-    /// Current status.
+    /// The current status.
     pub status: WebhookDeliveryStatus,
-    /// When it was queued.
+    /// When the delivery was queued.
     pub created_at: DateTime<Utc>,
     /// When the next attempt is due; null if none is scheduled.
     pub next_attempt_at: Option<DateTime<Utc>>,
-    /// Why the payload could not be loaded yet.
+    /// Why the payload could not be loaded yet; null otherwise. The delivery waits without using up an attempt.
     pub waiting_reason: Option<String>,
-    /// The request body; null until it is loaded, and without the event's read permission.
+    /// The request body, as JSON; null until it is loaded, and without the event's read permission.
     pub payload: Option<String>,
     /// The last 50 attempts, oldest first.
     pub attempts: Vec<WebhookAttempt>,
 }
 
-/// One request to an endpoint.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// One request to a webhook's endpoint.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct WebhookAttempt {
-    /// When it began.
+    /// When the request began.
     pub at: DateTime<Utc>,
     /// The HTTP status; null if there was no response.
     pub status_code: Option<u16>,
-    /// How long it took, in milliseconds.
+    /// How long the request took, in milliseconds.
     pub duration_ms: u32,
-    /// Why it failed; null on success.
+    /// Why the attempt failed; null on success.
     pub error: Option<String>,
     /// The first 1,000 bytes of the response; null if it was empty, and without the event's read permission.
     pub response_body: Option<String>,

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::{ImportKind, RecordKind};
 
 /// The result of moving a shop, from the imports of the last 90 days.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveReport {
     /// The kinds that were imported, without those that the caller may not read.
     pub kinds: Vec<MoveReportKind>,
@@ -21,12 +21,14 @@ pub struct MoveReport {
 }
 
 /// The imported records of one kind. A record counts once, with the result of its latest import.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct MoveReportKind {
     /// The kind of records.
     pub kind: ImportKind,
     /// The kind of records, if `kind` cannot name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub record_kind: Option<RecordKind>,
     /// The format of the latest file, such as Shopify.
     pub format: String,
@@ -46,6 +48,14 @@ pub struct MoveReportKind {
     pub left_out: Vec<MoveReportLine>,
 }
 
+#[graphql::ComplexObject]
+impl MoveReportKind {
+    /// The kind of records, including those that `kind` gives as PRODUCTS.
+    fn record_kind(&self) -> RecordKind {
+        self.records()
+    }
+}
+
 impl MoveReportKind {
     /// Returns the kind of records.
     pub fn records(&self) -> RecordKind {
@@ -54,7 +64,7 @@ impl MoveReportKind {
 }
 
 /// The sum of the imported orders in one currency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveReportTotal {
     /// The sum in the files, without orders that could not be read.
     pub source: Money,
@@ -63,7 +73,7 @@ pub struct MoveReportTotal {
 }
 
 /// A record that an import left out.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveReportLine {
     /// The name of the record's file.
     pub file_name: String,
@@ -74,7 +84,7 @@ pub struct MoveReportLine {
 }
 
 /// An old URL that leads to nothing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct BrokenUrl {
     /// The path in the old shop.
     pub path: String,

@@ -5,7 +5,7 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// The result of pricing the latest imported orders again, at their own unit prices.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveProof {
     /// The number of orders that were priced. Cancelled ones and those without an address are not.
     pub order_count: u32,
@@ -25,7 +25,7 @@ impl MoveProof {
 }
 
 /// Orders that would cost something else for one reason.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveDifference {
     /// The reason.
     pub cause: DifferenceCause,
@@ -35,11 +35,11 @@ pub struct MoveDifference {
     pub setting: Option<String>,
     /// The number of orders.
     pub order_count: u32,
-    /// The number of the latest one; absent without ORDERS_READ.
+    /// The number of the latest one; null for a caller who may not read orders.
     pub order_number: Option<String>,
     /// That order's shipping, tax or total in the old shop.
     pub was: Money,
-    /// The same amount in this shop; absent if checkout would refuse the order.
+    /// The same amount in this shop; null if checkout would refuse the order.
     pub would_be: Option<Money>,
 }
 
