@@ -1,6 +1,6 @@
 //! SQL for the table `apps`.
 
-use database::{Connection, Error, Row, Transaction};
+use database::{Command, Connection, Error, Row, Transaction};
 use events::AppId;
 
 use crate::app::App;
@@ -18,10 +18,13 @@ database::statements! {
     FIND_APP = concat!("SELECT ", columns!(), " FROM apps WHERE id = $1");
     SHARE_APP = concat!("SELECT ", columns!(), " FROM apps WHERE id = $1 FOR SHARE");
     LOCK_APP = concat!("SELECT ", columns!(), " FROM apps WHERE id = $1 AND NOT deleted FOR UPDATE");
-    SAVE_APP = concat!("WITH forgotten AS (DELETE FROM app_calls WHERE app_id = $1 AND $6)
-        INSERT INTO apps (", columns!(), ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-        ON CONFLICT (id) DO UPDATE SET (", columns!(), ") = ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-        WHERE apps.version < $9");
+    SAVE_APP: NamedSql = concat!("WITH forgotten AS (DELETE FROM app_calls WHERE app_id = $id AND $deleted)
+        INSERT INTO apps (", columns!(), ") VALUES ($id, $name, $url, $capabilities, $enabled, $deleted, $test_mode,
+            $allow_on_failure, $version, $created_at, $secret, $previous_secret, $previous_secret_expires_at)
+        ON CONFLICT (id) DO UPDATE SET (", columns!(), ") = ($id, $name, $url, $capabilities, $enabled, $deleted,
+            $test_mode, $allow_on_failure, $version, $created_at, $secret, $previous_secret,
+            $previous_secret_expires_at)
+        WHERE apps.version < $version RETURNING id");
 }
 
 /// Returns all apps and the tombstones of payment apps, oldest first.
@@ -47,27 +50,21 @@ pub async fn lock(tx: &Transaction, id: AppId) -> Result<Option<App>, Error> {
 /// Stores an app. Returns `false` if this version or a later one is already stored.
 pub async fn save(tx: &Transaction, app: &App) -> Result<bool, Error> {
     let capabilities: Vec<&str> = app.capabilities.iter().map(|it| it.as_str()).collect();
-    let saved = tx
-        .execute(
-            SAVE_APP,
-            &[
-                &app.id,
-                &app.name,
-                &app.url,
-                &capabilities,
-                &app.enabled,
-                &app.deleted,
-                &app.test_mode,
-                &app.allow_on_failure,
-                &app.version,
-                &app.created_at,
-                &app.secret,
-                &app.previous_secret,
-                &app.previous_secret_expires_at,
-            ],
-        )
-        .await?;
-    Ok(saved > 0)
+    let save = Command::named(SAVE_APP)
+        .set("id", app.id)
+        .set("name", &app.name)
+        .set("url", &app.url)
+        .set("capabilities", capabilities)
+        .set("enabled", app.enabled)
+        .set("deleted", app.deleted)
+        .set("test_mode", app.test_mode)
+        .set("allow_on_failure", app.allow_on_failure)
+        .set("version", app.version)
+        .set("created_at", app.created_at)
+        .set("secret", &app.secret)
+        .set("previous_secret", &app.previous_secret)
+        .set("previous_secret_expires_at", app.previous_secret_expires_at);
+    Ok(!tx.run(&save).await?.is_empty())
 }
 
 fn app(row: &Row) -> App {

@@ -18,6 +18,7 @@ pub mod lifecycle;
 mod lookup;
 pub mod maintenance;
 pub mod migrate;
+mod named;
 mod old_rows;
 pub mod outbox;
 mod pace;
@@ -38,6 +39,7 @@ pub use error::{Error, is_conflict, is_missing_database, is_primary_lost, remedy
 pub use failover::FAILOVER_WAIT;
 pub use handover::HandoverReceiver;
 pub use lookup::Lookup;
+pub use named::{NamedSql, Names};
 pub use old_rows::OldRows;
 pub use pace::Pace;
 pub use pool::{Database, Login, PoolLimits, SERVER_SLOTS, connect_timeout};

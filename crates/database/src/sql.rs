@@ -72,22 +72,38 @@ impl ReadOnly for String {}
 ///     LOCK = "SELECT id FROM users WHERE id = $1 FOR UPDATE";
 ///     /// Calls an SQL function that writes, so it must be marked.
 ///     ERASE: WriteSql = "SELECT erase_user($1)";
+///     /// Use names for a dozen or more parameters.
+///     RENAME: NamedSql = "UPDATE users SET username = $username WHERE id = $id";
 /// }
 /// let _: &database::ReadSql = FIND;
 /// let _: [&database::WriteSql; 2] = [LOCK, ERASE];
+/// let _ = database::Command::named(RENAME).set("id", 1).set("username", "ada");
 /// ```
 #[macro_export]
 macro_rules! statements {
-    (@writes $sql:expr) => { $crate::writes($sql) };
-    (@writes $sql:expr, WriteSql) => { true };
+    (@declare $(#[$doc:meta])* $name:ident = $sql:expr) => {
+        $(#[$doc])*
+        const $name: &$crate::Sql<{ $crate::writes($sql) }> = &$crate::Sql::classified($sql);
+    };
+    (@declare $(#[$doc:meta])* $name:ident: WriteSql = $sql:expr) => {
+        $(#[$doc])*
+        const $name: &$crate::WriteSql = &$crate::Sql::classified($sql);
+    };
+    (@declare $(#[$doc:meta])* $name:ident: NamedSql = $sql:expr) => {
+        $(#[$doc])*
+        const $name: &$crate::NamedSql = {
+            const NAMES: &$crate::Names = &$crate::Names::of($sql);
+            const TEXT: &[u8; $sql.len()] = &NAMES.numbered($sql);
+            &$crate::NamedSql::new(TEXT, NAMES)
+        };
+    };
+    (@text $name:ident: NamedSql = $sql:expr) => { $name.text };
+    (@text $name:ident $(: WriteSql)? = $sql:expr) => { $sql };
     ($($(#[$doc:meta])* $name:ident $(: $mark:ident)? = $sql:expr;)*) => {
-        $(
-            $(#[$doc])*
-            const $name: &$crate::Sql<{ $crate::statements!(@writes $sql $(, $mark)?) }> =
-                &$crate::Sql::classified($sql);
-        )*
+        $($crate::statements!(@declare $(#[$doc])* $name $(: $mark)? = $sql);)*
         /// Every statement of this repository, by name.
-        pub const ALL: &[(&str, &str)] = &[$((stringify!($name), $sql)),*];
+        pub const ALL: &[(&str, &str)] =
+            &[$((stringify!($name), $crate::statements!(@text $name $(: $mark)? = $sql))),*];
     };
 }
 
@@ -150,7 +166,7 @@ const fn after(end: u8, mut text: &[u8]) -> &[u8] {
     text
 }
 
-const fn split_word(text: &[u8]) -> (&[u8], &[u8]) {
+pub(crate) const fn split_word(text: &[u8]) -> (&[u8], &[u8]) {
     let mut rest = text;
     while let [b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_', tail @ ..] = rest {
         rest = tail;

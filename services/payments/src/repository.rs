@@ -65,12 +65,14 @@ pub(crate) mod shown;
 
 database::statements! {
     /// Inserts a batch of pending payments. An order's existing row is kept, whichever unique key conflicts first.
-    INSERT_PAYMENTS = concat!("INSERT INTO payments (id, order_id, user_id, amount, currency, payment_method,
+    INSERT_PAYMENTS: NamedSql = concat!("INSERT INTO payments (id, order_id, user_id, amount, currency, payment_method,
              correlation_id, requested_by, lease, traceparent, due_at, provider, status, next_attempt_at)
          SELECT id, order_id, user_id, amount, currency, payment_method, correlation_id, requested_by, lease,
-             traceparent, due_at, $10, 'pending', now() + (CASE WHEN lease IS NULL THEN 0 ELSE $11::float8 END) * interval '1 second'
-         FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::numeric[], $5::text[], $6::text[], $7::uuid[], $8::uuid[],
-             $9::uuid[], $12::text[], $13::timestamptz[]) AS wanted (id, order_id, user_id, amount, currency,
+             traceparent, due_at, $provider, 'pending',
+             now() + (CASE WHEN lease IS NULL THEN 0 ELSE $lease_s::float8 END) * interval '1 second'
+         FROM unnest($id::uuid[], $order_id::uuid[], $user_id::uuid[], $amount::numeric[], $currency::text[],
+             $payment_method::text[], $correlation_id::uuid[], $requested_by::uuid[], $lease::uuid[],
+             $traceparent::text[], $due_at::timestamptz[]) AS wanted (id, order_id, user_id, amount, currency,
              payment_method, correlation_id, requested_by, lease, traceparent, due_at)
          ORDER BY order_id
          ON CONFLICT DO NOTHING
@@ -115,15 +117,16 @@ database::statements! {
          RETURNING payments.provider, ", payment_columns!());
     IS_DUE_SOON = "SELECT coalesce(min(next_attempt_at) < now() + interval '30 seconds', false) AS is_due_soon
          FROM payments WHERE status IN ('pending', 'authorized')";
-    SAVE_PAYMENTS = "UPDATE payments
+    SAVE_PAYMENTS: NamedSql = "UPDATE payments
          SET status = new.status, captured = new.captured, promised = new.promised, refunded = new.refunded,
              provider_ref = new.provider_ref, failure_code = new.failure_code, failure_reason = new.failure_reason,
              attempts = new.attempts, version = new.version, needs_review = in_account, lease = NULL,
              email = CASE WHEN new.status = 'pending' THEN payments.email END,
              test = CASE WHEN new.status <> 'pending' THEN new.test END,
              next_attempt_at = now() + new.wait_s * interval '1 second', updated_at = now()
-         FROM unnest($1::uuid[], $2::text[], $3::numeric[], $4::numeric[], $5::numeric[], $6::text[], $7::text[],
-             $8::text[], $9::int[], $10::bigint[], $11::float8[], $12::boolean[])
+         FROM unnest($id::uuid[], $status::text[], $captured::numeric[], $promised::numeric[], $refunded::numeric[],
+             $provider_ref::text[], $failure_code::text[], $failure_reason::text[], $attempts::int[],
+             $version::bigint[], $wait_s::float8[], $test::boolean[])
              AS new (id, status, captured, promised, refunded, provider_ref, failure_code, failure_reason, attempts,
              version, wait_s, test)
          WHERE payments.id = new.id";
@@ -241,20 +244,20 @@ pub(crate) async fn insert_payments(
     provider: &str,
     lease_time: Duration,
 ) -> Result<HashMap<PaymentId, bool>, StoreError> {
-    let command = Command::new(INSERT_PAYMENTS)
-        .column(wanted, |new| new.id)
-        .column(wanted, |new| new.order_id)
-        .column(wanted, |new| new.user_id)
-        .column(wanted, |new| new.amount.decimal())
-        .column(wanted, |new| new.amount.currency().code())
-        .column(wanted, |new| new.method.as_str())
-        .column(wanted, |new| new.correlation_id)
-        .column(wanted, |new| new.requested_by)
-        .column(wanted, |new| new.lease)
-        .with(provider)
-        .with(lease_time.as_secs_f64())
-        .column(wanted, |new| tx.trace_of(new.requested_by).map(|trace| trace.to_string()))
-        .column(wanted, |new| new.due_at);
+    let command = Command::named(INSERT_PAYMENTS)
+        .set_column("id", wanted, |new| new.id)
+        .set_column("order_id", wanted, |new| new.order_id)
+        .set_column("user_id", wanted, |new| new.user_id)
+        .set_column("amount", wanted, |new| new.amount.decimal())
+        .set_column("currency", wanted, |new| new.amount.currency().code())
+        .set_column("payment_method", wanted, |new| new.method.as_str())
+        .set_column("correlation_id", wanted, |new| new.correlation_id)
+        .set_column("requested_by", wanted, |new| new.requested_by)
+        .set_column("lease", wanted, |new| new.lease)
+        .set("provider", provider)
+        .set("lease_s", lease_time.as_secs_f64())
+        .set_column("traceparent", wanted, |new| tx.trace_of(new.requested_by).map(|trace| trace.to_string()))
+        .set_column("due_at", wanted, |new| new.due_at);
     let rows = tx.run(&command).await?;
     Ok(rows.iter().map(|row| (row.get("id"), row.get("is_overdue"))).collect())
 }
@@ -349,19 +352,21 @@ pub(crate) async fn save_payments(tx: &Transaction, payments: &[&Payment]) -> Re
     let sum = |payment: &Payment, of: fn(&Bill) -> Money| {
         payment.bill.as_ref().map_or(Decimal::ZERO, |bill| of(bill).decimal())
     };
-    let command = Command::new(SAVE_PAYMENTS)
-        .column(payments, |payment| payment.id)
-        .column(payments, |payment| payment.status.as_str())
-        .column(payments, |payment| sum(payment, |bill| bill.captured))
-        .column(payments, |payment| sum(payment, |bill| bill.promised))
-        .column(payments, |payment| sum(payment, |bill| bill.refunded))
-        .column(payments, |payment| payment.provider_ref.as_deref())
-        .column(payments, |payment| payment.failure.as_ref().map(|failure| failure.code.as_str()))
-        .column(payments, |payment| payment.failure.as_ref().map(|failure| failure.reason.as_str()))
-        .column(payments, |payment| count(payment.attempts))
-        .column(payments, |payment| payment.version)
-        .column(payments, |payment| ask_again_after(payment.attempts).as_secs_f64())
-        .column(payments, |payment| payment.test);
+    let command = Command::named(SAVE_PAYMENTS)
+        .set_column("id", payments, |payment| payment.id)
+        .set_column("status", payments, |payment| payment.status.as_str())
+        .set_column("captured", payments, |payment| sum(payment, |bill| bill.captured))
+        .set_column("promised", payments, |payment| sum(payment, |bill| bill.promised))
+        .set_column("refunded", payments, |payment| sum(payment, |bill| bill.refunded))
+        .set_column("provider_ref", payments, |payment| payment.provider_ref.as_deref())
+        .set_column("failure_code", payments, |payment| payment.failure.as_ref().map(|failure| failure.code.as_str()))
+        .set_column("failure_reason", payments, |payment| {
+            payment.failure.as_ref().map(|failure| failure.reason.as_str())
+        })
+        .set_column("attempts", payments, |payment| count(payment.attempts))
+        .set_column("version", payments, |payment| payment.version)
+        .set_column("wait_s", payments, |payment| ask_again_after(payment.attempts).as_secs_f64())
+        .set_column("test", payments, |payment| payment.test);
     tx.run(&command).await?;
     Ok(())
 }

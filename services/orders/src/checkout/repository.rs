@@ -46,9 +46,10 @@ database::statements! {
     /// Triggers on `timeline` do more (see `schema.sql`). For `OrderConfirmed`, `sales_are_recorded` books the sale: its
     /// function calls `record_sales`, which inserts the row of `sales`. For a refund or a changed balance,
     /// `refunds_are_checked` and `balances_are_checked` queue a comparison with the payments service.
-    SAVE = "WITH moved AS (
-            SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::float8[], $7::text[],
-                                 $8::bigint[], $9::text[], $10::text[], $11::text[], $18::boolean[])
+    SAVE: NamedSql = "WITH moved AS (
+            SELECT * FROM unnest($order_id::uuid[], $saga_status::text[], $ending::text[], $owed::text[], $asked::int[],
+                $timeout_s::float8[], $status::text[], $version::bigint[], $failure_code::text[],
+                $failure_reason::text[], $cancel_reason::text[], $test::boolean[])
                 AS m (order_id, saga_status, ending, owed, asked, patience_s, status, version, failure_code,
                       failure_reason, cancel_reason, test)),
         saga AS (
@@ -58,7 +59,8 @@ database::statements! {
             FROM moved m WHERE s.order_id = m.order_id),
         entries AS (
             INSERT INTO timeline (order_id, event_id, event, service, detail, at)
-            SELECT * FROM unnest($12::uuid[], $13::uuid[], $14::text[], $15::text[], $16::text[], $17::timestamptz[])
+            SELECT * FROM unnest($event_order_id::uuid[], $event_id::uuid[], $event::text[], $service::text[],
+                $detail::text[], $at::timestamptz[])
             ON CONFLICT DO NOTHING)
         UPDATE orders o
         SET status = m.status, version = m.version, updated_at = now(), test = o.test OR m.test, payment_processing = false,
@@ -157,25 +159,25 @@ pub async fn postpone(tx: &Transaction, orders: &[OrderId], patience: Duration) 
 /// Builds the command that saves new saga and order states and appends timeline entries.
 pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewTimelineEntry]) -> Command<'a> {
     let states: Vec<_> = moved.iter().map(|saga| model::columns(&saga.state)).collect();
-    Command::new(SAVE)
-        .column(moved, |saga| saga.order_id)
-        .column(&states, |(status, ..)| *status)
-        .column(&states, |(_, ending, ..)| *ending)
-        .column(&states, |(_, _, pending, _)| pending.join(","))
-        .column(&states, |(.., asked)| *asked)
-        .column(moved, |saga| model::deadline_of(saga, config).map(|patience| patience.as_secs_f64()))
-        .column(moved, |saga| saga.state.order_status().as_str())
-        .column(moved, |saga| saga.version)
-        .column(moved, |saga| saga.failure.as_ref().map(|failure| failure.code.as_str()))
-        .column(moved, |saga| saga.failure.as_ref().map(|failure| failure.reason.as_str()))
-        .column(moved, |saga| saga.cancel_reason.as_deref())
-        .column(happened, |it| it.order_id)
-        .column(happened, |it| it.cause.event_id)
-        .column(happened, |it| it.cause.event.as_str())
-        .column(happened, |it| it.cause.service.as_str())
-        .column(happened, |it| it.detail.as_deref())
-        .column(happened, |it| it.cause.at)
-        .column(moved, |saga| saga.test)
+    Command::named(SAVE)
+        .set_column("order_id", moved, |saga| saga.order_id)
+        .set_column("saga_status", &states, |(status, ..)| *status)
+        .set_column("ending", &states, |(_, ending, ..)| *ending)
+        .set_column("owed", &states, |(_, _, pending, _)| pending.join(","))
+        .set_column("asked", &states, |(.., asked)| *asked)
+        .set_column("timeout_s", moved, |saga| model::deadline_of(saga, config).map(|patience| patience.as_secs_f64()))
+        .set_column("status", moved, |saga| saga.state.order_status().as_str())
+        .set_column("version", moved, |saga| saga.version)
+        .set_column("failure_code", moved, |saga| saga.failure.as_ref().map(|failure| failure.code.as_str()))
+        .set_column("failure_reason", moved, |saga| saga.failure.as_ref().map(|failure| failure.reason.as_str()))
+        .set_column("cancel_reason", moved, |saga| saga.cancel_reason.as_deref())
+        .set_column("event_order_id", happened, |it| it.order_id)
+        .set_column("event_id", happened, |it| it.cause.event_id)
+        .set_column("event", happened, |it| it.cause.event.as_str())
+        .set_column("service", happened, |it| it.cause.service.as_str())
+        .set_column("detail", happened, |it| it.detail.as_deref())
+        .set_column("at", happened, |it| it.cause.at)
+        .set_column("test", moved, |saga| saga.test)
 }
 
 /// Builds the command that gives a newly confirmed order its balance.

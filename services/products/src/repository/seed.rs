@@ -25,14 +25,15 @@ database::statements! {
     CATEGORY_IDS = "SELECT id, lower(name) AS name FROM categories
         WHERE lower(name) = ANY($1) AND parent_id IS NULL AND deleted_at IS NULL";
     /// New products with their opening stock.
-    PRODUCTS = concat!("WITH p AS (
+    PRODUCTS: NamedSql = concat!("WITH p AS (
             INSERT INTO products (id, name, sku, price, currency, description, stock_quantity, category_id, image_url,
                 images, tax_class, weight_grams, category_name)
-            SELECT id, name, sku, price, $9, description, stock_quantity, category_id, image_url,
+            SELECT id, name, sku, price, $currency, description, stock_quantity, category_id, image_url,
                    string_to_array(images, ' '), tax_class, weight_grams,
                    (SELECT c.name FROM categories c WHERE c.id = fresh.category_id)
-            FROM unnest($1::uuid[], $2::text[], $3::text[], $4::numeric[], $5::text[], $6::int[], $7::uuid[], $8::text[],
-                        $11::text[], $12::text[], $13::int[])
+            FROM unnest($id::uuid[], $name::text[], $sku::text[], $price::numeric[], $description::text[],
+                $stock_quantity::int[], $category_id::uuid[], $image_url::text[], $images::text[], $tax_class::text[],
+                $weight_grams::int[])
                 AS fresh (id, name, sku, price, description, stock_quantity, category_id, image_url, images, tax_class,
                           weight_grams)
             ON CONFLICT (sku) WHERE deleted_at IS NULL DO NOTHING
@@ -40,7 +41,7 @@ database::statements! {
         opened AS (
             INSERT INTO inventory_history (id, product_id, change, stock_quantity, reason, actor)
             SELECT fresh.history_id, p.id, p.stock_quantity, p.stock_quantity, 'initial stock', 'seed'
-            FROM p JOIN unnest($1::uuid[], $10::uuid[]) AS fresh (id, history_id) ON fresh.id = p.id
+            FROM p JOIN unnest($id::uuid[], $history_id::uuid[]) AS fresh (id, history_id) ON fresh.id = p.id
             WHERE p.stock_quantity > 0)
         SELECT ", product_columns!(), " FROM p");
     /// Inserts the missing images.
@@ -86,21 +87,21 @@ pub async fn category_ids(tx: &Transaction, names: &[String]) -> Result<Vec<(Str
 
 /// Inserts products with their opening stock and returns them. They are priced in euros and have no supplier.
 pub async fn insert_products(tx: &Transaction, new: &[CreateProduct]) -> Result<Vec<Product>, Error> {
-    let command = Command::new(PRODUCTS)
-        .column(new, |_| ProductId::new())
-        .column(new, |product| product.name.as_str())
-        .column(new, |product| product.sku.as_str())
-        .column(new, |product| product.price.decimal())
-        .column(new, |product| product.description.as_deref())
-        .column(new, |product| product.stock_quantity)
-        .column(new, |product| product.category_id)
-        .column(new, |product| product.image_url.as_deref())
-        .with(Currency::EUR.code())
-        .column(new, |_| Uuid::now_v7())
+    let command = Command::named(PRODUCTS)
+        .set_column("id", new, |_| ProductId::new())
+        .set_column("name", new, |product| product.name.as_str())
+        .set_column("sku", new, |product| product.sku.as_str())
+        .set_column("price", new, |product| product.price.decimal())
+        .set_column("description", new, |product| product.description.as_deref())
+        .set_column("stock_quantity", new, |product| product.stock_quantity)
+        .set_column("category_id", new, |product| product.category_id)
+        .set_column("image_url", new, |product| product.image_url.as_deref())
+        .set("currency", Currency::EUR.code())
+        .set_column("history_id", new, |_| Uuid::now_v7())
         // `unnest` would flatten an array of arrays, so join with spaces, which no URL contains.
-        .column(new, |product| product.images.join(" "))
-        .column(new, |product| product.tax_class.as_deref())
-        .column(new, |product| product.weight_grams);
+        .set_column("images", new, |product| product.images.join(" "))
+        .set_column("tax_class", new, |product| product.tax_class.as_deref())
+        .set_column("weight_grams", new, |product| product.weight_grams);
     tx.run(&command).await?.iter().map(product).collect()
 }
 

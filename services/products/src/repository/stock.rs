@@ -43,13 +43,14 @@ database::statements! {
             FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
     /// Writes all changes of a batch. Fails if another replica has inserted one of the new orders meanwhile.
     /// Clearing `change_position` here spares the trigger a second update of the row.
-    WRITE = "WITH moved AS (
+    WRITE: NamedSql = "WITH moved AS (
             UPDATE products p SET stock_quantity = p.stock_quantity + move.units, change_position = NULL
-            FROM unnest($1::uuid[], $2::int[]) AS move (product_id, units)
+            FROM unnest($moved_product_id::uuid[], $units::int[]) AS move (product_id, units)
             WHERE p.id = move.product_id),
         opened AS (
             INSERT INTO order_holds (order_id, cart_id, reservation_id, status, refusal, expires_at)
-            SELECT * FROM unnest($3::uuid[], $4::uuid[], $5::uuid[], $6::text[], $7::jsonb[], $8::timestamptz[])
+            SELECT * FROM unnest($order_id::uuid[], $cart_id::uuid[], $reservation_id::uuid[], $status::text[],
+                $refusal::jsonb[], $expires_at::timestamptz[])
                 AS fresh (order_id, cart_id, reservation_id, status, refusal, expires_at)
             ORDER BY order_id),
         held AS (
@@ -57,17 +58,18 @@ database::statements! {
                 (id, product_id, quantity, order_id, reservation_id, status, expires_at, released_at)
             SELECT id, product_id, quantity, order_id, reservation_id, status, expires_at,
                    CASE status WHEN 'released' THEN now() END
-            FROM unnest($9::uuid[], $10::uuid[], $11::int[], $12::uuid[], $13::uuid[], $14::text[], $15::timestamptz[])
+            FROM unnest($line_id::uuid[], $product_id::uuid[], $quantity::int[], $line_order_id::uuid[],
+                $line_reservation_id::uuid[], $line_status::text[], $line_expires_at::timestamptz[])
                 AS fresh (id, product_id, quantity, order_id, reservation_id, status, expires_at)),
         decided AS (
             UPDATE order_holds o SET status = later.status, updated_at = now()
-            FROM unnest($16::uuid[], $17::text[]) AS later (order_id, status)
+            FROM unnest($changed_order_id::uuid[], $changed_status::text[]) AS later (order_id, status)
             WHERE o.order_id = later.order_id)
         UPDATE inventory_reservations r
         SET status = CASE WHEN later.status = 'released' AND r.status = 'held' AND r.expires_at < now()
                           THEN 'expired' ELSE later.status END,
             released_at = CASE later.status WHEN 'released' THEN now() END
-        FROM unnest($16::uuid[], $17::text[]) AS later (order_id, status)
+        FROM unnest($changed_order_id::uuid[], $changed_status::text[]) AS later (order_id, status)
         WHERE r.order_id = later.order_id AND r.status IN ('held', 'committed')";
     RESTOCK = "WITH untracked AS (
             UPDATE order_holds o SET untracked_restocks = of_order.totals
@@ -251,24 +253,24 @@ pub fn write(changes: &Changes) -> Command<'_> {
         .filter_map(|(order_id, order)| Some((*order_id, status(&order.standing), order.standing.hold()?)))
         .flat_map(|(order_id, status, hold)| hold.lines.iter().map(move |line| (order_id, status, hold, line)))
         .collect();
-    Command::new(WRITE)
-        .column(moves, |(product_id, _)| *product_id)
-        .column(moves, |(_, units)| *units)
-        .column(new, |(order_id, _)| *order_id)
-        .column(new, |(_, order)| order.cart_id)
-        .column(new, |(_, order)| order.standing.hold().map(|hold| hold.reservation_id))
-        .column(new, |(_, order)| status(&order.standing))
-        .column(new, |(_, order)| refusal(&order.standing))
-        .column(new, |(_, order)| order.standing.hold().map(|hold| hold.expires_at))
-        .column(&lines, |_| Uuid::now_v7())
-        .column(&lines, |(_, _, _, line)| line.product_id)
-        .column(&lines, |(_, _, _, line)| line.quantity.cast_signed())
-        .column(&lines, |(order_id, _, _, _)| *order_id)
-        .column(&lines, |(_, _, hold, _)| hold.reservation_id)
-        .column(&lines, |(_, status, _, _)| *status)
-        .column(&lines, |(_, _, hold, _)| hold.expires_at)
-        .column(changed, |(order_id, _)| *order_id)
-        .column(changed, |(_, order)| status(&order.standing))
+    Command::named(WRITE)
+        .set_column("moved_product_id", moves, |(product_id, _)| *product_id)
+        .set_column("units", moves, |(_, units)| *units)
+        .set_column("order_id", new, |(order_id, _)| *order_id)
+        .set_column("cart_id", new, |(_, order)| order.cart_id)
+        .set_column("reservation_id", new, |(_, order)| order.standing.hold().map(|hold| hold.reservation_id))
+        .set_column("status", new, |(_, order)| status(&order.standing))
+        .set_column("refusal", new, |(_, order)| refusal(&order.standing))
+        .set_column("expires_at", new, |(_, order)| order.standing.hold().map(|hold| hold.expires_at))
+        .set_column("line_id", &lines, |_| Uuid::now_v7())
+        .set_column("product_id", &lines, |(_, _, _, line)| line.product_id)
+        .set_column("quantity", &lines, |(_, _, _, line)| line.quantity.cast_signed())
+        .set_column("line_order_id", &lines, |(order_id, _, _, _)| *order_id)
+        .set_column("line_reservation_id", &lines, |(_, _, hold, _)| hold.reservation_id)
+        .set_column("line_status", &lines, |(_, status, _, _)| *status)
+        .set_column("line_expires_at", &lines, |(_, _, hold, _)| hold.expires_at)
+        .set_column("changed_order_id", changed, |(order_id, _)| *order_id)
+        .set_column("changed_status", changed, |(_, order)| status(&order.standing))
 }
 
 /// Builds the statement that stores restocked and written-off units, if the batch has any. It must follow [`write`].

@@ -1,7 +1,7 @@
 //! SQL for blog posts.
 
 use cart_client::posts::{Post, PostFilter, PostKey, SavePost};
-use database::{Connection, Row, ToSql, Transaction};
+use database::{Command, Connection, Row, Transaction};
 use service::{Caller, Error, PageQuery, Permission};
 use uuid::Uuid;
 
@@ -22,14 +22,16 @@ database::statements! {
         WHERE ($2::text IS NULL OR blog = $2) AND ($3::text IS NULL OR slug = $3) AND ($4 OR published AND published_at <= now())
           AND (published_at, id) < (coalesce($5::timestamptz, 'infinity'), $6::uuid)
         ORDER BY published_at DESC, id DESC LIMIT $7");
-    SAVE_POST = concat!("INSERT INTO posts AS stored
+    SAVE_POST: NamedSql = concat!("INSERT INTO posts AS stored
             (id, blog, slug, title, author, excerpt, image_url, summary, markdown, html, published, published_at)
-        SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, coalesce($12, now())
-        WHERE $13::integer IS NULL OR EXISTS (SELECT FROM posts WHERE blog = $2 AND slug = $3)
-        ON CONFLICT (blog, slug) DO UPDATE SET title = $4, author = $5, excerpt = $6, image_url = $7, summary = $8,
-            markdown = $9, html = $10, published = $11, revision = stored.revision + 1, updated_at = now(),
-            published_at = coalesce($12, CASE WHEN stored.published THEN stored.published_at END, now())
-        WHERE stored.revision = $13
+        SELECT $id, $blog, $slug, $title, $author, $excerpt, $image_url, $summary, $markdown, $html, $published,
+            coalesce($published_at, now())
+        WHERE $expected_revision::integer IS NULL OR EXISTS (SELECT FROM posts WHERE blog = $blog AND slug = $slug)
+        ON CONFLICT (blog, slug) DO UPDATE SET title = $title, author = $author, excerpt = $excerpt,
+            image_url = $image_url, summary = $summary, markdown = $markdown, html = $html, published = $published,
+            revision = stored.revision + 1, updated_at = now(),
+            published_at = coalesce($published_at, CASE WHEN stored.published THEN stored.published_at END, now())
+        WHERE stored.revision = $expected_revision
         RETURNING markdown, html, ", columns!());
     DELETE_POST = "WITH texts AS (DELETE FROM translations WHERE language = ANY($2) AND id = $3)
         DELETE FROM posts WHERE id = $1 RETURNING '/blogs/' || blog || '/' || slug";
@@ -47,13 +49,23 @@ pub async fn list(db: &Connection, caller: &Caller, filter: &PostFilter, page: &
 
 /// Stores a post; `None` if its revision is not the expected one.
 pub async fn save(tx: &Transaction, input: &SavePost, html: &str, summary: &str) -> Result<Option<Post>, Error> {
-    let SavePost { blog, slug, markdown, published, published_at: at, expected_revision: old, .. } = input;
     let [author, excerpt, image] = [&input.author, &input.excerpt, &input.image_url]
         .map(|text| text.as_deref().map(str::trim).filter(|text| !text.is_empty()));
-    let (id, title) = (Uuid::now_v7(), input.title.trim());
-    let params: [&(dyn ToSql + Sync); 13] =
-        [&id, blog, slug, &title, &author, &excerpt, &image, &summary, markdown, &html, published, at, old];
-    Ok(tx.query_opt(SAVE_POST, &params).await?.as_ref().map(post))
+    let save = Command::named(SAVE_POST)
+        .set("id", Uuid::now_v7())
+        .set("blog", &input.blog)
+        .set("slug", &input.slug)
+        .set("title", input.title.trim())
+        .set("author", author)
+        .set("excerpt", excerpt)
+        .set("image_url", image)
+        .set("summary", summary)
+        .set("markdown", &input.markdown)
+        .set("html", html)
+        .set("published", input.published)
+        .set("published_at", input.published_at)
+        .set("expected_revision", input.expected_revision);
+    Ok(tx.run(&save).await?.first().map(post))
 }
 
 /// Deletes a post with its translations. Returns its path if it existed.

@@ -117,10 +117,11 @@ database::statements! {
              SELECT event_id, recorded_at FROM recorded
              WHERE event_id NOT IN (SELECT event_id FROM sent WHERE is_durable))
          SELECT id, created_at, ARRAY(SELECT DISTINCT queue FROM sent) AS queues FROM cart");
-    SAVE = "UPDATE carts SET user_id = $2, status = $3, total = $4, currency = $5, version = $6, order_id = $7,
-                discount_codes = $8, metadata = $9, private_metadata = $10, market = $11, has_list_prices = $12,
-                updated_at = now(), abandoned_at = NULL
-         WHERE id = $1 RETURNING updated_at";
+    SAVE: NamedSql = "UPDATE carts SET user_id = $user_id, status = $status, total = $total, currency = $currency,
+            version = $version, order_id = $order_id, discount_codes = $discount_codes, metadata = $metadata,
+            private_metadata = $private_metadata, market = $market, has_list_prices = $has_list_prices,
+            updated_at = now(), abandoned_at = NULL
+         WHERE id = $id RETURNING updated_at";
     /// Leaves `updated_at` alone, which decides a user's latest cart. The lines are updated under the cart's lock.
     SAVE_PRICES = "WITH cart AS (
              UPDATE carts SET total = $3, market = $4, has_list_prices = $7, version = version + 1
@@ -139,19 +140,20 @@ database::statements! {
              product_id = excluded.product_id, variant_id = excluded.variant_id, inputs = excluded.inputs,
              metadata = excluded.metadata, private_metadata = excluded.private_metadata, updated_at = now()";
     /// Saves carts that gained a line or a code. A cart's codes are given as a JSON array, because their number varies.
-    SAVE_ADDITIONS = "WITH items AS (
+    SAVE_ADDITIONS: NamedSql = "WITH items AS (
              INSERT INTO cart_items (id, cart_id, product_id, quantity, price, currency, metadata, variant_id, inputs)
-             SELECT * FROM unnest($6::uuid[], $7::uuid[], $8::uuid[], $9::int[], $10::numeric[], $11::text[], $12::jsonb[],
-                                  $14::uuid[], $15::jsonb[])
+             SELECT * FROM unnest($item_id::uuid[], $cart_id::uuid[], $line_key::uuid[], $quantity::int[],
+                 $price::numeric[], $item_currency::text[], $metadata::jsonb[], $variant_id::uuid[], $inputs::jsonb[])
              ON CONFLICT (cart_id, product_id) DO UPDATE
              SET quantity = excluded.quantity, price = excluded.price, currency = excluded.currency,
                  inputs = excluded.inputs, updated_at = now())
          UPDATE carts SET status = 'active', total = changed.total, currency = changed.currency, version = changed.version,
              discount_codes = nullif(ARRAY(SELECT json_array_elements_text(changed.codes::json)), '{}'),
              has_list_prices = changed.has_list_prices, updated_at = now(), abandoned_at = NULL
-         FROM unnest($1::uuid[], $2::numeric[], $3::text[], $4::bigint[], $5::text[], $13::bool[])
+         FROM unnest($id::uuid[], $total::numeric[], $currency::text[], $version::bigint[], $codes::text[],
+             $has_list_prices::bool[])
              AS changed (id, total, currency, version, codes, has_list_prices)
-         WHERE carts.id = changed.id AND carts.id = ANY($1) RETURNING updated_at";
+         WHERE carts.id = changed.id AND carts.id = ANY($id) RETURNING updated_at";
     KEEP_ITEMS = "DELETE FROM cart_items WHERE cart_id = $1 AND id <> ALL($2)";
     DELETE = "DELETE FROM carts WHERE id = $1";
     ABANDON = "UPDATE carts SET status = 'abandoned', abandoned_at = now(), version = version + 1
@@ -300,26 +302,21 @@ pub async fn create_with_items(tx: &Transaction, new: &[&NewCart]) -> Result<Has
 /// Saves a cart, except for its lines, and returns the new update time.
 pub async fn save(tx: &Transaction, stored: &StoredCart) -> Result<DateTime<Utc>, Error> {
     let cart = &stored.cart;
-    let saved = tx
-        .query_opt(
-            SAVE,
-            &[
-                &cart.id,
-                &cart.user_id,
-                &cart.status.as_str(),
-                &cart.total.decimal(),
-                &cart.total.currency().code(),
-                &stored.version,
-                &stored.order_id,
-                &Some(&stored.codes).filter(|codes| !codes.is_empty()),
-                &cart.metadata.non_empty(),
-                &stored.private_metadata.entries.non_empty(),
-                &market(cart),
-                &cart.has_list_prices,
-            ],
-        )
-        .await?;
-    saved.map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart no longer exists"))
+    let save = Command::named(SAVE)
+        .set("id", cart.id)
+        .set("user_id", cart.user_id)
+        .set("status", cart.status.as_str())
+        .set("total", cart.total.decimal())
+        .set("currency", cart.total.currency().code())
+        .set("version", stored.version)
+        .set("order_id", stored.order_id)
+        .set("discount_codes", Some(&stored.codes).filter(|codes| !codes.is_empty()))
+        .set("metadata", cart.metadata.non_empty())
+        .set("private_metadata", stored.private_metadata.entries.non_empty())
+        .set("market", market(cart))
+        .set("has_list_prices", cart.has_list_prices);
+    let saved = tx.run(&save).await?;
+    saved.first().map(|row| row.get("updated_at")).ok_or_else(|| Error::internal("a locked cart no longer exists"))
 }
 
 /// Saves the market and prices of a cart that has lines. Returns false if the cart has changed since it was read.
@@ -472,22 +469,22 @@ pub async fn save_additions(
     }
     let rows = {
         let carts: &[&mut StoredCart] = changed;
-        let command = Command::new(SAVE_ADDITIONS)
-            .column(carts, |stored| stored.cart.id)
-            .column(carts, |stored| stored.cart.total.decimal())
-            .column(carts, |stored| stored.cart.total.currency().code())
-            .column(carts, |stored| stored.version)
-            .column(carts, |stored| serde_json::json!(stored.codes).to_string())
-            .column(items, |(_, item)| item.id)
-            .column(items, |(cart_id, _)| *cart_id)
-            .column(items, |(_, item)| item.line_key())
-            .column(items, |(_, item)| item.quantity)
-            .column(items, |(_, item)| item.unit_price.decimal())
-            .column(items, |(_, item)| item.unit_price.currency().code())
-            .column(items, |(_, item)| item.metadata.non_empty())
-            .column(carts, |stored| stored.cart.has_list_prices)
-            .column(items, |(_, item)| variant_id(item))
-            .column(items, |(_, item)| inputs(item));
+        let command = Command::named(SAVE_ADDITIONS)
+            .set_column("id", carts, |stored| stored.cart.id)
+            .set_column("total", carts, |stored| stored.cart.total.decimal())
+            .set_column("currency", carts, |stored| stored.cart.total.currency().code())
+            .set_column("version", carts, |stored| stored.version)
+            .set_column("codes", carts, |stored| serde_json::json!(stored.codes).to_string())
+            .set_column("item_id", items, |(_, item)| item.id)
+            .set_column("cart_id", items, |(cart_id, _)| *cart_id)
+            .set_column("line_key", items, |(_, item)| item.line_key())
+            .set_column("quantity", items, |(_, item)| item.quantity)
+            .set_column("price", items, |(_, item)| item.unit_price.decimal())
+            .set_column("item_currency", items, |(_, item)| item.unit_price.currency().code())
+            .set_column("metadata", items, |(_, item)| item.metadata.non_empty())
+            .set_column("has_list_prices", carts, |stored| stored.cart.has_list_prices)
+            .set_column("variant_id", items, |(_, item)| variant_id(item))
+            .set_column("inputs", items, |(_, item)| inputs(item));
         tx.run(&command).await?
     };
     let saved = rows.first().ok_or_else(|| Error::internal("a locked cart no longer exists"))?;

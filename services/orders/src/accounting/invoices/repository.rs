@@ -47,12 +47,13 @@ database::statements! {
         SET last_sequence = counter.last_sequence + excluded.last_sequence,
             last_issued_on = greatest(counter.last_issued_on, excluded.last_issued_on)
         RETURNING series, last_sequence, last_issued_on";
-    INSERT_INVOICES = "INSERT INTO invoices (id, kind, series, sequence, number, issued_on, order_id, order_number, user_id,
-                                            refund_id, corrects_number, buyer_name, currency, net, tax, total, document,
-                                            has_xml, test)
-        SELECT * FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bigint[], $5::text[], $6::date[], $7::uuid[],
-                             $8::text[], $9::uuid[], $10::uuid[], $11::text[], $12::text[], $13::text[], $14::numeric[],
-                             $15::numeric[], $16::numeric[], $17::jsonb[], $18::boolean[], $19::boolean[])";
+    INSERT_INVOICES: NamedSql = "INSERT INTO invoices (id, kind, series, sequence, number, issued_on, order_id,
+            order_number, user_id, refund_id, corrects_number, buyer_name, currency, net, tax, total, document, has_xml,
+            test)
+        SELECT * FROM unnest($id::uuid[], $kind::text[], $series::text[], $sequence::bigint[], $number::text[],
+            $issued_on::date[], $order_id::uuid[], $order_number::text[], $user_id::uuid[], $refund_id::uuid[],
+            $corrects_number::text[], $buyer_name::text[], $currency::text[], $net::numeric[], $tax::numeric[],
+            $total::numeric[], $document::jsonb[], $has_xml::boolean[], $test::boolean[])";
     LIST_INVOICES = concat!("SELECT ", columns!(), " FROM invoices
         WHERE issued_on >= $1 AND (issued_on, id) < ($2::date, $3::uuid)
         ORDER BY issued_on DESC, id DESC LIMIT (SELECT $4::bigint)");
@@ -153,31 +154,35 @@ pub async fn reserve(
 pub async fn insert(tx: &Transaction, drafts: &[Draft], emails: &[Mail]) -> Result<(), Error> {
     let totals: Result<Vec<Totals>, _> = drafts.iter().map(|it| it.document.totals()).collect();
     let totals = totals.map_err(Error::internal)?;
-    let insert = Command::new(INSERT_INVOICES)
-        .column(drafts, |it| it.id)
-        .column(drafts, |it| kind_name(it.document.kind))
-        .column(drafts, |it| it.series.as_str())
-        .column(drafts, |it| it.sequence)
-        .column(drafts, |it| it.document.number.as_str())
-        .column(drafts, |it| it.document.issued_on)
-        .column(drafts, |it| it.order_id)
-        .column(drafts, |it| it.document.order_number.as_str())
-        .column(drafts, |it| it.user_id)
-        .column(drafts, |it| match it.subject {
+    let insert = Command::named(INSERT_INVOICES)
+        .set_column("id", drafts, |it| it.id)
+        .set_column("kind", drafts, |it| kind_name(it.document.kind))
+        .set_column("series", drafts, |it| it.series.as_str())
+        .set_column("sequence", drafts, |it| it.sequence)
+        .set_column("number", drafts, |it| it.document.number.as_str())
+        .set_column("issued_on", drafts, |it| it.document.issued_on)
+        .set_column("order_id", drafts, |it| it.order_id)
+        .set_column("order_number", drafts, |it| it.document.order_number.as_str())
+        .set_column("user_id", drafts, |it| it.user_id)
+        .set_column("refund_id", drafts, |it| match it.subject {
             Subject::Checkout => None,
             Subject::Annulment => Some(it.order_id.uuid()),
             Subject::Edit(id) => Some(id.uuid()),
             Subject::Refund(id) | Subject::Reversal(id) => Some(id.uuid()),
         })
-        .column(drafts, |it| it.document.corrects.as_ref().map(|earlier| earlier.number.as_str()))
-        .column(drafts, |it| it.document.buyer.company.as_ref().unwrap_or(&it.document.buyer.name).as_str())
-        .column(drafts, |it| it.document.currency.code())
-        .column(&totals, |it| it.net.decimal())
-        .column(&totals, |it| it.tax.decimal())
-        .column(&totals, |it| it.total.decimal())
-        .column(drafts, |it| Json(&it.document))
-        .column(drafts, |it| invoice::xml(&it.document).is_some())
-        .column(drafts, |it| it.document.test);
+        .set_column("corrects_number", drafts, |it| {
+            it.document.corrects.as_ref().map(|earlier| earlier.number.as_str())
+        })
+        .set_column("buyer_name", drafts, |it| {
+            it.document.buyer.company.as_ref().unwrap_or(&it.document.buyer.name).as_str()
+        })
+        .set_column("currency", drafts, |it| it.document.currency.code())
+        .set_column("net", &totals, |it| it.net.decimal())
+        .set_column("tax", &totals, |it| it.tax.decimal())
+        .set_column("total", &totals, |it| it.total.decimal())
+        .set_column("document", drafts, |it| Json(&it.document))
+        .set_column("has_xml", drafts, |it| invoice::xml(&it.document).is_some())
+        .set_column("test", drafts, |it| it.document.test);
     let mut commands = vec![insert];
     commands.extend(mail::recording(emails));
     tx.all(&commands).await?;

@@ -24,17 +24,18 @@ database::statements! {
         FROM unnest($2::uuid[], $3::numeric[], $4::numeric[]) AS line (product_id, gross, tax)
         WHERE i.order_id = $1 AND i.product_id = line.product_id
             AND (SELECT priced_subtotal IS DISTINCT FROM subtotal FROM orders WHERE id = $1)";
-    ADD_LINES = "WITH totals AS (
-            UPDATE orders SET subtotal = $3, priced_subtotal = $3, tax_total = $4, included_tax = $5, total = $6,
-                price_details = $7
-            WHERE id = $1 RETURNING id, currency)
+    ADD_LINES: NamedSql = "WITH totals AS (
+            UPDATE orders SET subtotal = $subtotal, priced_subtotal = $subtotal, tax_total = $tax_total,
+                included_tax = $included_tax, total = $total, price_details = $price_details
+            WHERE id = $order_id RETURNING id, currency)
         INSERT INTO order_items (order_id, currency, edit_id, line_key, product_id, name, sku, quantity, price,
             discount, gross, tax, tax_percent, tax_category, price_details, compare_at_price, metadata, private_metadata, download)
-        SELECT id, currency, $2::uuid, line_key, product_id, name, sku, quantity, price,
-            discount, gross, tax, tax_percent, tax_category, details::jsonb, compare_at_price, metadata, private_metadata, download
-        FROM totals, unnest($8::uuid[], $9::uuid[], $10::text[], $11::text[], $12::int[], $13::numeric[],
-                $14::numeric[], $15::numeric[], $16::numeric[], $17::numeric[], $18::text[], $19::text[],
-                $20::numeric[], $21::jsonb[], $22::jsonb[], $23::boolean[])
+        SELECT id, currency, $edit_id::uuid, line_key, product_id, name, sku, quantity, price, discount, gross, tax,
+            tax_percent, tax_category, details::jsonb, compare_at_price, metadata, private_metadata, download
+        FROM totals, unnest($line_key::uuid[], $product_id::uuid[], $name::text[], $sku::text[], $quantity::int[],
+            $price::numeric[], $discount::numeric[], $gross::numeric[], $tax::numeric[], $tax_percent::numeric[],
+            $tax_category::text[], $line_details::text[], $compare_at_price::numeric[], $metadata::jsonb[],
+            $private_metadata::jsonb[], $download::boolean[])
             WITH ORDINALITY AS line (line_key, product_id, name, sku, quantity, price,
                 discount, gross, tax, tax_percent, tax_category, details, compare_at_price, metadata, private_metadata, download, nth)
         ORDER BY nth";
@@ -94,26 +95,26 @@ pub(super) async fn add_lines(
         .column(earlier, |item| item.product_id)
         .column(earlier, |item| item.total.map(Money::decimal))
         .column(earlier, |item| item.tax.map(Money::decimal));
-    let add = Command::new(ADD_LINES)
-        .with(order.id)
-        .with(id)
-        .with(order.subtotal.decimal())
-        .with(order.tax_total.decimal())
-        .with(order.included_tax.map(Money::decimal))
-        .with(order.total.decimal())
-        .with(Json(details))
-        .column(items, OrderItem::line_key)
-        .column(items, |item| item.product_id)
-        .column(items, |item| item.name.as_str())
-        .column(items, |item| item.sku.as_deref())
-        .column(items, |item| item.quantity.cast_signed())
-        .column(items, |item| item.unit_price.decimal());
+    let add = Command::named(ADD_LINES)
+        .set("order_id", order.id)
+        .set("edit_id", id)
+        .set("subtotal", order.subtotal.decimal())
+        .set("tax_total", order.tax_total.decimal())
+        .set("included_tax", order.included_tax.map(Money::decimal))
+        .set("total", order.total.decimal())
+        .set("price_details", Json(details))
+        .set_column("line_key", items, OrderItem::line_key)
+        .set_column("product_id", items, |item| item.product_id)
+        .set_column("name", items, |item| item.name.as_str())
+        .set_column("sku", items, |item| item.sku.as_deref())
+        .set_column("quantity", items, |item| item.quantity.cast_signed())
+        .set_column("price", items, |item| item.unit_price.decimal());
     let add =
         with_priced_lines(add, &Vec::from_iter(addition.lines.iter().map(|line| (&line.line, Some(&line.price)))))
-            .column(items, |item| item.compare_at_price.map(Money::decimal))
-            .column(&addition.lines, |line| line.metadata.non_empty())
-            .column(&addition.lines, |line| line.private_metadata.non_empty())
-            .column(items, |item| item.download);
+            .set_column("compare_at_price", items, |item| item.compare_at_price.map(Money::decimal))
+            .set_column("metadata", &addition.lines, |line| line.metadata.non_empty())
+            .set_column("private_metadata", &addition.lines, |line| line.private_metadata.non_empty())
+            .set_column("download", items, |item| item.download);
     let count = i32::try_from(items.len()).map_err(service::Error::internal)?;
     let [away, back] = [DETOUR, count - DETOUR].map(|by| Command::new(MOVE_SHIPPING_PARTS).with(order.id).with(by));
     tx.all(&[allocated, add, away, back]).await?;

@@ -45,14 +45,16 @@ database::statements! {
                     CASE WHEN o.status IN ('SHIPPED', 'DELIVERED') THEN i.quantity - i.cancelled ELSE i.shipped END)
                 AS has_units
         FROM orders o WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)";
-    SAVE_RETURN = "WITH saved AS (
+    SAVE_RETURN: NamedSql = "WITH saved AS (
             INSERT INTO returns (id, order_id, number, status, reason, comment, staff_message, withdrawal_id, created_at,
                                  updated_at)
-            VALUES ($1, $2, $3, $4::jsonb #>> '{}', $5::jsonb #>> '{}', $6, $7, $8, $9, $10)
+            VALUES ($id, $order_id, $number, $status::jsonb #>> '{}', $reason::jsonb #>> '{}', $comment, $staff_message,
+                $withdrawal_id, $created_at, $updated_at)
             ON CONFLICT (id) DO UPDATE
             SET status = excluded.status, staff_message = excluded.staff_message, updated_at = excluded.updated_at)
         INSERT INTO return_items (return_id, product_id, quantity, received, restocked)
-        SELECT $1, item.* FROM unnest($11::uuid[], $12::int[], $13::int[], $14::int[]) AS item
+        SELECT $id, item.* FROM unnest($product_id::uuid[], $quantity::int[], $received::int[], $restocked::int[])
+            AS item
         ON CONFLICT (return_id, product_id) DO UPDATE
         SET quantity = excluded.quantity, received = excluded.received, restocked = excluded.restocked";
     /// For texts that were written after the order's address was erased. Open returns keep theirs until a later run.
@@ -131,21 +133,21 @@ pub async fn of_orders(
 pub async fn save(tx: &Transaction, order: &Order, saved: &Return) -> Result<(), Error> {
     let product =
         |item: &ReturnItem| order.items.iter().find(|line| line.id == Some(item.item_id)).map(OrderItem::line_key);
-    let command = Command::new(SAVE_RETURN)
-        .with(saved.id)
-        .with(saved.order_id)
-        .with(&saved.number)
-        .with(Json(saved.status))
-        .with(Json(saved.reason))
-        .with(&saved.comment)
-        .with(&saved.staff_message)
-        .with(saved.withdrawal_id)
-        .with(saved.created_at)
-        .with(saved.updated_at)
-        .column(&saved.items, product)
-        .column(&saved.items, |item| item.quantity.cast_signed())
-        .column(&saved.items, |item| item.received_quantity.cast_signed())
-        .column(&saved.items, |item| item.restocked_quantity.cast_signed());
+    let command = Command::named(SAVE_RETURN)
+        .set("id", saved.id)
+        .set("order_id", saved.order_id)
+        .set("number", &saved.number)
+        .set("status", Json(saved.status))
+        .set("reason", Json(saved.reason))
+        .set("comment", &saved.comment)
+        .set("staff_message", &saved.staff_message)
+        .set("withdrawal_id", saved.withdrawal_id)
+        .set("created_at", saved.created_at)
+        .set("updated_at", saved.updated_at)
+        .set_column("product_id", &saved.items, product)
+        .set_column("quantity", &saved.items, |item| item.quantity.cast_signed())
+        .set_column("received", &saved.items, |item| item.received_quantity.cast_signed())
+        .set_column("restocked", &saved.items, |item| item.restocked_quantity.cast_signed());
     tx.run(&command).await?;
     Ok(())
 }

@@ -60,19 +60,20 @@ database::statements! {
             AS u (line_key, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
                   written_off)
         WHERE i.order_id = $1 AND coalesce(i.line_key, i.product_id) = u.line_key";
-    SAVE_REFUND = "WITH refund AS (
+    SAVE_REFUND: NamedSql = "WITH refund AS (
             INSERT INTO order_refunds (id, order_id, kind, status, amount, tax, currency, reason, return_id, asked_by,
                                        failure_reason, created_at, succeeded_at, failed_at, record_later,
                 offset_amount, destination, edit_id, part_of)
-            VALUES ($1, $2, $3, $4, $5, $6, $7::text, $8, $9, $10, $11, $12, $13, $14, $22,
-                $24, $25::jsonb #>> '{}', $26, $27)
+            VALUES ($id, $order_id, $kind, $status, $amount, $tax, $currency::text, $reason, $return_id, $asked_by,
+                $failure_reason, $created_at, $succeeded_at, $failed_at, $record_later, $offset_amount,
+                $destination::jsonb #>> '{}', $edit_id, $part_of)
             ON CONFLICT (id) DO UPDATE SET status = excluded.status, failure_reason = excluded.failure_reason,
                 succeeded_at = excluded.succeeded_at, failed_at = excluded.failed_at, offset_amount = excluded.offset_amount)
         INSERT INTO order_refund_parts (refund_id, currency, position, product_id, quantity, gross, tax, tax_percent,
                                         tax_category, tax_rate)
-        SELECT $1, $7::text, part.*
-        FROM unnest($15::int[], $16::uuid[], $17::int[], $18::numeric[], $19::numeric[], $20::numeric[], $21::text[],
-                    $23::jsonb[]) AS part
+        SELECT $id, $currency::text, part.*
+        FROM unnest($position::int[], $product_id::uuid[], $quantity::int[], $gross::numeric[], $part_tax::numeric[],
+            $tax_percent::numeric[], $tax_category::text[], $tax_rate::jsonb[]) AS part
         ON CONFLICT DO NOTHING";
     BEGIN_CHECK = "INSERT INTO sale_checks (order_id, due_at) VALUES ($1, now() + interval '1 second')
         ON CONFLICT (order_id) DO UPDATE
@@ -232,30 +233,34 @@ impl Sale {
             RefundKind::Items => "items",
             RefundKind::Amount => "amount",
         };
-        Command::new(SAVE_REFUND)
-            .with(refund.id)
-            .with(self.order.id)
-            .with(kind)
-            .with(refund.status.as_str())
-            .with(refund.amount.decimal())
-            .with(refund.tax.decimal())
-            .with(refund.amount.currency().code())
-            .with(&refund.reason)
-            .with(refund.return_id)
-            .with(refund.asked_by)
-            .with(&refund.failure_reason)
-            .with(refund.created_at)
-            .with(refund.succeeded_at)
-            .with(refund.failed_at)
-            .column(&refund.parts, |part| i32::try_from(part.position).expect("an order has few lines"))
-            .column(&refund.parts, |part| part.product_id)
-            .column(&refund.parts, |part| part.share.quantity.cast_signed())
-            .column(&refund.parts, |part| part.share.gross.decimal())
-            .column(&refund.parts, |part| part.share.tax.decimal())
-            .column(&refund.parts, |part| self.rate_at(part.position).map(|rate| rate.percent.decimal()))
-            .column(&refund.parts, |part| self.rate_at(part.position).map(events::AppliedRate::code))
-            .with(refund.record_later)
-            .column(&refund.parts, |part| {
+        Command::named(SAVE_REFUND)
+            .set("id", refund.id)
+            .set("order_id", self.order.id)
+            .set("kind", kind)
+            .set("status", refund.status.as_str())
+            .set("amount", refund.amount.decimal())
+            .set("tax", refund.tax.decimal())
+            .set("currency", refund.amount.currency().code())
+            .set("reason", &refund.reason)
+            .set("return_id", refund.return_id)
+            .set("asked_by", refund.asked_by)
+            .set("failure_reason", &refund.failure_reason)
+            .set("created_at", refund.created_at)
+            .set("succeeded_at", refund.succeeded_at)
+            .set("failed_at", refund.failed_at)
+            .set_column("position", &refund.parts, |part| i32::try_from(part.position).expect("an order has few lines"))
+            .set_column("product_id", &refund.parts, |part| part.product_id)
+            .set_column("quantity", &refund.parts, |part| part.share.quantity.cast_signed())
+            .set_column("gross", &refund.parts, |part| part.share.gross.decimal())
+            .set_column("part_tax", &refund.parts, |part| part.share.tax.decimal())
+            .set_column("tax_percent", &refund.parts, |part| {
+                self.rate_at(part.position).map(|rate| rate.percent.decimal())
+            })
+            .set_column("tax_category", &refund.parts, |part| {
+                self.rate_at(part.position).map(events::AppliedRate::code)
+            })
+            .set("record_later", refund.record_later)
+            .set_column("tax_rate", &refund.parts, |part| {
                 let rate = self.rate_at(part.position);
                 rate.filter(|rate| {
                     !rate.components.is_empty()
@@ -265,10 +270,10 @@ impl Sale {
                 })
                 .map(Json)
             })
-            .with(refund.offset.decimal())
-            .with(refund.destination.map(Json))
-            .with(refund.edit_id)
-            .with(refund.part_of)
+            .set("offset_amount", refund.offset.decimal())
+            .set("destination", refund.destination.map(Json))
+            .set("edit_id", refund.edit_id)
+            .set("part_of", refund.part_of)
     }
 }
 

@@ -15,7 +15,7 @@ use crate::record::prices::{LineDetails, Prices};
 database::statements! {
     /// Inserts orders with their items and sagas. Existing orders are left unchanged. A trigger numbers the new ones.
     /// The saga's snapshot has no metadata, note, consent, network or VAT ID, so that the order holds the only copy.
-    INSERT = "WITH placed AS (
+    INSERT: NamedSql = "WITH placed AS (
             INSERT INTO orders (id, user_id, cart_id, currency, subtotal, shipping_total, tax_total, included_tax, total,
                                 status, saga_correlation_id, payment_method, shipping_address, billing_address,
                                 terms_version, priced_subtotal, price_details, tax_country, tax_region, metadata,
@@ -24,10 +24,12 @@ database::statements! {
                    included_tax, total, 'PENDING', correlation_id, payment_method, address::jsonb, billing::jsonb,
                    terms_version, CASE WHEN is_priced THEN total - shipping_total - tax_total END, details::jsonb,
                    country, region, metadata, note, consent_at, network, gift_cards, vat_id, download_consent_at
-             FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::numeric[], $6::uuid[], $7::text[], $8::text[],
-                        $19::numeric[], $20::numeric[], $21::numeric[], $22::text[], $23::uuid[], $24::boolean[],
-                        $25::text[], $26::text[], $27::text[], $34::jsonb[], $36::text[], $37::timestamptz[], $38::uuid[], $39::numeric[],
-                        $40::jsonb[], $44::timestamptz[])
+             FROM unnest($id::uuid[], $user_id::uuid[], $cart_id::uuid[], $currency::text[], $total::numeric[],
+                 $correlation_id::uuid[], $payment_method::text[], $address::text[], $shipping_total::numeric[],
+                 $tax_total::numeric[], $included_tax::numeric[], $billing::text[], $terms_version::uuid[],
+                 $is_priced::boolean[], $details::text[], $country::text[], $region::text[], $metadata::jsonb[],
+                 $note::text[], $consent_at::timestamptz[], $network::uuid[], $gift_cards::numeric[], $vat_id::jsonb[],
+                 $download_consent_at::timestamptz[])
                 AS o (id, user_id, cart_id, currency, total, correlation_id, payment_method, address, shipping_total,
                       tax_total, included_tax, billing, terms_version, is_priced, details, country, region, metadata,
                       note, consent_at, network, gift_cards, vat_id, download_consent_at)
@@ -37,9 +39,10 @@ database::statements! {
                                      tax_percent, tax_category, price_details, metadata, compare_at_price, line_key, download)
             SELECT order_id, product_id, name, quantity, price, currency, sku, coalesce(discount, 0), gross, tax,
                    tax_percent, tax_category, details::jsonb, metadata, compare_at_price, line_key, download
-            FROM unnest($9::uuid[], $10::uuid[], $11::text[], $12::int[], $13::numeric[], $14::text[], $18::text[],
-                        $28::numeric[], $29::numeric[], $30::numeric[], $31::numeric[], $32::text[], $33::text[],
-                        $35::jsonb[], $41::numeric[], $42::uuid[], $43::boolean[])
+            FROM unnest($line_order_id::uuid[], $product_id::uuid[], $name::text[], $quantity::int[], $price::numeric[],
+                $line_currency::text[], $sku::text[], $discount::numeric[], $gross::numeric[], $tax::numeric[],
+                $tax_percent::numeric[], $tax_category::text[], $line_details::text[], $line_metadata::jsonb[],
+                $compare_at_price::numeric[], $line_key::uuid[], $download::boolean[])
                 WITH ORDINALITY AS i (order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax,
                                       tax_percent, tax_category, details, metadata, compare_at_price, line_key, download, nth)
             WHERE order_id IN (SELECT id FROM placed)
@@ -47,29 +50,31 @@ database::statements! {
         sagas AS (
             INSERT INTO saga_states (id, correlation_id, status, order_id, payload, expires_at)
             SELECT id, correlation_id, 'PENDING', order_id,
-                   payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,download_consent_at,network}'::text[]
-                       #- '{vat,buyer}',
-                   now() + $17::float8 * interval '1 second'
-            FROM unnest($15::uuid[], $6::uuid[], $1::uuid[], $16::text[]) AS s (id, correlation_id, order_id, payload)
+                payload::jsonb - '{metadata,private_metadata,customer_note,newsletter_consent_at,download_consent_at,network}'::text[]
+                #- '{vat,buyer}',
+                now() + $timeout_s::float8 * interval '1 second'
+            FROM unnest($saga_id::uuid[], $correlation_id::uuid[], $id::uuid[], $payload::text[]) AS s (id,
+                correlation_id, order_id, payload)
             WHERE order_id IN (SELECT id FROM placed))
         SELECT id, created_at FROM placed";
     NUMBERS = "SELECT order_id, number FROM order_keys WHERE order_id = ANY ($1)";
-    REPRICE = "WITH snapshot AS (UPDATE saga_states SET payload = $2::text::jsonb WHERE order_id = $1),
+    REPRICE: NamedSql = "WITH snapshot AS (
+            UPDATE saga_states SET payload = $payload::text::jsonb WHERE order_id = $order_id),
         items AS (
             UPDATE order_items i
             SET price = line.price, discount = coalesce(line.discount, 0), gross = line.gross, tax = line.tax,
                 tax_percent = line.tax_percent, tax_category = line.tax_category, price_details = line.details::jsonb
-            FROM unnest($3::uuid[], $4::numeric[], $10::numeric[], $11::numeric[], $12::numeric[], $13::numeric[],
-                        $14::text[], $15::text[])
+            FROM unnest($line_key::uuid[], $price::numeric[], $discount::numeric[], $gross::numeric[], $tax::numeric[],
+                $tax_percent::numeric[], $tax_category::text[], $line_details::text[])
                 AS line (line_key, price, discount, gross, tax, tax_percent, tax_category, details)
-            WHERE i.order_id = $1 AND coalesce(i.line_key, i.product_id) = line.line_key)
+            WHERE i.order_id = $order_id AND coalesce(i.line_key, i.product_id) = line.line_key)
         UPDATE orders
-        SET total = $5::numeric, tax_total = $6::numeric, included_tax = $7::numeric,
-            subtotal = $5::numeric - shipping_total - $6::numeric,
-            priced_subtotal = CASE WHEN $8::boolean THEN $5::numeric - shipping_total - $6::numeric END,
-            price_details = $9::text::jsonb,
-            gift_card_total = $16::numeric
-        WHERE id = $1";
+        SET total = $total::numeric, tax_total = $tax_total::numeric, included_tax = $included_tax::numeric,
+            subtotal = $total::numeric - shipping_total - $tax_total::numeric,
+            priced_subtotal = CASE WHEN $is_priced::boolean
+                THEN $total::numeric - shipping_total - $tax_total::numeric END,
+            price_details = $details::text::jsonb, gift_card_total = $gift_card_total::numeric
+        WHERE id = $order_id";
 }
 
 /// The values that the database gives a new order.
@@ -94,51 +99,52 @@ pub async fn insert(
     let breakdowns: Vec<Option<Prices>> = checkouts.values().copied().map(Prices::of).collect();
     let priced: Vec<_> =
         checkouts.values().zip(&breakdowns).flat_map(|(it, prices)| priced_lines(it, prices.as_ref())).collect();
-    let insert = Command::new(INSERT)
-        .column(checkouts.keys(), |id| *id)
-        .column(checkouts.values(), |it| it.user_id)
-        .column(checkouts.values(), |it| it.cart_id)
-        .column(checkouts.values(), |it| it.total.currency().code())
-        .column(checkouts.values(), |it| it.total.decimal())
-        .column(checkouts.values(), |it| it.correlation_id)
-        .column(checkouts.values(), |it| it.payment_method.as_str())
-        .column(checkouts.values(), |it| json(&it.shipping_address))
-        .column(lines(), |(order_id, _)| order_id)
-        .column(lines(), |(_, line)| line.product_id)
-        .column(lines(), |(_, line)| line.name.as_str())
-        .column(lines(), |(_, line)| line.quantity.cast_signed())
-        .column(lines(), |(_, line)| line.unit_price.decimal())
-        .column(lines(), |(_, line)| line.unit_price.currency().code())
-        .column(checkouts.values(), |_| Uuid::now_v7())
-        .column(checkouts.values(), json)
-        .with(patience.as_secs_f64())
-        .column(lines(), |(_, line)| line.sku.as_deref())
-        .column(charges(), |it| it.shipping_total.decimal())
-        .column(charges(), |it| it.tax_total.decimal())
-        .column(charges(), |it| it.included_tax.decimal())
-        .column(checkouts.values(), |it| it.billing_address.as_ref().map(json))
-        .column(checkouts.values(), |it| it.terms_version)
-        .column(&breakdowns, Option::is_some)
-        .column(&breakdowns, |it| it.as_ref().and_then(|prices| json_unless_default(&prices.details)))
-        .column(checkouts.values(), |it| {
+    let orders = || checkouts.values();
+    let line_metadata = orders().flat_map(|it| it.lines.iter().map(|line| it.metadata.line(line.line_key())));
+    let insert = Command::named(INSERT)
+        .set_column("id", orders(), |it| it.order_id)
+        .set_column("user_id", orders(), |it| it.user_id)
+        .set_column("cart_id", orders(), |it| it.cart_id)
+        .set_column("currency", orders(), |it| it.total.currency().code())
+        .set_column("total", orders(), |it| it.total.decimal())
+        .set_column("correlation_id", orders(), |it| it.correlation_id)
+        .set_column("payment_method", orders(), |it| it.payment_method.as_str())
+        .set_column("address", orders(), |it| json(&it.shipping_address))
+        .set_column("shipping_total", charges(), |it| it.shipping_total.decimal())
+        .set_column("tax_total", charges(), |it| it.tax_total.decimal())
+        .set_column("included_tax", charges(), |it| it.included_tax.decimal())
+        .set_column("billing", orders(), |it| it.billing_address.as_ref().map(json))
+        .set_column("terms_version", orders(), |it| it.terms_version)
+        .set_column("is_priced", &breakdowns, Option::is_some)
+        .set_column("details", &breakdowns, |it| it.as_ref().and_then(|prices| json_unless_default(&prices.details)))
+        .set_column("country", orders(), |it| {
             it.tax_region().map_or(&it.shipping_address.country_code, |at| &at.country_code)
         })
-        .column(checkouts.values(), |it| {
+        .set_column("region", orders(), |it| {
             it.tax_region().map_or(&it.shipping_address.region_code, |at| &at.region_code)
-        });
-    let line_metadata = checkouts.values().flat_map(|it| it.lines.iter().map(|line| it.metadata.line(line.line_key())));
+        })
+        .set_column("metadata", orders(), |it| it.metadata.entries.non_empty())
+        .set_column("note", orders(), |it| it.customer_note.as_deref())
+        .set_column("consent_at", orders(), |it| it.newsletter_consent_at)
+        .set_column("network", orders(), |it| it.network)
+        .set_column("gift_cards", orders(), |it| model::gift_card_total(it).map(Money::decimal))
+        .set_column("vat_id", orders(), |it| it.vat.buyer.as_ref().map(Json))
+        .set_column("download_consent_at", orders(), |it| it.download_consent_at)
+        .set_column("saga_id", orders(), |_| Uuid::now_v7())
+        .set_column("payload", orders(), json)
+        .set("timeout_s", patience.as_secs_f64());
     let insert = with_priced_lines(insert, &priced)
-        .column(checkouts.values(), |it| it.metadata.entries.non_empty())
-        .with(line_metadata.collect::<Vec<_>>())
-        .column(checkouts.values(), |it| it.customer_note.as_deref())
-        .column(checkouts.values(), |it| it.newsletter_consent_at)
-        .column(checkouts.values(), |it| it.network)
-        .column(checkouts.values(), |it| model::gift_card_total(it).map(Money::decimal))
-        .column(checkouts.values(), |it| it.vat.buyer.as_ref().map(Json))
-        .column(lines(), |(_, line)| line.compare_at_price.map(Money::decimal))
-        .column(lines(), |(_, line)| line.line_key)
-        .column(lines(), |(_, line)| line.download)
-        .column(checkouts.values(), |it| it.download_consent_at);
+        .set_column("line_order_id", lines(), |(order_id, _)| order_id)
+        .set_column("product_id", lines(), |(_, line)| line.product_id)
+        .set_column("name", lines(), |(_, line)| line.name.as_str())
+        .set_column("quantity", lines(), |(_, line)| line.quantity.cast_signed())
+        .set_column("price", lines(), |(_, line)| line.unit_price.decimal())
+        .set_column("line_currency", lines(), |(_, line)| line.unit_price.currency().code())
+        .set_column("sku", lines(), |(_, line)| line.sku.as_deref())
+        .set("line_metadata", line_metadata.collect::<Vec<_>>())
+        .set_column("compare_at_price", lines(), |(_, line)| line.compare_at_price.map(Money::decimal))
+        .set_column("line_key", lines(), |(_, line)| line.line_key)
+        .set_column("download", lines(), |(_, line)| line.download);
     let rows = tx.all(&[insert, Command::new(NUMBERS).column(checkouts.keys(), |id| *id)]).await?;
     let mut numbers: HashMap<OrderId, String> =
         rows[1].iter().map(|row| (row.get("order_id"), row.get("number"))).collect();
@@ -152,18 +158,18 @@ pub async fn insert(
 /// Builds the command that replaces an order's prices and amounts with those of this snapshot.
 pub fn reprice(snapshot: &CartCheckoutInitiated) -> Command<'_> {
     let breakdown = Prices::of(snapshot);
-    let command = Command::new(REPRICE)
-        .with(snapshot.order_id)
-        .with(json(snapshot))
-        .column(&snapshot.lines, OrderLine::line_key)
-        .column(&snapshot.lines, |line| line.unit_price.decimal())
-        .with(snapshot.total.decimal())
-        .with(snapshot.due().tax_total.decimal())
-        .with(snapshot.due().included_tax.decimal())
-        .with(breakdown.is_some())
-        .with(breakdown.as_ref().and_then(|prices| json_unless_default(&prices.details)));
+    let command = Command::named(REPRICE)
+        .set("order_id", snapshot.order_id)
+        .set("payload", json(snapshot))
+        .set_column("line_key", &snapshot.lines, OrderLine::line_key)
+        .set_column("price", &snapshot.lines, |line| line.unit_price.decimal())
+        .set("total", snapshot.total.decimal())
+        .set("tax_total", snapshot.due().tax_total.decimal())
+        .set("included_tax", snapshot.due().included_tax.decimal())
+        .set("is_priced", breakdown.is_some())
+        .set("details", breakdown.as_ref().and_then(|prices| json_unless_default(&prices.details)));
     with_priced_lines(command, &priced_lines(snapshot, breakdown.as_ref()))
-        .with(model::gift_card_total(snapshot).map(Money::decimal))
+        .set("gift_card_total", model::gift_card_total(snapshot).map(Money::decimal))
 }
 
 fn json(value: &impl serde::Serialize) -> String {
@@ -182,14 +188,14 @@ fn priced_lines<'a>(
     checkout.lines.iter().zip((0_usize..).map(|at| prices?.lines.get(at))).collect()
 }
 
-/// Adds the array parameters `discount`, `gross`, `tax`, `tax_percent`, `tax_category` and `price_details`.
+/// Sets the array parameters for the lines' prices.
 pub fn with_priced_lines<'a>(command: Command<'a>, pairs: &[(&OrderLine, Option<&PricedLine>)]) -> Command<'a> {
     let lines = || pairs.iter().map(|(_, line)| *line);
     command
-        .column(lines(), |line| line.map(|line| line.discount.decimal()))
-        .column(lines(), |line| line.map(|line| line.gross.decimal()))
-        .column(lines(), |line| line.map(|line| line.tax.decimal()))
-        .column(lines(), |line| Some(line?.rate.as_ref()?.percent.decimal()))
-        .column(lines(), |line| Some(line?.rate.as_ref()?.category.code()))
-        .column(pairs, |(ordered, line)| json_unless_default(&LineDetails::of(ordered, (*line)?)))
+        .set_column("discount", lines(), |line| line.map(|line| line.discount.decimal()))
+        .set_column("gross", lines(), |line| line.map(|line| line.gross.decimal()))
+        .set_column("tax", lines(), |line| line.map(|line| line.tax.decimal()))
+        .set_column("tax_percent", lines(), |line| Some(line?.rate.as_ref()?.percent.decimal()))
+        .set_column("tax_category", lines(), |line| Some(line?.rate.as_ref()?.category.code()))
+        .set_column("line_details", pairs, |(ordered, line)| json_unless_default(&LineDetails::of(ordered, (*line)?)))
 }

@@ -20,14 +20,19 @@ database::statements! {
         LEFT JOIN LATERAL (SELECT * FROM imported_reviews WHERE key = new.key OFFSET 0) i ON true
         LEFT JOIN LATERAL (SELECT group_id, rating, text, author_name, status, reply FROM reviews WHERE id = i.review_id FOR UPDATE) r ON true
         ORDER BY nth";
-    SAVE_REVIEW = "WITH remembered AS (
-            INSERT INTO imported_reviews VALUES ($1, $2, $3, $4, $5, $6, $6)
-            ON CONFLICT (key) DO UPDATE SET status = $4, reply_hash = $5, changed_by = $6)
+    SAVE_REVIEW: NamedSql = "WITH remembered AS (
+            INSERT INTO imported_reviews VALUES ($key, $id, $user_id, $imported_status, $reply_hash, $import_id,
+                $import_id)
+            ON CONFLICT (key) DO UPDATE SET status = $imported_status, reply_hash = $reply_hash,
+                changed_by = $import_id)
         INSERT INTO reviews AS old (id, group_id, by_guest, test, rating, text, author_name, status, rejection_reason, reply, created_at)
-        VALUES ($2, $7, false, false, $8, $9, $10, $11, CASE WHEN $11 = 'rejected' THEN 'Rejected or deleted in the previous shop' END,
-                $12, coalesce($13, now()))
-        ON CONFLICT (id) DO UPDATE SET rating = $8, text = $9, author_name = $10, status = $11, reply = $12,
-            rejection_reason = CASE WHEN old.status = $11 THEN old.rejection_reason ELSE excluded.rejection_reason END";
+        VALUES ($id, $group_id, false, false, $rating, $text, $author_name, $status,
+            CASE WHEN $status = 'rejected' THEN 'Rejected or deleted in the previous shop' END, $reply,
+            coalesce($created_at, now()))
+        ON CONFLICT (id) DO UPDATE SET rating = $rating, text = $text, author_name = $author_name, status = $status,
+            reply = $reply,
+            rejection_reason = CASE WHEN old.status = $status
+                THEN old.rejection_reason ELSE excluded.rejection_reason END";
 }
 
 /// For each review, its product and its earlier import.
@@ -63,16 +68,21 @@ pub async fn find(
 pub async fn save(tx: &Transaction, reviews: &[(&Incoming, Stored)], import: Uuid) -> Result<(), Error> {
     let mut commands = Vec::new();
     for (new, Stored { id, content, imported: (status, reply_hash) }) in reviews {
-        let remember =
-            Command::new(SAVE_REVIEW).with(new.key).with(id).with(new.author.user_id).with(status).with(reply_hash);
-        let save = remember
-            .with(import)
-            .with(content.group_id)
-            .with(content.rating)
-            .with(&content.text)
-            .with(&content.author_name);
-        commands
-            .push(save.with(&content.status).with(&content.reply).with(new.review.as_ref().map(|it| it.created_at)));
+        let save = Command::named(SAVE_REVIEW)
+            .set("key", new.key)
+            .set("id", id)
+            .set("user_id", new.author.user_id)
+            .set("imported_status", status)
+            .set("reply_hash", reply_hash)
+            .set("import_id", import)
+            .set("group_id", content.group_id)
+            .set("rating", content.rating)
+            .set("text", &content.text)
+            .set("author_name", &content.author_name)
+            .set("status", &content.status)
+            .set("reply", &content.reply)
+            .set("created_at", new.review.as_ref().map(|it| it.created_at));
+        commands.push(save);
     }
     Ok(tx.all(&commands).await.map(drop)?)
 }

@@ -8,14 +8,17 @@ use service::Error;
 use uuid::Uuid;
 
 database::statements! {
-    SAVE = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
+    SAVE: NamedSql = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
              min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place,
              surcharges)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)
+         VALUES ($id, $destination_id, $name, $pickup, $description, $price, $free_from, $min_weight_grams,
+             $max_weight_grams, $min_subtotal, $max_subtotal, $min_days, $max_days, $currency, $pickup_place,
+             $surcharges)
          ON CONFLICT (id) DO UPDATE
-        SET name = $3, pickup = $4, description = $5, price = $6, free_from = $7, min_weight_grams = $8,
-             max_weight_grams = $9, min_subtotal = $10, max_subtotal = $11, min_days = $12, max_days = $13,
-             pickup_place = $15, surcharges = $16";
+        SET name = $name, pickup = $pickup, description = $description, price = $price, free_from = $free_from,
+            min_weight_grams = $min_weight_grams, max_weight_grams = $max_weight_grams, min_subtotal = $min_subtotal,
+            max_subtotal = $max_subtotal, min_days = $min_days, max_days = $max_days, pickup_place = $pickup_place,
+            surcharges = $surcharges";
     SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1 OR zone_id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
@@ -27,23 +30,23 @@ pub async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> R
     if method.is_default {
         tx.execute(SAVE_RATE, &[&zone_id, &price, &free_from]).await?;
     }
-    let command = Command::new(SAVE)
-        .with(method.id)
-        .with(zone_id)
-        .with(terms.name.as_deref())
-        .with(terms.pickup)
-        .with(terms.description.as_deref())
-        .with((!method.is_default).then_some(price))
-        .with(free_from.filter(|_| !method.is_default))
-        .with(terms.min_weight_grams)
-        .with(terms.max_weight_grams)
-        .with(terms.min_subtotal.map(Money::decimal))
-        .with(terms.max_subtotal.map(Money::decimal))
-        .with(terms.min_days)
-        .with(terms.max_days)
-        .with(terms.price.currency().code())
-        .with(terms.pickup_place.as_ref().map(Json))
-        .with(terms.surcharges.as_ref().map(Json));
+    let command = Command::named(SAVE)
+        .set("id", method.id)
+        .set("destination_id", zone_id)
+        .set("name", terms.name.as_deref())
+        .set("pickup", terms.pickup)
+        .set("description", terms.description.as_deref())
+        .set("price", (!method.is_default).then_some(price))
+        .set("free_from", free_from.filter(|_| !method.is_default))
+        .set("min_weight_grams", terms.min_weight_grams)
+        .set("max_weight_grams", terms.max_weight_grams)
+        .set("min_subtotal", terms.min_subtotal.map(Money::decimal))
+        .set("max_subtotal", terms.max_subtotal.map(Money::decimal))
+        .set("min_days", terms.min_days)
+        .set("max_days", terms.max_days)
+        .set("currency", terms.price.currency().code())
+        .set("pickup_place", terms.pickup_place.as_ref().map(Json))
+        .set("surcharges", terms.surcharges.as_ref().map(Json));
     tx.run(&command).await?;
     Ok(())
 }

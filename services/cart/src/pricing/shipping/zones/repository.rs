@@ -2,7 +2,7 @@
 
 use cart_client::shipping::{ShippingMethod, ShippingTerms, Surcharges};
 use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
-use database::{Connection, Row, Transaction};
+use database::{Command, Connection, Row, Transaction};
 use events::{Currency, Money, ShippingMethodId, TaxCategory};
 use json::Json;
 use service::Error;
@@ -27,19 +27,22 @@ database::statements! {
          JOIN destinations d ON coalesce(d.zone_id, d.id) = owner_id
          LEFT JOIN shipping_methods m ON m.id = listed.method_id
          ORDER BY country_code = '*', country_code COLLATE \"C\", d.currency, listed.method_id <> owner_id, listed.method_id";
-    PUT = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent, tax_included, shipping_tax,
-                                     tax_category, exemption_reason, exact_tax_percent, shipping_excludes_tax, shipping_tax_class)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, coalesce($8::text, 'proportional'), $9::text, $10::text, $6,
-                 coalesce($11::bool, false), nullif($12::text, ''))
+    PUT: NamedSql = "INSERT INTO destinations (id, country_code, currency, shipping, free_from, tax_percent,
+            tax_included, shipping_tax, tax_category, exemption_reason, exact_tax_percent, shipping_excludes_tax,
+            shipping_tax_class)
+         VALUES ($id, $country_code, $currency, $shipping, $free_from, $tax_percent, $tax_included,
+             coalesce($shipping_tax::text, 'proportional'), $tax_category::text, $exemption_reason::text, $tax_percent,
+             coalesce($shipping_excludes_tax::bool, false), nullif($shipping_tax_class::text, ''))
          ON CONFLICT (country_code, currency) DO UPDATE
          SET shipping = excluded.shipping, free_from = excluded.free_from, tax_percent = excluded.tax_percent,
-             tax_included = excluded.tax_included, shipping_tax = coalesce($8::text, destinations.shipping_tax),
-             tax_category = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
-                                 THEN destinations.tax_category ELSE $9::text END,
-             exemption_reason = CASE WHEN $9::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
-                                     THEN destinations.exemption_reason ELSE $10::text END,
-             shipping_excludes_tax = coalesce($11::bool, destinations.shipping_excludes_tax),
-             shipping_tax_class = nullif(coalesce($12::text, destinations.shipping_tax_class), ''),
+             tax_included = excluded.tax_included,
+             shipping_tax = coalesce($shipping_tax::text, destinations.shipping_tax),
+             tax_category = CASE WHEN $tax_category::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
+                 THEN destinations.tax_category ELSE $tax_category::text END,
+             exemption_reason = CASE WHEN $tax_category::text IS NULL AND excluded.tax_percent + destinations.tax_percent = 0
+                 THEN destinations.exemption_reason ELSE $exemption_reason::text END,
+             shipping_excludes_tax = coalesce($shipping_excludes_tax::bool, destinations.shipping_excludes_tax),
+             shipping_tax_class = nullif(coalesce($shipping_tax_class::text, destinations.shipping_tax_class), ''),
              exact_tax_percent = excluded.exact_tax_percent, updated_at = now()
          RETURNING id";
     RENAME_UK = "UPDATE destinations SET country_code = 'GB' WHERE country_code = 'UK' AND currency = $1
@@ -109,23 +112,20 @@ pub async fn put(tx: &Transaction, region: Region, rate: &Rate) -> Result<Uuid, 
         tx.execute(RENAME_UK, &[&currency]).await?;
         tx.query_opt(DELETE, &[&"UK", &currency]).await?;
     }
-    let (shipping, free_from) = (shipping.decimal(), free_from.map(Money::decimal));
-    let shipping_tax = shipping_tax.map(ShippingTax::as_str);
-    let params: [&(dyn database::ToSql + Sync); 12] = [
-        &Uuid::now_v7(),
-        &country,
-        &currency,
-        &shipping,
-        &free_from,
-        &tax_percent.decimal(),
-        tax_included,
-        &shipping_tax,
-        &tax_category.map(TaxCategory::code),
-        exemption_reason,
-        &rate.shipping_excludes_tax,
-        &rate.shipping_tax_class,
-    ];
-    Ok(tx.query_one(PUT, &params).await?.get("id"))
+    let put = Command::named(PUT)
+        .set("id", Uuid::now_v7())
+        .set("country_code", country)
+        .set("currency", currency)
+        .set("shipping", shipping.decimal())
+        .set("free_from", free_from.map(Money::decimal))
+        .set("tax_percent", tax_percent.decimal())
+        .set("tax_included", tax_included)
+        .set("shipping_tax", shipping_tax.map(ShippingTax::as_str))
+        .set("tax_category", tax_category.map(TaxCategory::code))
+        .set("exemption_reason", exemption_reason)
+        .set("shipping_excludes_tax", rate.shipping_excludes_tax)
+        .set("shipping_tax_class", &rate.shipping_tax_class);
+    Ok(tx.run(&put).await?[0].get("id"))
 }
 
 /// Removes a country from its zone, and the last one with the methods. Returns its row id if it existed.
