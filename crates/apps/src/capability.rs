@@ -7,7 +7,21 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
 /// A group of requests that an app handles.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    graphql::Enum,
+    events::Named,
+)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 #[graphql(name = "AppCapability")]
 pub enum Capability {
@@ -22,19 +36,6 @@ pub enum Capability {
 }
 
 impl Capability {
-    /// Every capability.
-    pub const ALL: [Capability; 4] = [Self::CheckoutRules, Self::ShippingRates, Self::Tax, Self::Payment];
-
-    /// Returns the name in the API and the database.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::CheckoutRules => "CHECKOUT_RULES",
-            Self::ShippingRates => "SHIPPING_RATES",
-            Self::Tax => "TAX",
-            Self::Payment => "PAYMENT",
-        }
-    }
-
     /// Returns the time that an app has to reply. For payments it is below the worker's own limit.
     pub const fn timeout(self) -> Duration {
         match self {

@@ -30,7 +30,7 @@ impl Action {
 }
 
 /// Outcome of an audited action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
 pub enum Outcome {
     /// In progress, or interrupted.
     Begun,
@@ -40,16 +40,6 @@ pub enum Outcome {
     Missing,
 }
 
-impl Outcome {
-    fn as_str(self) -> &'static str {
-        match self {
-            Outcome::Begun => "begun",
-            Outcome::Done => "done",
-            Outcome::Missing => "missing",
-        }
-    }
-}
-
 /// The actor and reason to record in an audit entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Operator {
@@ -57,6 +47,23 @@ pub struct Operator {
     pub actor: String,
     /// The reason given, for actions that ask for one.
     pub reason: Option<String>,
+}
+
+impl Operator {
+    /// Returns the same actor with this reason.
+    pub fn because(self, reason: impl Into<Option<String>>) -> Operator {
+        Operator { reason: reason.into(), ..self }
+    }
+
+    /// Records an action that this transaction carries out.
+    pub fn record<'a>(
+        &'a self,
+        tx: &'a Transaction,
+        action: Action,
+        subject: Subject,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(async move { record(tx, self, action, &[subject], Outcome::Done).await.map(drop) })
+    }
 }
 
 /// The object of an audited action.

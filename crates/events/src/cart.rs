@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
+use crate::rules::filled;
 use crate::{
     CartId, CorrelationId, Currency, GiftCardUse, Language, LineInput, Market, MetadataWithLines, Money, NetworkId,
     OrderId, OrderVat, PriceBreakdown, PricingContext, ProductId, UserId,
@@ -198,10 +199,6 @@ impl Address {
         let standard = |address: &Address| addresses::country(&address.country_code).map(|it| it.code);
         self.country_code == other.country_code || (standard(self).is_some() && standard(self) == standard(other))
     }
-}
-
-pub(crate) fn filled(text: &str, _: &()) -> garde::Result {
-    if text.trim().is_empty() { Err(garde::Error::new("must not be empty")) } else { Ok(()) }
 }
 
 /// Rejects links, because emails quote the address and anyone can cause such an email to be sent.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The status of an order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, crate::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum OrderStatus {
     /// Placed and not yet processed.
@@ -35,38 +35,6 @@ pub enum OrderStatus {
 }
 
 impl OrderStatus {
-    /// Every status.
-    pub const ALL: [OrderStatus; 11] = [
-        OrderStatus::Pending,
-        OrderStatus::CartValidated,
-        OrderStatus::InventoryReserved,
-        OrderStatus::PaymentProcessed,
-        OrderStatus::Confirmed,
-        OrderStatus::Shipped,
-        OrderStatus::Delivered,
-        OrderStatus::Failed,
-        OrderStatus::Compensated,
-        OrderStatus::Cancelling,
-        OrderStatus::Cancelled,
-    ];
-
-    /// The name in the database, in JSON and in GraphQL.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            OrderStatus::Pending => "PENDING",
-            OrderStatus::CartValidated => "CART_VALIDATED",
-            OrderStatus::InventoryReserved => "INVENTORY_RESERVED",
-            OrderStatus::PaymentProcessed => "PAYMENT_PROCESSED",
-            OrderStatus::Confirmed => "CONFIRMED",
-            OrderStatus::Shipped => "SHIPPED",
-            OrderStatus::Delivered => "DELIVERED",
-            OrderStatus::Failed => "FAILED",
-            OrderStatus::Compensated => "COMPENSATED",
-            OrderStatus::Cancelling => "CANCELLING",
-            OrderStatus::Cancelled => "CANCELLED",
-        }
-    }
-
     /// Returns whether a live subscription to the order ends at this status, because any further change needs a person
     /// to act.
     pub fn ends_subscription(self) -> bool {
@@ -95,9 +63,6 @@ impl fmt::Display for OrderStatus {
 impl FromStr for OrderStatus {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
-        OrderStatus::ALL
-            .into_iter()
-            .find(|status| status.as_str() == text)
-            .ok_or_else(|| format!("`{text}` is not an order status"))
+        Self::from_name(text).ok_or_else(|| format!("`{text}` is not an order status"))
     }
 }

@@ -7,8 +7,8 @@ use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cart::filled;
 use crate::envelope::event;
+use crate::rules::filled;
 use crate::{
     Address, CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId,
     OrderLine, OrderStatus, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,

@@ -97,3 +97,9 @@ impl<'a> Tree<'a> {
         Mismatch { path: path.strip_prefix('.').unwrap_or(&path).to_owned(), error }
     }
 }
+
+/// Reads a field that is present as `Some`, even if it is null. With `#[serde(default, deserialize_with =
+/// "json::present")]`, an `Option<Option<T>>` distinguishes null from an absent field.
+pub fn present<'de, T: serde::Deserialize<'de>, D: serde::Deserializer<'de>>(field: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(field).map(Some)
+}

@@ -19,7 +19,7 @@ pub struct EmailFilter {
 }
 
 /// Delivery status of an email.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum EmailStatus {
     /// Waiting for its next attempt.
@@ -28,17 +28,6 @@ pub enum EmailStatus {
     Failed,
     /// Accepted by the mail server.
     Sent,
-}
-
-impl EmailStatus {
-    /// Returns the name used in JSON and SQL.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            EmailStatus::Pending => "pending",
-            EmailStatus::Failed => "failed",
-            EmailStatus::Sent => "sent",
-        }
-    }
 }
 
 /// An email in a listing. The address is not stored; it is looked up from the account at send time.

@@ -10,6 +10,7 @@ use utoipa::openapi::{
 };
 use utoipa::{PartialSchema, ToSchema};
 
+use crate::bounds::add_bounds;
 use crate::operation::{Declared, JSON, add_gateway_errors, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
@@ -51,6 +52,7 @@ fn complete(mut openapi: OpenApi, service: &str, version: &str) -> OpenApi {
     let components = openapi.components.get_or_insert_default();
     components.add_security_scheme(BEARER, SecurityScheme::Http(bearer));
     components.schemas.extend(error_schemas());
+    add_bounds(components);
     for (path, operation) in common_operations() {
         openapi.paths.paths.insert(path.to_owned(), PathItem::new(HttpMethod::Get, operation));
     }

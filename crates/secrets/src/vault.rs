@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Subject};
 use database::{BoxFuture, Connection, Database, Row, Transaction};
 use service::jobs::Jobs;
 use service::{Caller, Error};
@@ -90,8 +90,7 @@ impl Vault {
             self.scope
         );
         if self.columns.iter().any(|column| column.may_be_plain) && tx.execute(&insert, &[&self.shop]).await? > 0 {
-            let operator = Operator { actor: caller.actor()?, reason: None };
-            audit::record(tx, &operator, ENCRYPT, &[Subject::new(Uuid::nil())], Outcome::Done).await?;
+            caller.operator()?.record(tx, ENCRYPT, Subject::new(Uuid::nil())).await?;
         }
         Ok(())
     }

@@ -3,11 +3,13 @@
 //! Dropshot's `api_description` does this for its own server, but has no calls within a process. The generated code
 //! only converts arguments; everything that operations share is ordinary code in the `service` crate.
 //!
-//! `async_methods` replaces `async_trait`, to compile faster.
+//! `async_methods` replaces `async_trait`, to compile faster. `Named` and `Bounds` read what other attributes say.
 
+mod bounds;
 mod boxing;
 mod client;
 mod declaration;
+mod named;
 mod openapi;
 mod route;
 
@@ -70,6 +72,21 @@ pub fn async_methods(options: proc_macro::TokenStream, item: proc_macro::TokenSt
     let mut item = parse_macro_input!(item as Item);
     boxing::BoxMethods.visit_item_mut(&mut item);
     quote!(#item).into()
+}
+
+/// Gives an enum `ALL`, `as_str` and `from_name`, with the names that it has in JSON.
+///
+/// An enum without serde's `rename_all` has names in snake case, unless it has `#[named(rename_all = "…")]`.
+/// Names are stored, so do not rename a released variant.
+#[proc_macro_derive(Named, attributes(named))]
+pub fn named(item: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    named::derive(&parse_macro_input!(item)).unwrap_or_else(syn::Error::into_compile_error).into()
+}
+
+/// Documents the `length` and `range` rules of a request's `#[garde(…)]` attributes in its OpenAPI schema.
+#[proc_macro_derive(Bounds)]
+pub fn bounds(item: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    bounds::derive(&parse_macro_input!(item)).unwrap_or_else(syn::Error::into_compile_error).into()
 }
 
 /// Stands in for utoipa's `ToSchema` while no OpenAPI document is generated. See the `openapi` crate.

@@ -36,23 +36,13 @@ const MIN_SECRET_BYTES: usize = 32;
 const MAX_TOKEN_BYTES: usize = 4096;
 
 /// A user's role. Staff have the role `user`, and get their permissions from a staff role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
     /// A customer, with access to their own carts, orders and profile.
     User,
     /// An administrator, who manages the shop.
     Admin,
-}
-
-impl Role {
-    /// Returns the name stored in the database and in tokens.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Role::User => "user",
-            Role::Admin => "admin",
-        }
-    }
 }
 
 impl fmt::Display for Role {

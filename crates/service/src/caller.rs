@@ -7,6 +7,7 @@ use axum::extract::FromRequestParts;
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
+use database::audit::Operator;
 use events::{CorrelationId, Language, Market, NetworkId, UserId};
 
 use crate::auth::{API_KEY_PREFIX, Claims, Role, Token, TokenKeys};
@@ -83,6 +84,11 @@ impl Caller {
             return Ok(claims.username.clone());
         }
         Ok(format!("{}:{}", if claims.api_key { "key" } else { "user" }, claims.user_id))
+    }
+
+    /// Returns the caller as the author of audit entries. 401 for anonymous callers.
+    pub fn operator(&self) -> Result<Operator, Error> {
+        Ok(Operator { actor: self.actor()?, reason: None })
     }
 
     /// Authenticates the caller with this token; 401 if it is invalid.

@@ -16,7 +16,7 @@ pub const MAX_RECORDS: usize = 500;
 pub const MAX_BYTES: usize = 768 * 1024;
 
 /// The shop software that records come from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = ImportSource)]
 #[graphql(name = "ShopSoftware")]
@@ -28,14 +28,6 @@ pub enum Source {
 }
 
 impl Source {
-    /// Returns the name in JSON and in the database.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Source::Shopify => "shopify",
-            Source::WooCommerce => "woocommerce",
-        }
-    }
-
     /// Returns the name to show to a merchant.
     pub fn name(self) -> &'static str {
         match self {

@@ -9,7 +9,21 @@ use crate::error::Error;
 
 /// A permission of a staff role or an API key. A write permission includes the matching read permission, and an ADMIN
 /// has them all.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    graphql::Enum,
+    events::Named,
+)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Permission {
     /// Read drafts, stock history, imports and products' private metadata.
@@ -43,44 +57,6 @@ pub enum Permission {
 }
 
 impl Permission {
-    /// Every permission.
-    pub const ALL: [Permission; 14] = [
-        Permission::CatalogueRead,
-        Permission::CatalogueWrite,
-        Permission::OrdersRead,
-        Permission::OrdersWrite,
-        Permission::RefundsRead,
-        Permission::RefundsWrite,
-        Permission::CustomersRead,
-        Permission::CustomersWrite,
-        Permission::DiscountsRead,
-        Permission::DiscountsWrite,
-        Permission::SettingsRead,
-        Permission::SettingsWrite,
-        Permission::SystemRead,
-        Permission::SystemWrite,
-    ];
-
-    /// Returns the name used in the APIs, the database and tokens, e.g. `ORDERS_READ`.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Permission::CatalogueRead => "CATALOGUE_READ",
-            Permission::CatalogueWrite => "CATALOGUE_WRITE",
-            Permission::OrdersRead => "ORDERS_READ",
-            Permission::OrdersWrite => "ORDERS_WRITE",
-            Permission::RefundsRead => "REFUNDS_READ",
-            Permission::RefundsWrite => "REFUNDS_WRITE",
-            Permission::CustomersRead => "CUSTOMERS_READ",
-            Permission::CustomersWrite => "CUSTOMERS_WRITE",
-            Permission::DiscountsRead => "DISCOUNTS_READ",
-            Permission::DiscountsWrite => "DISCOUNTS_WRITE",
-            Permission::SettingsRead => "SETTINGS_READ",
-            Permission::SettingsWrite => "SETTINGS_WRITE",
-            Permission::SystemRead => "SYSTEM_READ",
-            Permission::SystemWrite => "SYSTEM_WRITE",
-        }
-    }
-
     /// Returns the permission that this one directly includes.
     fn implied(self) -> Option<Permission> {
         use Permission::*;
@@ -111,10 +87,7 @@ impl std::str::FromStr for Permission {
     type Err = Error;
 
     fn from_str(name: &str) -> Result<Self, Error> {
-        Permission::ALL
-            .into_iter()
-            .find(|permission| permission.as_str() == name)
-            .ok_or_else(|| Error::internal(format!("{name:?} is not a permission")))
+        Self::from_name(name).ok_or_else(|| Error::internal(format!("{name:?} is not a permission")))
     }
 }
 

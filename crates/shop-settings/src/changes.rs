@@ -1,9 +1,10 @@
 //! Changes to the shop settings.
 
+use events::rules::{filled, line, lines};
 use events::{CategoryId, Currency, Money, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
-use serde::{Deserialize, Deserializer, Serialize};
+use openapi::{Bounds, ToSchema};
+use serde::{Deserialize, Serialize};
 
 use crate::storefront::{PasswordPageChanges, ThemeChanges};
 use crate::{
@@ -12,15 +13,14 @@ use crate::{
 };
 
 /// Changes to the shop settings. An absent field keeps its value, and an empty text clears it.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ShopChanges {
     /// The revision that the changes are based on. If the settings have changed since, nothing is saved.
     #[garde(skip)]
     pub expected_revision: Option<i64>,
     /// The shop's name.
-    #[garde(inner(length(chars, max = 100), custom(rules::filled), custom(rules::line)))]
-    #[schema(max_length = 100)]
+    #[garde(inner(length(chars, max = 100), custom(filled), custom(line)))]
     pub name: Option<String>,
     /// Whether the shop takes real money.
     #[garde(skip)]
@@ -30,11 +30,9 @@ pub struct ShopChanges {
     pub demo_removed: Option<bool>,
     /// URL of the logo: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
-    #[schema(max_length = 2048)]
     pub logo_url: Option<String>,
     /// Accent colour as `#rrggbb`.
     #[garde(inner(length(chars, max = 7), custom(rules::color)))]
-    #[schema(max_length = 7)]
     pub accent_color: Option<String>,
     /// The business that runs the shop.
     #[garde(dive)]
@@ -45,15 +43,13 @@ pub struct ShopChanges {
     pub currency: Option<Currency>,
     /// Languages of the storefront and emails, e.g. `en` and `fr`. The first is the default.
     #[garde(length(min = 1, max = 50), inner(inner(custom(rules::language))))]
-    #[schema(min_items = 1, max_items = 50, max_length = 2)]
+    #[schema(max_length = 2)]
     pub languages: Option<Vec<String>>,
     /// BCP 47 locale for amounts and dates, e.g. `en-US`.
     #[garde(inner(length(chars, max = 35), custom(rules::locale)))]
-    #[schema(max_length = 35)]
     pub locale: Option<String>,
     /// IANA time zone, e.g. `America/New_York`.
     #[garde(inner(length(chars, max = 64), custom(rules::time_zone)))]
-    #[schema(max_length = 64)]
     pub time_zone: Option<String>,
     /// Content of the home page.
     #[garde(dive)]
@@ -75,30 +71,26 @@ pub struct ShopChanges {
     pub stripe_dashboard_methods: Option<bool>,
     /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
     #[garde(range(min = 1, max = 100))]
-    #[schema(minimum = 1, maximum = 100)]
     pub max_open_orders: Option<u32>,
     /// The lowest subtotal that checkout accepts: more than 0, in the shop's currency. Null removes the minimum.
-    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(value_type = Option<Money>)]
     pub minimum_order_value: Option<Option<Money>>,
     /// Staff addresses that get an email for each new order and withdrawal.
-    #[garde(length(max = 10), inner(inner(custom(rules::filled), custom(rules::email))))]
-    #[schema(max_items = 10, max_length = 254)]
+    #[garde(length(max = 10), inner(inner(custom(filled), custom(rules::email))))]
+    #[schema(max_length = 254)]
     pub notification_emails: Option<Vec<String>>,
     /// Stock level at or below which the console lists a variant as low.
     #[garde(range(min = 0, max = 1_000_000))]
-    #[schema(minimum = 0, maximum = 1_000_000)]
     pub low_stock_threshold: Option<u32>,
     /// Estimated number of days until a backorder ships.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 360))]
-    #[schema(minimum = 1, maximum = 360)]
     pub backorder_days: Option<u32>,
     /// Groups of words or phrases that find the same products, each separated by commas: `sofa, couch`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(rules::line), custom(rules::synonyms))))]
-    #[schema(max_items = 200, max_length = 200)]
+    #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(line), custom(rules::synonyms))))]
     pub search_synonyms: Option<Vec<String>>,
     /// Whether the storefront offers the withdrawal form.
     #[garde(skip)]
@@ -150,98 +142,79 @@ pub struct ShopChanges {
     /// Wordings of emails to add, or to replace by template and language.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 50), dive)]
-    #[schema(max_items = 50)]
     pub email_texts: Vec<EmailText>,
     /// Custom fields to add, or to replace by owner and key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 150))]
-    #[schema(max_items = 150)]
     pub define_fields: Vec<FieldDefinition>,
     /// Custom fields to remove. Their values stay as metadata.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 150))]
-    #[schema(max_items = 150)]
     pub remove_fields: Vec<FieldKey>,
 }
 
 /// Changes to the seller's details.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SellerChanges {
     /// Legal name.
-    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub company: Option<String>,
     /// Street and house number.
-    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub line1: Option<String>,
     /// Second address line.
-    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub line2: Option<String>,
     /// City or town.
-    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
-    #[schema(max_length = 100)]
+    #[garde(inner(length(chars, max = 100), custom(line)))]
     pub city: Option<String>,
     /// State or province, e.g. OR.
-    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
-    #[schema(max_length = 100)]
+    #[garde(inner(length(chars, max = 100), custom(line)))]
     pub region_code: Option<String>,
     /// Postal code.
-    #[garde(inner(length(chars, max = 20), custom(rules::line)))]
-    #[schema(max_length = 20)]
+    #[garde(inner(length(chars, max = 20), custom(line)))]
     pub postal_code: Option<String>,
     /// ISO 3166-1 alpha-2 country code.
     #[garde(inner(length(chars, max = 2), custom(rules::country)))]
-    #[schema(max_length = 2)]
     pub country_code: Option<String>,
     /// Contact email address.
     #[garde(inner(length(chars, max = 254), custom(rules::email)))]
-    #[schema(max_length = 254)]
     pub email: Option<String>,
     /// Contact phone number.
-    #[garde(inner(length(chars, max = 40), custom(rules::line)))]
-    #[schema(max_length = 40)]
+    #[garde(inner(length(chars, max = 40), custom(line)))]
     pub phone: Option<String>,
     /// VAT or tax number.
-    #[garde(inner(length(chars, max = 40), custom(rules::line)))]
-    #[schema(max_length = 40)]
+    #[garde(inner(length(chars, max = 40), custom(line)))]
     pub vat_id: Option<String>,
     /// Entry in a company register.
-    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub registration: Option<String>,
 }
 
 /// Changes to the home page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct HomeChanges {
     /// Headline.
-    #[garde(inner(length(chars, max = 120), custom(rules::line)))]
-    #[schema(max_length = 120)]
+    #[garde(inner(length(chars, max = 120), custom(line)))]
     pub headline: Option<String>,
     /// Text below the headline.
-    #[garde(inner(length(chars, max = 500), custom(rules::lines)))]
-    #[schema(max_length = 500)]
+    #[garde(inner(length(chars, max = 500), custom(lines)))]
     pub text: Option<String>,
     /// URL of the image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
-    #[schema(max_length = 2048)]
     pub image_url: Option<String>,
     /// Featured categories, in order.
     #[garde(length(max = 12))]
-    #[schema(max_items = 12)]
     pub featured_category_ids: Option<Vec<CategoryId>>,
     /// Featured products, in order.
     #[garde(length(max = 12))]
-    #[schema(max_items = 12)]
     pub featured_product_ids: Option<Vec<ProductId>>,
 }
 
 /// Changes to payment by bank transfer.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct BankTransferChanges {
     /// Whether checkout offers it. This needs instructions.
@@ -249,16 +222,14 @@ pub struct BankTransferChanges {
     pub enabled: Option<bool>,
     /// Number of days that stock stays reserved for an unpaid order.
     #[garde(range(min = 1, max = 60))]
-    #[schema(minimum = 1, maximum = 60)]
     pub days: Option<u32>,
     /// The bank account and other instructions, as plain text.
-    #[garde(inner(length(chars, max = 2000), custom(rules::lines)))]
-    #[schema(max_length = 2000)]
+    #[garde(inner(length(chars, max = 2000), custom(lines)))]
     pub instructions: Option<String>,
 }
 
 /// Changes to cash on delivery.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CashOnDeliveryChanges {
     /// Whether checkout offers it.
@@ -266,36 +237,29 @@ pub struct CashOnDeliveryChanges {
     pub enabled: Option<bool>,
     /// ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
     #[garde(length(max = 250), inner(inner(length(chars, min = 2, max = 2), custom(rules::country))))]
-    #[schema(max_items = 250, max_length = 2)]
+    #[schema(max_length = 2)]
     pub country_codes: Option<Vec<String>>,
     /// The highest order total, which must be more than 0. Null removes the limit.
-    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(value_type = Option<Money>)]
     pub max_total: Option<Option<Money>>,
 }
 
-/// Distinguishes null from an absent field.
-fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
-    T::deserialize(deserializer).map(Some)
-}
-
 /// Changes to the settings for returns.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnChanges {
     /// Number of days in which a shopper can request a return. 0 turns requests off.
     #[garde(range(min = 0, max = 365))]
-    #[schema(minimum = 0, maximum = 365)]
     pub days: Option<u32>,
     /// Instructions for sending items back, as plain text.
-    #[garde(inner(length(chars, max = 2000), custom(rules::lines)))]
-    #[schema(max_length = 2000)]
+    #[garde(inner(length(chars, max = 2000), custom(lines)))]
     pub instructions: Option<String>,
 }
 
 /// Changes to the settings for invoices. An empty prefix restores the default.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct InvoiceChanges {
     /// When an order gets its invoice.
@@ -303,15 +267,12 @@ pub struct InvoiceChanges {
     pub timing: Option<InvoiceTiming>,
     /// Start of invoice numbers: capital letters, digits and inner hyphens.
     #[garde(inner(length(chars, max = 12), custom(rules::prefix)))]
-    #[schema(max_length = 12)]
     pub invoice_prefix: Option<String>,
     /// Start of credit note numbers: capital letters, digits and inner hyphens.
     #[garde(inner(length(chars, max = 12), custom(rules::prefix)))]
-    #[schema(max_length = 12)]
     pub credit_note_prefix: Option<String>,
     /// Closing text of each document, as plain text.
-    #[garde(inner(length(chars, max = 1000), custom(rules::lines)))]
-    #[schema(max_length = 1000)]
+    #[garde(inner(length(chars, max = 1000), custom(lines)))]
     pub footer: Option<String>,
 }
 

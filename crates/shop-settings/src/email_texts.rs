@@ -1,7 +1,8 @@
 //! The merchant's own subjects and opening texts of customer emails.
 
+use events::rules::{line, lines, require};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
 use crate::rules;
@@ -18,26 +19,32 @@ const OTHER_EMAILS: &str = "withdrawal_received gift_card gift_card_gift newslet
 /// The wording of one customer email in one language. Both texts are plain, with the placeholders {name}, {shop} and,
 /// in an email about an order, {order}.
 #[derive(
-    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    graphql::InputObject,
+    Bounds,
 )]
 #[graphql(input_name = "EmailTextInput")]
 pub struct EmailText {
     /// The email's template, e.g. order_confirmed.
     #[garde(length(chars, max = 60), custom(known_template))]
-    #[schema(max_length = 60)]
     pub template: String,
     /// The language tag, e.g. en.
     #[garde(length(chars, max = 2), custom(rules::language))]
-    #[schema(max_length = 2)]
     pub language: String,
     /// The subject, up to 150 characters; blank for the template's.
-    #[garde(length(chars, max = 150), custom(rules::line), custom(placeholders_of(&self.template)))]
-    #[schema(max_length = 150)]
+    #[garde(length(chars, max = 150), custom(line), custom(placeholders_of(&self.template)))]
     #[graphql(default = "")]
     pub subject: String,
     /// The text in place of the greeting, up to 2,000 characters; empty for the template's.
-    #[garde(length(chars, max = 2000), custom(rules::lines), custom(placeholders_of(&self.template)))]
-    #[schema(max_length = 2000)]
+    #[garde(length(chars, max = 2000), custom(lines), custom(placeholders_of(&self.template)))]
     #[graphql(default = "")]
     pub opening: String,
 }
@@ -56,10 +63,7 @@ impl EmailText {
 }
 
 fn known_template(name: &str, (): &()) -> garde::Result {
-    rules::require(
-        EmailText::templates().any(|known| known == name),
-        "must name a customer email, such as order_confirmed",
-    )
+    require(EmailText::templates().any(|known| known == name), "must name a customer email, such as order_confirmed")
 }
 
 fn placeholders_of(template: &str) -> impl FnOnce(&str, &()) -> garde::Result {

@@ -1,10 +1,9 @@
 //! Settings of the storefront's product filters.
 
+use events::rules::{filled, line, require};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
-
-use crate::rules;
 
 /// The filters and tags that the storefront shows.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
@@ -19,22 +18,22 @@ pub struct FilterSettings {
 }
 
 /// Changes to the filters and tags that the storefront shows.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct FilterChanges {
     /// Whether filters and product pages show only the tags in `tags`, instead of all.
     #[garde(skip)]
     pub limit_tags: Option<bool>,
     /// Up to 100 tags that shoppers see.
-    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(rules::filled), custom(rules::line))))]
-    #[schema(max_items = 100, max_length = 255)]
+    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(filled), custom(line))))]
+    #[schema(max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// Up to 100 filters that are not offered: `brand`, or `option.` and the name of an option.
-    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(is_filter), custom(rules::line))))]
-    #[schema(max_items = 100, max_length = 255)]
+    #[garde(length(max = 100), inner(inner(length(chars, max = 255), custom(is_filter), custom(line))))]
+    #[schema(max_length = 255)]
     pub hidden: Option<Vec<String>>,
 }
 
 fn is_filter(text: &str, (): &()) -> garde::Result {
-    rules::require(text == "brand" || text.starts_with("option."), "must be brand, or an option such as option.Size")
+    require(text == "brand" || text.starts_with("option."), "must be brand, or an option such as option.Size")
 }

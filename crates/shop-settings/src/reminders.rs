@@ -1,7 +1,7 @@
 //! Settings of the reminder emails.
 
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
 /// The reminders that shoppers can ask for. They need a mail server.
@@ -23,7 +23,7 @@ impl Default for ReminderSettings {
 }
 
 /// Changes to the reminders.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReminderChanges {
     /// Whether checkout offers one email about an unfinished order.
@@ -31,7 +31,6 @@ pub struct ReminderChanges {
     pub abandoned_checkout: Option<bool>,
     /// Minutes from the consent, or the cart's last change, until that email.
     #[garde(range(min = 1, max = 10_080))]
-    #[schema(minimum = 1, maximum = 10_080)]
     pub delay_minutes: Option<i32>,
     /// Whether a sold-out variant offers one email when it is back in stock.
     #[garde(skip)]

@@ -1,7 +1,7 @@
 //! Settings for product reviews.
 
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
 /// Settings for product reviews.
@@ -42,7 +42,7 @@ pub enum ReviewInvitees {
 }
 
 /// Changes to the settings for reviews.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ReviewChanges {
@@ -52,6 +52,5 @@ pub struct ReviewChanges {
     pub invite: Option<ReviewInvitees>,
     /// Number of days from delivery to that email.
     #[garde(range(min = 0, max = 30))]
-    #[schema(minimum = 0, maximum = 30)]
     pub invitation_days: Option<u32>,
 }

@@ -2,31 +2,12 @@
 
 use chrono_tz::Tz;
 use events::Language;
-
-pub(crate) fn require(condition: bool, message: &'static str) -> garde::Result {
-    if condition { Ok(()) } else { Err(garde::Error::new(message)) }
-}
-
-/// Rejects blank text.
-pub fn filled(text: &str, (): &()) -> garde::Result {
-    require(!text.trim().is_empty(), "must not be empty")
-}
-
-/// Accepts one line of text.
-pub fn line(text: &str, (): &()) -> garde::Result {
-    require(!text.contains(char::is_control), "must be one line, without control characters")
-}
+use events::rules::require;
 
 /// Accepts a group of search synonyms.
 pub fn synonyms(text: &str, (): &()) -> garde::Result {
     let count = text.split(',').filter(|entry| entry.contains(char::is_alphanumeric)).count();
     require((2..=10).contains(&count), "must be 2 to 10 words or phrases, separated by commas")
-}
-
-/// Accepts text with line breaks.
-pub fn lines(text: &str, (): &()) -> garde::Result {
-    let is_forbidden = |character: char| character.is_control() && !matches!(character, '\n' | '\r' | '\t');
-    require(!text.contains(is_forbidden), "must not contain control characters")
 }
 
 pub(crate) fn email(text: &str, (): &()) -> garde::Result {

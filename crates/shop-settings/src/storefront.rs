@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use events::rules::{line, lines};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
 use crate::rules;
@@ -54,7 +55,7 @@ pub struct Theme {
 }
 
 /// Changes to the theme.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ThemeChanges {
     /// Fonts.
@@ -64,17 +65,14 @@ pub struct ThemeChanges {
     #[garde(skip)]
     pub corners: Option<CornerStyle>,
     /// Text of the bar above the header.
-    #[garde(inner(length(chars, max = 200), custom(rules::line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub announcement: Option<String>,
     /// Link of that bar: a path, or an http, https or mailto URL.
     #[garde(inner(length(chars, max = 2048), custom(rules::link)))]
-    #[schema(max_length = 2048)]
     pub announcement_url: Option<String>,
     /// The merchant's style sheet. It must load nothing from other origins.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, max = 20_000), custom(rules::lines), custom(crate::custom_css::same_origin)))]
-    #[schema(max_length = 20_000)]
+    #[garde(inner(length(chars, max = 20_000), custom(lines), custom(crate::custom_css::same_origin)))]
     pub custom_css: Option<String>,
 }
 
@@ -97,18 +95,16 @@ impl fmt::Debug for PasswordPage {
 }
 
 /// Changes to the password page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct PasswordPageChanges {
     /// Whether visitors need the password.
     #[garde(skip)]
     pub enabled: Option<bool>,
     /// Text for visitors.
-    #[garde(inner(length(chars, max = 500), custom(rules::lines)))]
-    #[schema(max_length = 500)]
+    #[garde(inner(length(chars, max = 500), custom(lines)))]
     pub message: Option<String>,
     /// At least 6 characters. Changing it locks out all visitors again.
-    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
-    #[schema(max_length = 100)]
+    #[garde(inner(length(chars, max = 100), custom(line)))]
     pub password: Option<String>,
 }

@@ -1,10 +1,9 @@
 //! Settings of analytics and advertising tags. The ids become part of HTML and URLs, so their alphabets are strict.
 
+use events::rules::require;
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
-
-use crate::rules::require;
 
 /// The analytics and advertising providers. One without an id is off. Google and Meta need the visitor's consent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
@@ -21,24 +20,20 @@ pub struct TrackingSettings {
 }
 
 /// Changes to the analytics and advertising providers.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct TrackingChanges {
     /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.
     #[garde(inner(length(chars, max = 30), custom(is_google_analytics_id)))]
-    #[schema(max_length = 30)]
     pub google_analytics_id: Option<String>,
     /// The conversion ID of Google Ads, with the label of the purchase conversion, e.g. `AW-123456789/AbC-d3`.
     #[garde(inner(length(chars, max = 80), custom(is_google_ads_id)))]
-    #[schema(max_length = 80)]
     pub google_ads_id: Option<String>,
     /// The ID of the Meta pixel, e.g. `1234567890123456`.
     #[garde(inner(length(chars, max = 20), custom(is_meta_pixel_id)))]
-    #[schema(max_length = 20)]
     pub meta_pixel_id: Option<String>,
     /// The site's domain in Plausible, e.g. `shop.example.com`.
     #[garde(inner(length(chars, max = 253), custom(is_plausible_domain)))]
-    #[schema(max_length = 253)]
     pub plausible_domain: Option<String>,
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use events::Language;
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of changes in one request.
@@ -113,16 +113,14 @@ pub struct TranslationFilter {
 }
 
 /// Request to change translations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SaveTranslations {
     /// A language other than the shop's first, such as `fr`.
     #[garde(length(max = 35))]
-    #[schema(max_length = 35)]
     pub language: String,
     /// The changes. Other fields keep their translation.
     #[garde(length(min = 1, max = MAX_CHANGES), dive)]
-    #[schema(min_items = 1, max_items = 2000)]
     pub changes: Vec<TextChange>,
 }
 
@@ -134,25 +132,21 @@ impl SaveTranslations {
 }
 
 /// A change to one translated text.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct TextChange {
     /// The object's id.
     #[garde(length(chars, max = 300), custom(has_no_nul))]
-    #[schema(max_length = 300)]
     pub id: String,
     /// The field's key.
     #[garde(length(chars, max = 50), custom(has_no_nul))]
-    #[schema(max_length = 50)]
     pub key: String,
     /// The translation. A blank text removes it.
     #[garde(length(chars, max = 100_000))]
-    #[schema(max_length = 100_000)]
     pub text: String,
     /// The fingerprint of the original that was translated, from an export. With it, an unchanged text keeps its status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 50), custom(has_no_nul)))]
-    #[schema(max_length = 50)]
     pub fingerprint: Option<String>,
 }
 

@@ -458,7 +458,7 @@ impl OrderFacts {
 }
 
 /// Funnel stage: the dimension of [`ReportName::CheckoutFunnel`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
 pub(crate) enum Stage {
     CartsFilled,
     Checkouts,
@@ -467,30 +467,6 @@ pub(crate) enum Stage {
     Confirmed,
     Shipped,
     Delivered,
-}
-
-impl Stage {
-    pub(crate) const ALL: [Stage; 7] = [
-        Stage::CartsFilled,
-        Stage::Checkouts,
-        Stage::StockReserved,
-        Stage::Paid,
-        Stage::Confirmed,
-        Stage::Shipped,
-        Stage::Delivered,
-    ];
-
-    pub(crate) fn as_str(self) -> &'static str {
-        match self {
-            Stage::CartsFilled => "carts_filled",
-            Stage::Checkouts => "checkouts",
-            Stage::StockReserved => "stock_reserved",
-            Stage::Paid => "paid",
-            Stage::Confirmed => "confirmed",
-            Stage::Shipped => "shipped",
-            Stage::Delivered => "delivered",
-        }
-    }
 }
 
 /// Encodes the dimension as JSON, so that any failure code can be decoded again.

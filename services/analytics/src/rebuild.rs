@@ -7,7 +7,7 @@
 
 use analytics_client::Rebuild;
 use chrono_tz::Tz;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Database, Transaction};
 use events::{DecodeError, Envelope, EventId};
 use uuid::Uuid;
@@ -83,7 +83,7 @@ pub(crate) async fn begin(tx: &Transaction, actor: &str, zone: Option<Tz>) -> Re
     let begun = repository::begin_generation(tx, actor, zone).await?;
     let subject = Subject::new(Uuid::now_v7());
     let operator = Operator { actor: actor.to_owned(), reason: None };
-    audit::record(tx, &operator, REBUILD_REPORTS, &[subject], audit::Outcome::Done).await?;
+    operator.record(tx, REBUILD_REPORTS, subject).await?;
     Ok(begun)
 }
 

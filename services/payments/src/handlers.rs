@@ -4,7 +4,7 @@ use std::slice;
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Transaction, outbox};
 use events::{OrderId, PaymentId, RefundId, UserId};
 use payments_client::hosted::MANUAL_PROVIDER;
@@ -52,7 +52,7 @@ impl PaymentsApi for Payments {
 
     async fn refund(&self, caller: &Caller, payment_id: PaymentId, request: CreateRefund) -> Result<Refund, Error> {
         let admin = caller.authenticated()?.user_id;
-        let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
+        let operator = caller.operator()?.because(request.reason.clone());
         check_reason(&request.reason)?;
         if request.record_later && request.returned_elsewhere {
             return Err(Error::invalid("record_later", "invalid", "cannot be combined with returned_elsewhere"));
@@ -96,7 +96,7 @@ impl PaymentsApi for Payments {
                     }
                 }
                 let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
-                audit::record(tx, &operator, REFUND, &[subject], audit::Outcome::Done).await?;
+                operator.record(tx, REFUND, subject).await?;
                 Ok(shown::refund_by_id(tx, refund.id).await?)
             })
         })
@@ -112,7 +112,7 @@ impl PaymentsApi for Payments {
         refund_id: RefundId,
         request: TakeBackRefund,
     ) -> Result<Refund, Error> {
-        let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
+        let operator = caller.operator()?.because(request.reason.clone());
         check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
             PaymentsClient::TAKE_BACK_REFUND,
@@ -246,7 +246,7 @@ async fn take_back(
         // The record may have stood for a refund at the provider.
         checks::schedule(tx, &[payment_id]).await?;
         let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
-        audit::record(tx, operator, TAKE_BACK, &[subject], audit::Outcome::Done).await?;
+        operator.record(tx, TAKE_BACK, subject).await?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use std::slice;
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use events::{PaymentId, RefundId};
 use payments_client::{PaymentsClient, Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
 use service::{Caller, Error, async_methods, idempotency};
@@ -24,7 +24,7 @@ impl StalledRefundsApi for Payments {
         refund_id: RefundId,
         request: ResolveRefund,
     ) -> Result<Refund, Error> {
-        let operator = Operator { actor: caller.actor()?, reason: Some(request.reason.clone()) };
+        let operator = caller.operator()?.because(request.reason.clone());
         check_reason(&request.reason)?;
         let operation = idempotency::Operation::new(
             PaymentsClient::RESOLVE_REFUND,
@@ -59,7 +59,7 @@ impl StalledRefundsApi for Payments {
                 repository::save_refunds(tx, slice::from_ref(&refund)).await?;
                 checks::schedule(tx, &[payment_id]).await?;
                 let subject = Subject::of_saga(payment_id.uuid(), payment.correlation_id);
-                audit::record(tx, &operator, action, &[subject], audit::Outcome::Done).await?;
+                operator.record(tx, action, subject).await?;
                 Ok(shown::refund_by_id(tx, refund_id).await?)
             })
         })

@@ -29,7 +29,6 @@ pub use crate::repository::groups::{
 pub use crate::repository::metadata::variants_with_private_metadata;
 use crate::repository::pictures;
 pub use crate::repository::pictures::touch as touch_images;
-pub use crate::reviews::repository::name as review_status;
 pub use crate::sync::repository::list_variants_again;
 use crate::{Products, ProductsConfig};
 

@@ -6,7 +6,7 @@ mod old_urls;
 pub mod repository;
 
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use products_client::ProductsClient;
 use products_client::redirects::{
     CreateRedirect, Redirect, RedirectFilter, RedirectId, RedirectTargets, RedirectsApi, ResolveRedirects,
@@ -77,6 +77,6 @@ async fn create(tx: &Transaction, new: NewRedirect, actor: String) -> Result<Red
 
 async fn audited(tx: &Transaction, actor: String, action: Action, redirect: Redirect) -> Result<Redirect, Error> {
     let operator = Operator { actor, reason: Some(format!("{} → {}", redirect.from, redirect.to)) };
-    audit::record(tx, &operator, action, &[Subject::new(redirect.id.0)], audit::Outcome::Done).await?;
+    operator.record(tx, action, Subject::new(redirect.id.0)).await?;
     Ok(redirect)
 }

@@ -130,12 +130,8 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
 }
 
 fn stock_policy(row: &Row) -> Result<StockPolicy, Error> {
-    match row.get("stock_policy") {
-        "tracked" => Ok(StockPolicy::Tracked),
-        "untracked" => Ok(StockPolicy::Untracked),
-        "backorder" => Ok(StockPolicy::Backorder),
-        other => Err(Error::internal(format!("unknown stock policy {other}"))),
-    }
+    let name = row.get("stock_policy");
+    StockPolicy::from_name(name).ok_or_else(|| Error::internal(format!("unknown stock policy {name}")))
 }
 
 /// Reads `price` and `currency`. Fails if they are not a valid amount, which this service never writes.

@@ -55,7 +55,7 @@ impl ReviewsApi for Products {
                 let mut review = repository::lock(tx, id).await?.ok_or_else(missing)?;
                 for (action, reason) in model::moderate(&mut review, &change)? {
                     let operator = Operator { actor: actor.clone(), reason };
-                    audit::record(tx, &operator, action, &[Subject::new(id.0)], Outcome::Done).await?;
+                    operator.record(tx, action, Subject::new(id.0)).await?;
                 }
                 tx.keep_until_end(cache.changing(vec![CATALOGUE]).await);
                 repository::update(tx, &review).await?;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::Utc;
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, Role, async_methods, email_address};
@@ -69,9 +69,7 @@ pub(crate) async fn audit_admin_change(
     if caller.is_admin() {
         check_still_admin(tx, by).await?;
     }
-    let operator = Operator { actor: caller.actor()?, reason: None };
-    audit::record(tx, &operator, action, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(caller.operator()?.record(tx, action, Subject::new(id.uuid())).await?)
 }
 
 /// Locks an account that is about to lose its role, and all admins if it is one, until the transaction ends. 409 if it
@@ -331,7 +329,7 @@ impl UsersApi for Users {
                 let reason = format!("from {} to {}", before.role, input.role);
                 let subject = Subject::new(id.uuid());
                 let operator = Operator { actor, reason: Some(reason) };
-                audit::record(tx, &operator, SET_ROLE, &[subject], audit::Outcome::Done).await?;
+                operator.record(tx, SET_ROLE, subject).await?;
                 roles::set_role(tx, id, input.role).await?.ok_or_else(not_found)
             })
         })

@@ -8,7 +8,7 @@ mod model;
 pub(crate) mod repository;
 
 use database::Transaction;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{self, Action, Operator, Subject};
 pub(crate) use handlers::revoke_invitations_by;
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -21,8 +21,7 @@ pub(crate) async fn audit(
     subject: Uuid,
     reason: Option<String>,
 ) -> Result<(), Error> {
-    audit::record(tx, &Operator { actor, reason }, action, &[Subject::new(subject)], Outcome::Done).await?;
-    Ok(())
+    Ok(Operator { actor, reason }.record(tx, action, Subject::new(subject)).await?)
 }
 
 /// 403 if the caller's token was revoked. Processes learn of that only after a moment, in which a removed member must

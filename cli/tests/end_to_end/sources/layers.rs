@@ -35,7 +35,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("pricing traces demo-catalogue catalogue-files invoice", "events");
     allow("database", "events traces");
     allow("messaging service", "events traces database");
-    allow("messaging service", "service-macros");
+    allow("events messaging service", "service-macros");
     allow("graphql", "graphql-macros");
     allow(&format!("events service apps operations shop-settings translation {clients} {GATEWAY}"), "graphql");
     allow("operations testkit", "events database messaging service");

@@ -68,7 +68,7 @@ pub struct DeliveryFilter {
 }
 
 /// Delivery status of an event in one queue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryOutcome {
     /// The consumer processed the event.
@@ -81,19 +81,6 @@ pub enum DeliveryOutcome {
     Dead,
     /// An admin discarded the dead letter.
     Skipped,
-}
-
-impl DeliveryOutcome {
-    /// Returns the name used in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            DeliveryOutcome::Applied => "applied",
-            DeliveryOutcome::Waiting => "waiting",
-            DeliveryOutcome::Retrying => "retrying",
-            DeliveryOutcome::Dead => "dead",
-            DeliveryOutcome::Skipped => "skipped",
-        }
-    }
 }
 
 /// The delivery of an event to one queue.

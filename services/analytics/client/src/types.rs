@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub const MAX_DAYS: i64 = 366;
 
 /// Name of a report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum ReportName {
     /// Orders, sales and refunds per day and currency.
@@ -28,26 +28,6 @@ pub enum ReportName {
 }
 
 impl ReportName {
-    /// Every report.
-    pub const ALL: [ReportName; 5] = [
-        ReportName::SalesPerDay,
-        ReportName::TopProducts,
-        ReportName::CheckoutFunnel,
-        ReportName::AbandonedCarts,
-        ReportName::SagaOutcomes,
-    ];
-
-    /// Returns the name used in URLs and in the `reports` table.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            ReportName::SalesPerDay => "sales_per_day",
-            ReportName::TopProducts => "top_products",
-            ReportName::CheckoutFunnel => "checkout_funnel",
-            ReportName::AbandonedCarts => "abandoned_carts",
-            ReportName::SagaOutcomes => "saga_outcomes",
-        }
-    }
-
     /// Returns a one-line description of the report.
     pub fn description(self) -> &'static str {
         match self {
@@ -69,10 +49,7 @@ impl fmt::Display for ReportName {
 impl FromStr for ReportName {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
-        ReportName::ALL
-            .into_iter()
-            .find(|name| name.as_str() == text)
-            .ok_or_else(|| format!("`{text}` is not a report"))
+        Self::from_name(text).ok_or_else(|| format!("`{text}` is not a report"))
     }
 }
 

@@ -2,11 +2,11 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use events::OrderId;
+use events::rules::line;
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use shop_settings::rules;
 
 use crate::{AnalyticsClient, ReportQuery};
 
@@ -20,20 +20,17 @@ pub const MAX_ENTRIES: usize = 200;
 pub const MAX_ORDERS: usize = 10_000;
 
 /// The origin of a visit. All parts are empty for a direct visit.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct VisitSource {
     /// `utm_source`, or else the referrer's host.
-    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(rules::line))]
-    #[schema(max_length = 100)]
+    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(line))]
     pub name: String,
     /// `utm_medium`.
-    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(rules::line))]
-    #[schema(max_length = 100)]
+    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(line))]
     pub medium: String,
     /// `utm_campaign`.
-    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(rules::line))]
-    #[schema(max_length = 100)]
+    #[garde(length(chars, max = MAX_SOURCE_CHARS), custom(line))]
     pub campaign: String,
 }
 
@@ -45,7 +42,7 @@ impl VisitSource {
 }
 
 /// New visits and orders from one source.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CountedVisits {
     /// Source.
@@ -53,39 +50,35 @@ pub struct CountedVisits {
     pub source: VisitSource,
     /// Number of visits.
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    #[schema(maximum = 2_147_483_647)]
     pub visits: i32,
     /// Orders that visitors from this source placed.
     #[garde(length(max = MAX_ORDERS))]
-    #[schema(max_items = 10_000)]
     pub order_ids: Vec<OrderId>,
 }
 
 /// New requests for a path without a page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CountedPath {
     /// The path as it was requested.
-    #[garde(length(chars, max = MAX_PATH_CHARS), custom(rules::line))]
-    #[schema(max_length = 300)]
+    #[garde(length(chars, max = MAX_PATH_CHARS), custom(line))]
     pub path: String,
     /// Number of requests.
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    #[schema(maximum = 2_147_483_647)]
     pub requests: i32,
 }
 
 /// A gateway's counts since its last batch.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct VisitBatch {
     /// Visits by source.
     #[garde(length(max = MAX_ENTRIES), dive)]
-    #[schema(max_items = 200)]
     pub sources: Vec<CountedVisits>,
     /// Requests by missing path.
     #[garde(length(max = MAX_ENTRIES), dive)]
-    #[schema(max_items = 200)]
     pub missing_paths: Vec<CountedPath>,
 }
 

@@ -1,7 +1,7 @@
 //! Implementation of [`WebhooksApi`]. Each operation runs at most one transaction.
 
 use chrono::Utc;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Subject};
 use database::{BoxFuture, Connection, Transaction};
 use secrets::Vault;
 use serde::de::DeserializeOwned;
@@ -257,9 +257,7 @@ async fn begin_change(tx: &Transaction, caller: &Caller, id: Uuid, action: Actio
 }
 
 async fn record_audit_entry(tx: &Transaction, caller: &Caller, id: Uuid, action: Action) -> Result<(), Error> {
-    let operator = Operator { actor: caller.actor()?, reason: None };
-    audit::record(tx, &operator, action, &[Subject::new(id)], Outcome::Done).await?;
-    Ok(())
+    Ok(caller.operator()?.record(tx, action, Subject::new(id)).await?)
 }
 
 /// A webhook must not become a way to read data without its permission.

@@ -14,21 +14,10 @@ const RETRY_DELAYS_S: [u32; 24] = [
 const MAX_RETRY_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// The service that a message's data is loaded from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, events::Named)]
 pub enum Source {
     Orders,
     Products,
-}
-
-impl Source {
-    pub const ALL: [Source; 2] = [Source::Orders, Source::Products];
-
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Source::Orders => "orders",
-            Source::Products => "products",
-        }
-    }
 }
 
 /// A public event type.

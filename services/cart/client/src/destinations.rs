@@ -4,11 +4,12 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
+use events::rules::not_negative;
 use events::{
     Address, CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory,
 };
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Error;
 use uuid::Uuid;
@@ -92,7 +93,7 @@ impl From<Region> for String {
 }
 
 /// The shipping and tax rates of a shipping zone.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct Rate {
     /// The shipping rate. The zone applies to carts in this currency. One in the shop's currency is also converted for
@@ -124,7 +125,6 @@ pub struct Rate {
     /// without it keeps its value, and a blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = events::MAX_TAX_CLASS_CHARS)))]
-    #[schema(max_length = 100)]
     pub shipping_tax_class: Option<String>,
     /// Why the tax rate is 0; null if it is above 0, or no reason is recorded. A request without it keeps it and the
     /// exemption reason while the rate stays 0.
@@ -139,7 +139,9 @@ pub struct Rate {
 }
 
 /// How a shipping zone taxes shipping.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum ShippingTax {
     /// Shipping is split among the shipped goods' tax rates, by their net amounts.
@@ -149,21 +151,6 @@ pub enum ShippingTax {
     HighestRate,
     /// Shipping is not taxed.
     Untaxed,
-}
-
-impl ShippingTax {
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            ShippingTax::Proportional => "proportional",
-            ShippingTax::HighestRate => "highest_rate",
-            ShippingTax::Untaxed => "untaxed",
-        }
-    }
-}
-
-fn not_negative(amount: &Money, (): &()) -> garde::Result {
-    if amount.is_negative() { Err(garde::Error::new("must not be negative")) } else { Ok(()) }
 }
 
 fn in_currency_of(other: &Money) -> impl FnOnce(&Money, &()) -> garde::Result {
@@ -220,7 +207,7 @@ pub struct InCurrency {
 }
 
 /// An address, as far as it is known, and a shipping method. Only apps read the recipient, street and phone number.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams, ToSchema, Validate, Bounds)]
 #[into_params(parameter_in = Query)]
 #[garde(allow_unvalidated)]
 pub struct SendTo {
@@ -232,49 +219,41 @@ pub struct SendTo {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
-    #[schema(max_length = 100)]
     pub region_code: Option<String>,
     /// Postal code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 20))]
     #[param(max_length = 20)]
-    #[schema(max_length = 20)]
     pub postal_code: Option<String>,
     /// City or town.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
-    #[schema(max_length = 100)]
     pub city: Option<String>,
     /// Full name of the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 200))]
     #[param(max_length = 200)]
-    #[schema(max_length = 200)]
     pub full_name: Option<String>,
     /// Company of the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 200))]
     #[param(max_length = 200)]
-    #[schema(max_length = 200)]
     pub company: Option<String>,
     /// Street and house number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 200))]
     #[param(max_length = 200)]
-    #[schema(max_length = 200)]
     pub line1: Option<String>,
     /// Second address line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 200))]
     #[param(max_length = 200)]
-    #[schema(max_length = 200)]
     pub line2: Option<String>,
     /// Phone number of the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 40))]
     #[param(max_length = 40)]
-    #[schema(max_length = 40)]
     pub phone: Option<String>,
     /// The shipping method. Defaults to the zone's default method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -288,19 +267,16 @@ pub struct SendTo {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
-    #[schema(max_length = 100)]
     pub billing_region_code: Option<String>,
     /// Postal code of the billing address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 20))]
     #[param(max_length = 20)]
-    #[schema(max_length = 20)]
     pub billing_postal_code: Option<String>,
     /// City of the billing address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     #[param(max_length = 100)]
-    #[schema(max_length = 100)]
     pub billing_city: Option<String>,
 }
 

@@ -3,8 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
-use serde::{Deserialize, Deserializer, Serialize};
+use openapi::{Bounds, IntoParams, ToSchema};
+use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
 use crate::{Cart, CartClient};
@@ -17,7 +17,7 @@ pub const MAX_AUTOMATIC: i64 = 2_000;
 pub const MAX_CODES_PER_PAGE: u16 = 1_000;
 
 /// The value and conditions of a discount. Exactly one of `percent` and `amount` is required.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct DiscountTerms {
@@ -30,12 +30,10 @@ pub struct DiscountTerms {
     pub amount: Option<Money>,
     /// The name shown to shoppers.
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub name: Option<String>,
     /// The code that all shoppers can enter, in any letter case. Without one the discount is automatic, unless it
     /// requires generated codes.
     #[garde(length(chars, min = 1, max = MAX_CODE_CHARS))]
-    #[schema(min_length = 1, max_length = 64)]
     pub code: Option<String>,
     /// True for a discount that has only generated codes. Default: false.
     #[serde(default)]
@@ -48,17 +46,14 @@ pub struct DiscountTerms {
     /// Eligible products or single variants. If all three lists are empty, every product is eligible.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub product_ids: Vec<ProductId>,
     /// Eligible products with all their variants.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub product_group_ids: Vec<ProductGroupId>,
     /// Eligible categories, with their subcategories and the products that match their rules.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub category_ids: Vec<CategoryId>,
     /// Whether items with a struck-out price neither get the discount nor count towards its conditions. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -67,7 +62,6 @@ pub struct DiscountTerms {
     pub min_subtotal: Option<Money>,
     /// The minimum number of eligible units.
     #[garde(range(min = 1, max = 100_000))]
-    #[schema(minimum = 1, maximum = 100_000)]
     pub min_quantity: Option<i32>,
     /// Limits a percentage off products to the units that others qualify for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -76,15 +70,13 @@ pub struct DiscountTerms {
     /// The shipping countries to which the discount is limited, as two-letter codes. Empty or absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 300))]
-    #[schema(max_items = 300, max_length = 2)]
+    #[schema(max_length = 2)]
     pub country_codes: Vec<String>,
     /// The maximum number of orders. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub usage_limit: Option<i32>,
     /// The maximum number of orders per account or email address.
     #[garde(range(min = 1, max = 1_000_000_000))]
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub per_customer_limit: Option<i32>,
     /// Whether it applies together with other discounts. Default: true.
     #[serde(default = "combinable_by_default")]
@@ -92,40 +84,35 @@ pub struct DiscountTerms {
     /// Among discounts with one target, lower numbers apply first. Default: 0.
     #[serde(default)]
     #[garde(range(min = -1_000_000, max = 1_000_000))]
-    #[schema(minimum = -1000000, maximum = 1000000)]
     pub priority: i32,
 }
 
 /// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(deny_unknown_fields)]
 pub struct BuyXGetY {
     /// The number of qualifying units to buy, 1 to 999.
     #[garde(range(min = 1, max = 999))]
-    #[schema(minimum = 1, maximum = 999)]
     pub buy_quantity: i32,
     /// The number of further eligible units that are discounted, cheapest first, 1 to 999.
     #[garde(range(min = 1, max = 999))]
-    #[schema(minimum = 1, maximum = 999)]
     pub get_quantity: i32,
     /// The maximum number of times that it applies to one order, 1 to 999.
     #[garde(range(min = 1, max = 999))]
-    #[schema(minimum = 1, maximum = 999)]
     pub max_per_order: Option<i32>,
     /// Up to 500 qualifying products or single variants.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub product_ids: Vec<ProductId>,
     /// Up to 500 qualifying products with all their variants.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub product_group_ids: Vec<ProductGroupId>,
     /// Up to 500 qualifying categories. Their subcategories qualify too.
     #[serde(default)]
     #[garde(length(max = 500))]
-    #[schema(max_items = 500)]
     pub category_ids: Vec<CategoryId>,
 }
 
@@ -179,30 +166,30 @@ pub struct UpdateDiscount {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub target: Option<DiscountTarget>,
     /// Percentage off. Replaces an amount.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Percent>)]
     pub percent: Option<Option<Percent>>,
     /// Fixed amount off. Replaces a percentage.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub amount: Option<Option<Money>>,
     /// Name shown to shoppers.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub name: Option<Option<String>>,
     /// The code that shoppers enter. Clearing it makes the discount automatic, unless `requires_code`.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 64)]
     pub code: Option<Option<String>>,
     /// True for a discount that has only generated codes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requires_code: Option<bool>,
     /// First day, in the shop's time zone.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<NaiveDate>)]
     pub starts_on: Option<Option<NaiveDate>>,
     /// Last day, in the shop's time zone.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<NaiveDate>)]
     pub ends_on: Option<Option<NaiveDate>>,
     /// Eligible products or single variants.
@@ -221,15 +208,15 @@ pub struct UpdateDiscount {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exclude_sale_items: Option<bool>,
     /// Minimum sum of the eligible line items.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub min_subtotal: Option<Option<Money>>,
     /// Minimum number of eligible units.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 100_000)]
     pub min_quantity: Option<Option<i32>>,
     /// Limits a percentage off products to the units that others qualify for.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<BuyXGetY>)]
     pub buy_x_get_y: Option<Option<BuyXGetY>>,
     /// The shipping countries to which the discount is limited, as two-letter codes.
@@ -237,11 +224,11 @@ pub struct UpdateDiscount {
     #[schema(max_items = 300, max_length = 2)]
     pub country_codes: Option<Vec<String>>,
     /// Maximum number of orders, including past ones. At least the current `usage_count`.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
     pub usage_limit: Option<Option<i32>>,
     /// Maximum number of orders per account or email address, including past ones.
-    #[serde(deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
     pub per_customer_limit: Option<Option<i32>>,
     /// Whether it applies together with other discounts.
@@ -254,11 +241,6 @@ pub struct UpdateDiscount {
     /// True disables the discount, and false enables it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disabled: Option<bool>,
-}
-
-/// Distinguishes null from an absent field.
-fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Option<T>, D::Error> {
-    T::deserialize(field).map(Some)
 }
 
 /// Whether a discount can be used today.
@@ -314,16 +296,15 @@ pub struct DiscountFilter {
 }
 
 /// Request to generate single-use codes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct GenerateCodes {
     /// Number of codes.
     #[garde(range(min = 1, max = 10_000))]
-    #[schema(minimum = 1, maximum = 10_000)]
     pub count: i32,
     /// Start of each code: ASCII letters, digits, hyphens and underscores. 12 random characters follow it.
     #[garde(length(chars, max = 20))]
-    #[schema(max_length = 20, pattern = "^[A-Za-z0-9_-]*$")]
+    #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     pub prefix: Option<String>,
 }
 

@@ -1,7 +1,7 @@
 //! Metadata of carts and their lines.
 
 use events::{CartId, CartItemId, MetadataChange, MetadataWithLines, ProductId};
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -42,12 +42,11 @@ pub struct UpdateCartMetadata {
 }
 
 /// Request to reread products.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, garde::Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct RefreshProducts {
     /// The variants.
     #[garde(length(max = 2048))]
-    #[schema(max_items = 2048)]
     pub product_ids: Vec<ProductId>,
 }
 

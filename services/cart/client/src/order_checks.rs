@@ -5,7 +5,7 @@ use events::{
     PricedLine, ProductId, StaffLine, UserId,
 };
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -23,7 +23,7 @@ pub struct ActiveApps {
 }
 
 /// An order, as apps see it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderSummary {
@@ -31,22 +31,19 @@ pub struct OrderSummary {
     pub user_id: UserId,
     /// The customer's email address.
     #[garde(length(chars, max = 254))]
-    #[schema(max_length = 254)]
     pub email: Option<String>,
     /// The customer's verified VAT ID.
     #[garde(length(chars, max = 50))]
-    #[schema(max_length = 50)]
     pub vat_id: Option<String>,
     /// The customer's language.
     pub language: Option<Language>,
     /// The lines that the customer gets.
     #[garde(length(max = 100), dive)]
-    #[schema(max_items = 100)]
     pub lines: Vec<LineSummary>,
     /// The codes of the discounts.
     #[serde(default)]
     #[garde(length(max = 5), inner(length(chars, max = 500)))]
-    #[schema(max_items = 5, max_length = 500)]
+    #[schema(max_length = 500)]
     pub discount_codes: Vec<String>,
     /// Shipping address.
     #[garde(dive)]
@@ -59,7 +56,6 @@ pub struct OrderSummary {
     pub shipping: ShippingSummary,
     /// The payment method.
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub payment_method: Option<String>,
     /// Whether prices include tax.
     pub tax_included: bool,
@@ -68,12 +64,11 @@ pub struct OrderSummary {
     /// Public metadata.
     #[serde(default)]
     #[garde(length(max = 100))]
-    #[schema(max_items = 100)]
     pub metadata: Vec<MetadataItem>,
 }
 
 /// A line of an order, as apps see it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct LineSummary {
@@ -81,15 +76,12 @@ pub struct LineSummary {
     pub product_id: Option<ProductId>,
     /// Stock keeping unit.
     #[garde(length(chars, max = 500))]
-    #[schema(max_length = 500)]
     pub sku: Option<String>,
     /// Name of the product.
     #[garde(length(chars, max = 2000))]
-    #[schema(max_length = 2000)]
     pub name: String,
     /// Number of units.
     #[garde(range(max = 1_000_000))]
-    #[schema(maximum = 1_000_000)]
     pub quantity: u32,
     /// Price of one unit, before discounts.
     pub unit_price: Money,
@@ -99,27 +91,23 @@ pub struct LineSummary {
     pub requires_shipping: bool,
     /// The tax class; by default the product's.
     #[garde(length(chars, max = 200))]
-    #[schema(max_length = 200)]
     pub tax_class: Option<String>,
     /// Public metadata.
     #[serde(default)]
     #[garde(length(max = 100))]
-    #[schema(max_items = 100)]
     pub metadata: Vec<MetadataItem>,
 }
 
 /// The shipping of an order, as apps see it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ShippingSummary {
     /// Name of the method.
     #[garde(length(chars, max = 500))]
-    #[schema(max_length = 500)]
     pub name: Option<String>,
     /// The id that a shipping app gave the rate.
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub app_option_id: Option<String>,
     /// Whether the customer collects the order.
     #[serde(default)]

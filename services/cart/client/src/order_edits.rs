@@ -6,7 +6,7 @@ use events::{
     ShippingMethodId,
 };
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -15,7 +15,7 @@ use crate::order_checks::OrderSummary;
 use crate::taxes::Place;
 
 /// An order and the units that an edit changes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct EditTerms {
@@ -32,23 +32,20 @@ pub struct EditTerms {
     pub tax: Option<OrderTax>,
     /// The variants of the order and the added ones, each once.
     #[garde(length(max = 100), dive)]
-    #[schema(max_items = 100)]
     pub variants: Vec<EditedVariant>,
     /// The inputs that are filled in after the edit. Their surcharges count towards the minimums of discounts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 5000), dive)]
-    #[schema(max_items = 5000)]
     pub inputs: Vec<FilledInput>,
     /// The order before and after the edit, which a shop with a tax app requires. A variant gets the app's rate for its
     /// last line, and the zone's rate as an estimate if it has no line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 2), dive)]
-    #[schema(max_items = 2)]
     pub versions: Option<Vec<OrderSummary>>,
 }
 
 /// The facts that decided an order's tax.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderTax {
@@ -68,12 +65,11 @@ pub struct OrderTax {
     pub included: bool,
     /// The buyer's verified VAT ID, if the order is reverse charged or has `billing`.
     #[garde(inner(length(chars, max = 50)))]
-    #[schema(max_length = 50)]
     pub vat_id: Option<String>,
 }
 
 /// The units of one variant in an order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct EditedVariant {
     /// Id of the variant.
@@ -81,16 +77,14 @@ pub struct EditedVariant {
     pub product_id: ProductId,
     /// Units at checkout.
     #[garde(range(max = 1_000_000))]
-    #[schema(maximum = 1_000_000)]
     pub ordered: u32,
     /// Units after the edit.
     #[garde(range(max = 1_000_000))]
-    #[schema(maximum = 1_000_000)]
     pub quantity: u32,
 }
 
 /// The units of one line that have an input filled in.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct FilledInput {
     /// Id of the variant.
@@ -98,11 +92,9 @@ pub struct FilledInput {
     pub product_id: ProductId,
     /// The input's key.
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub key: String,
     /// Number of units.
     #[garde(range(max = 1_000_000))]
-    #[schema(maximum = 1_000_000)]
     pub quantity: u32,
 }
 

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -123,19 +123,17 @@ pub struct Page {
 }
 
 /// Request to create or replace a page.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SavePage {
     /// Title.
     #[garde(length(chars, min = 1, max = MAX_TITLE_CHARS))]
-    #[schema(min_length = 1, max_length = 100)]
     pub title: String,
     /// Purpose.
     #[garde(skip)]
     pub kind: PageKind,
     /// The content, as CommonMark with tables.
     #[garde(length(chars, min = 1, max = MAX_MARKDOWN_CHARS))]
-    #[schema(min_length = 1, max_length = 100_000)]
     pub markdown: String,
     /// Whether shoppers can see the page.
     #[garde(skip)]
@@ -147,12 +145,11 @@ pub struct SavePage {
 }
 
 /// Request to render Markdown without saving it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewPage {
     /// The content, as CommonMark with tables.
     #[garde(length(chars, max = MAX_MARKDOWN_CHARS))]
-    #[schema(max_length = 100_000)]
     pub markdown: String,
 }
 

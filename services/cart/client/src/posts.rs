@@ -1,8 +1,9 @@
 //! Blog posts: dated pages at `/blogs/BLOG/SLUG`. A blog exists while it has posts.
 
 use chrono::{DateTime, Datelike, Utc};
+use events::rules::{filled, line, lines};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use shop_settings::rules;
@@ -64,36 +65,29 @@ pub struct PostFilter {
 }
 
 /// Request to create or replace a post.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SavePost {
     /// The blog's name in the URL, e.g. `news`.
     #[garde(length(chars, min = 1, max = 100), custom(handle))]
-    #[schema(min_length = 1, max_length = 100)]
     pub blog: String,
     /// The post's name in the URL.
     #[garde(length(chars, min = 1, max = 255), custom(handle))]
-    #[schema(min_length = 1, max_length = 255)]
     pub slug: String,
     /// Title.
-    #[garde(length(chars, max = 255), custom(rules::filled), custom(rules::line))]
-    #[schema(max_length = 255)]
+    #[garde(length(chars, max = 255), custom(filled), custom(line))]
     pub title: String,
     /// The author's public name.
-    #[garde(inner(length(chars, max = 100), custom(rules::line)))]
-    #[schema(max_length = 100)]
+    #[garde(inner(length(chars, max = 100), custom(line)))]
     pub author: Option<String>,
     /// A summary, as plain text.
-    #[garde(inner(length(chars, max = 1000), custom(rules::lines)))]
-    #[schema(max_length = 1000)]
+    #[garde(inner(length(chars, max = 1000), custom(lines)))]
     pub excerpt: Option<String>,
     /// URL of the main image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
-    #[schema(max_length = 2048)]
     pub image_url: Option<String>,
     /// The content, as CommonMark with tables.
-    #[garde(length(chars, max = 100_000), custom(rules::filled))]
-    #[schema(max_length = 100_000)]
+    #[garde(length(chars, max = 100_000), custom(filled))]
     pub markdown: String,
     /// Whether shoppers can see the post from its date on.
     #[garde(skip)]

@@ -2,7 +2,7 @@
 
 use events::{Money, MoneyError, ShippingMethodId, tax_class_key};
 use openapi::ToSchema;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::taxes::Place;
@@ -197,60 +197,55 @@ pub struct CreateShippingMethod {
 #[serde(deny_unknown_fields)]
 pub struct UpdateShippingMethod {
     /// Name shown to the shopper. Only that of a zone's default method can be cleared.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub name: Option<Option<String>>,
     /// True if the shopper collects the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup: Option<bool>,
     /// The place at which a pickup is taxed. Null stands for the seller's address.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Place>)]
     pub pickup_place: Option<Option<Place>>,
     /// Text for the shopper, such as the pickup address and opening hours.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<String>, max_length = 500)]
     pub description: Option<Option<String>>,
     /// The price, in the zone's currency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
     /// Prices per item and per shipping class, which `free_from` waives too.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Surcharges>)]
     pub surcharges: Option<Option<Surcharges>>,
     /// Subtotal after discounts from which the method is free.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub free_from: Option<Option<Money>>,
     /// Minimum weight of the shipped lines, in grams.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
     pub min_weight_grams: Option<Option<i32>>,
     /// Maximum weight of the shipped lines, in grams.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
     pub max_weight_grams: Option<Option<i32>>,
     /// Minimum subtotal after discounts.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub min_subtotal: Option<Option<Money>>,
     /// Maximum subtotal after discounts.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub max_subtotal: Option<Option<Money>>,
     /// Shortest estimated delivery time, in business days.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
     pub min_days: Option<Option<i32>>,
     /// Longest estimated delivery time, in business days.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
     pub max_days: Option<Option<i32>>,
-}
-
-/// Reads a field that is present as `Some`, even if it is null.
-fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
-    T::deserialize(deserializer).map(Some)
 }
 
 /// Reads and edits shipping methods.

@@ -1,11 +1,12 @@
 //! The price of an order that staff enter.
 
+use events::rules::not_negative;
 use events::{
     Address, CartCheckoutInitiated, Currency, DiscountId, DiscountTarget, ExchangeRates, MetadataChange, Money,
     OrderId, Percent, PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
 };
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -14,13 +15,12 @@ use crate::shipping::ShippingMethod;
 use crate::types::fits_a_note;
 
 /// The items, addresses and special prices of an order that staff enter.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderTerms {
     /// 1 to 100 lines.
     #[garde(length(min = 1, max = 100), dive)]
-    #[schema(min_items = 1, max_items = 100)]
     pub items: Vec<EnteredItem>,
     /// Shipping address.
     #[garde(dive)]
@@ -38,7 +38,7 @@ pub struct OrderTerms {
     /// Up to 5 discount codes. A code that cannot be used is an error.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 5))]
-    #[schema(max_items = 5, max_length = 100)]
+    #[schema(max_length = 100)]
     pub discount_codes: Vec<String>,
     /// Whether to leave out the shop's automatic discounts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -46,7 +46,6 @@ pub struct OrderTerms {
     /// The buyer's VAT ID.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 30)))]
-    #[schema(max_length = 30)]
     pub vat_id: Option<String>,
     /// The currency; by default that of the given amounts, or else that of the shipping country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -60,7 +59,7 @@ pub struct OrderTerms {
 }
 
 /// A line that staff enter: a product, or a custom line with a name and a price.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct EnteredItem {
@@ -68,17 +67,14 @@ pub struct EnteredItem {
     pub product_id: Option<ProductId>,
     /// Number of units.
     #[garde(range(min = 1, max = crate::MAX_QUANTITY))]
-    #[schema(minimum = 1, maximum = 999)]
     pub quantity: i32,
     /// Price of one unit; by default the product's. It includes tax where catalogue prices do.
     pub unit_price: Option<Money>,
     /// Name of a custom line.
     #[garde(inner(length(chars, max = 200)))]
-    #[schema(max_length = 200)]
     pub name: Option<String>,
     /// Tax class of a custom line; by default the standard class.
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub tax_class: Option<String>,
     /// Whether a custom line is shipped; true by default.
     pub requires_shipping: Option<bool>,
@@ -89,7 +85,9 @@ pub struct EnteredItem {
 }
 
 /// A discount that staff give on one order. It has either `percent` or `amount`.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ManualDiscount {
@@ -99,7 +97,6 @@ pub struct ManualDiscount {
     pub amount: Option<Money>,
     /// The name that the customer sees.
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub name: Option<String>,
 }
 
@@ -152,7 +149,7 @@ impl ConsumerAmounts {
 }
 
 /// Request to price a draft order for its customer.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct PriceDraft {
@@ -161,7 +158,6 @@ pub struct PriceDraft {
     /// The email address whose uses of discounts count; empty if there is none.
     #[serde(default)]
     #[garde(length(chars, max = 254))]
-    #[schema(max_length = 254)]
     pub email: String,
     /// Items, addresses and prices.
     pub terms: OrderTerms,
@@ -172,21 +168,20 @@ pub struct PriceDraft {
 }
 
 /// The discounts of a saved draft, so that apps get the same request as when it was saved.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SavedDiscounts {
     /// The discount codes.
     #[garde(length(max = 5), inner(length(chars, max = 500)))]
-    #[schema(max_items = 5, max_length = 500)]
+    #[schema(max_length = 500)]
     pub codes: Vec<String>,
     /// Each line's share of the discounts.
     #[garde(length(max = 100))]
-    #[schema(max_items = 100)]
     pub lines: Vec<Money>,
 }
 
 /// Request to count an order that staff enter against the limits of its discounts.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct RedeemDiscounts {
@@ -197,19 +192,17 @@ pub struct RedeemDiscounts {
     /// The customer's email address; empty if there is none.
     #[serde(default)]
     #[garde(length(chars, max = 254))]
-    #[schema(max_length = 254)]
     pub email: String,
     /// The order's total.
     #[garde(custom(not_negative))]
     pub total: Money,
     /// The shop's discounts that the order got, each once.
     #[garde(length(max = 1000), dive)]
-    #[schema(max_items = 1000)]
     pub discounts: Vec<DiscountUse>,
 }
 
 /// An order's use of a discount.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct DiscountUse {
@@ -217,7 +210,6 @@ pub struct DiscountUse {
     pub id: DiscountId,
     /// The code; null for an automatic discount.
     #[garde(inner(length(chars, max = 500)))]
-    #[schema(max_length = 500)]
     pub code: Option<String>,
     /// The amount saved.
     #[garde(custom(not_negative))]
@@ -233,10 +225,6 @@ impl DiscountUse {
             .map(|discount| DiscountUse { id: discount.id, code: discount.code.clone(), amount: discount.amount })
             .collect()
     }
-}
-
-fn not_negative(amount: &Money, (): &()) -> garde::Result {
-    if amount.is_negative() { Err(garde::Error::new("must not be negative")) } else { Ok(()) }
 }
 
 /// Query that names the buyer of an order that staff enter.

@@ -1,8 +1,9 @@
 //! The storefront's menus, and the sections of its home page and content pages.
 
+use events::rules::{filled, line, lines};
 use events::{CategoryId, ProductGroupId, ProductId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use shop_settings::rules;
@@ -13,16 +14,15 @@ use crate::CartClient;
 pub const MAX_MENU_LINKS: usize = 100;
 
 /// A link. With a category, product or page as its target, the gateway shows that target's current URL.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct Link {
     /// The link's text.
-    #[garde(length(chars, max = 100), custom(rules::filled), custom(rules::line))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, max = 100), custom(filled), custom(line))]
+    #[schema(min_length = 1)]
     pub title: String,
     /// A path, or an http, https or mailto URL.
     #[garde(length(chars, min = 1, max = 2048), custom(rules::link))]
-    #[schema(min_length = 1, max_length = 2048)]
     pub url: String,
     /// The target, if it is a category.
     #[garde(skip)]
@@ -31,8 +31,7 @@ pub struct Link {
     #[garde(skip)]
     pub group_id: Option<ProductGroupId>,
     /// The target's slug, if it is a content page.
-    #[garde(inner(length(chars, max = 60), custom(rules::line)))]
-    #[schema(max_length = 60)]
+    #[garde(inner(length(chars, max = 60), custom(line)))]
     pub page: Option<String>,
     /// Whether the target's current name replaces `title`.
     #[serde(default)]
@@ -41,23 +40,13 @@ pub struct Link {
 }
 
 /// The place of a menu.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum MenuHandle {
     /// The header.
     Main,
     /// The footer.
     Footer,
-}
-
-impl MenuHandle {
-    /// Returns the name in URLs and in the database.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            MenuHandle::Main => "main",
-            MenuHandle::Footer => "footer",
-        }
-    }
 }
 
 impl std::fmt::Display for MenuHandle {
@@ -67,7 +56,7 @@ impl std::fmt::Display for MenuHandle {
 }
 
 /// An entry on a menu's first level.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct MenuItem {
     /// Its link.
@@ -76,7 +65,6 @@ pub struct MenuItem {
     /// The second level.
     #[serde(default)]
     #[garde(length(max = 30), dive)]
-    #[schema(max_items = 30)]
     pub items: Vec<Link>,
 }
 
@@ -90,16 +78,15 @@ pub struct Menu {
 }
 
 /// Request to replace a menu.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SaveMenu {
     /// The first level. Both levels together have at most 100 links.
     #[garde(length(max = 30), dive, custom(has_few_links))]
-    #[schema(max_items = 30)]
     pub items: Vec<MenuItem>,
     /// The revision that this one replaces.
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
 }
 
@@ -134,21 +121,23 @@ pub enum SectionKind {
 }
 
 /// An entry of an FAQ.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
     /// The question, as plain text.
-    #[garde(length(chars, max = 200), custom(rules::filled), custom(rules::line))]
-    #[schema(min_length = 1, max_length = 200)]
+    #[garde(length(chars, max = 200), custom(filled), custom(line))]
+    #[schema(min_length = 1)]
     pub question: String,
     /// The answer, as plain text with line breaks.
-    #[garde(length(chars, max = 2000), custom(rules::filled), custom(rules::lines))]
-    #[schema(min_length = 1, max_length = 2000)]
+    #[garde(length(chars, max = 2000), custom(filled), custom(lines))]
+    #[schema(min_length = 1)]
     pub answer: String,
 }
 
 /// A part of a page. A field that its kind does not use is refused.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct Section {
     /// Kind.
@@ -159,20 +148,16 @@ pub struct Section {
     #[garde(skip)]
     pub hidden: bool,
     /// Heading.
-    #[garde(inner(length(chars, max = 120), custom(rules::line)))]
-    #[schema(max_length = 120)]
+    #[garde(inner(length(chars, max = 120), custom(line)))]
     pub heading: Option<String>,
     /// Markdown for rich text, and otherwise up to 2,000 characters of plain text.
-    #[garde(inner(length(chars, max = 20_000), custom(rules::lines)))]
-    #[schema(max_length = 20_000)]
+    #[garde(inner(length(chars, max = 20_000), custom(lines)))]
     pub text: Option<String>,
     /// URL of the image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
-    #[schema(max_length = 2048)]
     pub image_url: Option<String>,
     /// The image's alt text.
-    #[garde(inner(length(chars, max = 512), custom(rules::line)))]
-    #[schema(max_length = 512)]
+    #[garde(inner(length(chars, max = 512), custom(line)))]
     pub image_alt: Option<String>,
     /// Whether the text and the images change sides.
     #[serde(default)]
@@ -183,22 +168,18 @@ pub struct Section {
     pub link: Option<Link>,
     /// Maximum number of products or categories.
     #[garde(range(min = 1, max = 12))]
-    #[schema(minimum = 1, maximum = 12)]
     pub limit: Option<i32>,
     /// Chosen categories.
     #[serde(default)]
     #[garde(length(max = 12))]
-    #[schema(max_items = 12)]
     pub category_ids: Vec<CategoryId>,
     /// Chosen variants.
     #[serde(default)]
     #[garde(length(max = 12))]
-    #[schema(max_items = 12)]
     pub product_ids: Vec<ProductId>,
     /// The entries of an FAQ.
     #[serde(default)]
     #[garde(length(max = 30), dive)]
-    #[schema(max_items = 30)]
     pub questions: Vec<Question>,
 }
 
@@ -217,7 +198,7 @@ pub struct RenderedSection {
 pub struct LayoutQuery {
     /// A content page's slug. The home page by default.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, min = 1, max = 60), custom(rules::line)))]
+    #[garde(inner(length(chars, min = 1, max = 60), custom(line)))]
     #[param(min_length = 1, max_length = 60)]
     pub page: Option<String>,
 }
@@ -241,16 +222,14 @@ pub struct SectionList {
 }
 
 /// Request to replace the draft of a page's sections.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SaveSections {
     /// A content page's slug. The home page by default.
-    #[garde(inner(length(chars, min = 1, max = 60), custom(rules::line)))]
-    #[schema(min_length = 1, max_length = 60)]
+    #[garde(inner(length(chars, min = 1, max = 60), custom(line)))]
     pub page: Option<String>,
     /// All sections, in order.
     #[garde(length(max = 25), dive)]
-    #[schema(max_items = 25)]
     pub sections: Vec<Section>,
     /// Whether to show them to shoppers.
     #[serde(default)]
@@ -258,17 +237,16 @@ pub struct SaveSections {
     pub publish: bool,
     /// The revision that this one replaces.
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 2_147_483_647)]
+    #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
 }
 
 /// Request to render sections without saving them.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewSections {
     /// The sections.
     #[garde(length(max = 25), dive)]
-    #[schema(max_items = 25)]
     pub sections: Vec<Section>,
 }
 

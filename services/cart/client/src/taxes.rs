@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use events::{Address, Currency, Percent, TaxCategory, TaxRateId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::server::UploadRoute;
 use service::{Caller, Error, Page, PageQuery};
@@ -20,7 +20,9 @@ pub const TAX_RATE_UPLOAD: UploadRoute =
     UploadRoute { path: "/tax-rate-imports", limit_bytes: 16_000_000, timeout: Duration::from_secs(300) };
 
 /// The parts of a pickup address that decide its tax.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(deny_unknown_fields)]
 #[schema(as = TaxPlace)]
 #[graphql(name = "PickupPlace")]
@@ -32,17 +34,14 @@ pub struct Place {
     /// State or province code, without the country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub region_code: Option<String>,
     /// Postal code, in any case and spacing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 20))]
-    #[schema(max_length = 20)]
     pub postal_code: Option<String>,
     /// City or town.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
-    #[schema(max_length = 100)]
     pub city: Option<String>,
 }
 
@@ -215,7 +214,7 @@ pub struct TaxImport {
 }
 
 /// Request to compare the taxes of two places.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CompareTaxes {
     /// The first place.
@@ -226,7 +225,6 @@ pub struct CompareTaxes {
     pub to: Place,
     /// The tax classes to compare, each up to 100 characters. Empty means the standard class.
     #[garde(length(max = 100), inner(length(chars, max = 100)))]
-    #[schema(max_items = 100, max_length = 100)]
     pub tax_classes: Vec<String>,
     /// The currency, which selects the shipping zones.
     #[garde(skip)]

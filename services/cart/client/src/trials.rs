@@ -2,7 +2,7 @@
 
 use events::{AppliedRate, Money};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -15,17 +15,16 @@ pub const MAX_ORDERS: usize = 20;
 pub const MAX_LINES: usize = 100;
 
 /// `POST /price-trials`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct PriceTrials {
     /// The orders.
     #[garde(length(max = MAX_ORDERS), dive)]
-    #[schema(max_items = 20)]
     pub orders: Vec<Trial>,
 }
 
 /// An order to price.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct Trial {
     /// The place of the shipping address.
@@ -36,7 +35,6 @@ pub struct Trial {
     pub billing: Option<Place>,
     /// The lines, all in one currency.
     #[garde(length(min = 1, max = MAX_LINES), dive)]
-    #[schema(min_items = 1, max_items = 100)]
     pub lines: Vec<TrialLine>,
     /// A discount on all lines.
     #[garde(skip)]
@@ -47,7 +45,7 @@ pub struct Trial {
 }
 
 /// A line of a [`Trial`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct TrialLine {
@@ -55,21 +53,17 @@ pub struct TrialLine {
     pub unit_price: Money,
     /// Number of units.
     #[garde(range(min = 1, max = 1_000_000))]
-    #[schema(minimum = 1, maximum = 1_000_000)]
     pub quantity: i32,
     /// A discount on the whole line.
     pub discount: Option<Money>,
     /// The tax class; by default the standard one.
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub tax_class: Option<String>,
     /// The shipping class.
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub shipping_class: Option<String>,
     /// Weight of one unit.
     #[garde(inner(range(max = 1_000_000_000)))]
-    #[schema(maximum = 1_000_000_000)]
     pub weight_grams: Option<u32>,
     /// Whether the line is shipped.
     pub requires_shipping: bool,

@@ -9,14 +9,14 @@ use events::{
     ShippingMethodId, UserId, VatIdCheck,
 };
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 
 /// Maximum quantity of one product in a cart.
 pub const MAX_QUANTITY: i32 = 999;
 
 /// The status of a cart.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum CartStatus {
     /// Open for changes and checkout.
@@ -29,22 +29,6 @@ pub enum CartStatus {
     Abandoned,
 }
 
-impl CartStatus {
-    /// Every status.
-    pub const ALL: [CartStatus; 4] =
-        [CartStatus::Active, CartStatus::CheckingOut, CartStatus::Ordered, CartStatus::Abandoned];
-
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            CartStatus::Active => "active",
-            CartStatus::CheckingOut => "checking_out",
-            CartStatus::Ordered => "ordered",
-            CartStatus::Abandoned => "abandoned",
-        }
-    }
-}
-
 impl fmt::Display for CartStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
@@ -54,10 +38,7 @@ impl fmt::Display for CartStatus {
 impl FromStr for CartStatus {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
-        CartStatus::ALL
-            .into_iter()
-            .find(|status| status.as_str() == text)
-            .ok_or_else(|| format!("`{text}` is not a valid cart status"))
+        Self::from_name(text).ok_or_else(|| format!("`{text}` is not a valid cart status"))
     }
 }
 
@@ -154,7 +135,7 @@ impl CartItem {
 }
 
 /// Request to add a product to a cart.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct AddItem {
@@ -165,7 +146,7 @@ pub struct AddItem {
     pub product_id: ProductId,
     /// Number of units, 1 to 999. Defaults to 1.
     #[serde(default = "one")]
-    #[schema(minimum = 1, maximum = 999, default = 1)]
+    #[schema(default = 1)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
     pub quantity: i32,
     /// Public metadata of the line, at most 2,048 bytes. If the cart already has the product with other metadata, the
@@ -180,11 +161,10 @@ fn one() -> i32 {
 }
 
 /// Request to update a cart line.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateItem {
     /// New quantity, 1 to 999.
-    #[schema(minimum = 1, maximum = 999)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
     pub quantity: i32,
     /// If true, the line is updated to the product's current price. By default it keeps its price.
@@ -194,12 +174,12 @@ pub struct UpdateItem {
 }
 
 /// Request to check out a cart.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CheckoutCart {
     /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
     /// left to pay), a payment app's `app_…`, or a card token such as `pm_card_visa`.
-    #[schema(min_length = 1, max_length = 100)]
+    #[schema(min_length = 1)]
     #[garde(custom(names_a_method), length(chars, max = 100))]
     pub payment_method: String,
     /// Shipping address. If nothing is shipped, give the billing address here.
@@ -244,13 +224,11 @@ pub struct CheckoutCart {
     /// The gift cards that pay first, as `POST /gift-cards/resolve` returns them. Cards that the total does not need
     /// stay untouched.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 5)]
     #[garde(length(max = 5))]
     pub gift_cards: Vec<GiftCardUse>,
     /// The payment method's minimum in each currency, from `GET /payment-provider/minimum-charges`. Gift cards leave at
     /// least that much to pay, unless they cover the total.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 200)]
     #[garde(length(max = 200))]
     pub minimum_charges: Vec<Money>,
     /// The buyer's VAT ID; by default the cart's.

@@ -2,7 +2,7 @@
 
 use events::{Currency, Percent};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -10,7 +10,7 @@ use uuid::Uuid;
 use crate::{CartClient, Destination, DestinationList, InCurrency, Rate, Region};
 
 /// Request to create or replace a zone of many countries.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct SetZone {
@@ -20,18 +20,16 @@ pub struct SetZone {
     /// Name shown to staff. If absent, a zone keeps its name; a blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub name: Option<String>,
     /// ISO 3166-1 alpha-2 country codes.
     #[garde(length(min = 1, max = 300))]
-    #[schema(value_type = Vec<String>, min_items = 1, max_items = 300, max_length = 2)]
+    #[schema(value_type = Vec<String>, max_length = 2)]
     pub country_codes: Vec<Region>,
     /// The shipping and tax rates.
     pub rate: Rate,
     /// The countries whose tax rate is not that of `rate`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 300))]
-    #[schema(max_items = 300)]
     pub tax_percents: Vec<CountryTax>,
     /// Whether listed countries that left this zone for terms of their own return to it. By default they stay apart.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

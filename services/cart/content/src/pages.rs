@@ -8,7 +8,7 @@ use cart_client::CartClient;
 use cart_client::pages::{
     Page, PageKind, PageList, PagePreview, PagesApi, PreviewPage, SavePage, is_slug, page_not_found,
 };
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Connection, Transaction};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
@@ -48,7 +48,7 @@ impl PagesApi for Content {
         validate(&input)?;
         model::check_input(slug, &input)?;
         let operation = Operation::new(CartClient::SAVE_PAGE, caller, None, &(slug, &input))?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(format!("/pages/{slug}")) };
+        let operator = caller.operator()?.because(format!("/pages/{slug}"));
         let (slug, rendered) = (slug.to_owned(), render(input.markdown.clone()).await?);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { save(tx, &operator, &slug, &input, &rendered).await })
@@ -61,14 +61,14 @@ impl PagesApi for Content {
             return Err(page_not_found());
         }
         let operation = Operation::new(CartClient::DELETE_PAGE, caller, None, &slug)?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(format!("/pages/{slug}")) };
+        let operator = caller.operator()?.because(format!("/pages/{slug}"));
         let slug = slug.to_owned();
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 repository::lock(tx).await?;
                 let version = repository::delete(tx, &slug).await?.ok_or_else(page_not_found)?;
                 translations::repository::delete_of_page(tx, &slug).await?;
-                audit::record(tx, &operator, DELETE_PAGE, &[Subject::new(version)], audit::Outcome::Done).await?;
+                operator.record(tx, DELETE_PAGE, Subject::new(version)).await?;
                 Ok(())
             })
         })
@@ -106,7 +106,7 @@ async fn save(
     let images = markdown::image_urls(&rendered.html).collect();
     storefront::repository::keep_page_uploads(tx, images).await?;
     translations::publish_page(tx, slug).await?;
-    audit::record(tx, operator, SAVE_PAGE, &[Subject::new(page.version)], audit::Outcome::Done).await?;
+    operator.record(tx, SAVE_PAGE, Subject::new(page.version)).await?;
     Ok(page)
 }
 

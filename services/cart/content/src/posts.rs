@@ -5,7 +5,7 @@ pub(crate) mod repository;
 use cart_client::CartClient;
 use cart_client::pages::page_not_found;
 use cart_client::posts::{Post, PostFilter, PostsApi, SavePost, is_handle};
-use database::audit::{self, Operator, Subject};
+use database::audit::{Operator, Subject};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 use translation::Texts;
@@ -40,8 +40,7 @@ impl PostsApi for Content {
     async fn save_post(&self, caller: &Caller, input: SavePost) -> Result<Post, Error> {
         validate(&input)?;
         let operation = Operation::new(CartClient::SAVE_POST, caller, None, &input)?;
-        let operator =
-            Operator { actor: caller.actor()?, reason: Some(format!("/blogs/{}/{}", input.blog, input.slug)) };
+        let operator = caller.operator()?.because(format!("/blogs/{}/{}", input.blog, input.slug));
         let rendered = render(input.markdown.clone()).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -52,7 +51,7 @@ impl PostsApi for Content {
                 })?;
                 let images = markdown::image_urls(&rendered.html).chain(input.image_url.as_deref()).collect();
                 storefront::repository::keep_page_uploads(tx, images).await?;
-                audit::record(tx, &operator, SAVE_PAGE, &[Subject::new(post.id)], audit::Outcome::Done).await?;
+                operator.record(tx, SAVE_PAGE, Subject::new(post.id)).await?;
                 Ok(post)
             })
         })
@@ -65,7 +64,7 @@ impl PostsApi for Content {
             Box::pin(async move {
                 let path = repository::delete(tx, id).await?.ok_or_else(page_not_found)?;
                 let operator = Operator { actor, reason: Some(path) };
-                audit::record(tx, &operator, DELETE_PAGE, &[Subject::new(id)], audit::Outcome::Done).await?;
+                operator.record(tx, DELETE_PAGE, Subject::new(id)).await?;
                 Ok(())
             })
         })

@@ -6,7 +6,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::Database;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop, ShopChanges};
@@ -64,7 +64,7 @@ impl SettingsApi for ShopSettings {
                 let (old, new) = (before.shop(&defaults)?, after.shop(&defaults)?);
                 repository::save(tx, &after).await?;
                 let operator = Operator { actor, reason: Some(model::describe(&old, &new)?) };
-                audit::record(tx, &operator, UPDATE_SHOP, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                operator.record(tx, UPDATE_SHOP, Subject::new(Uuid::nil())).await?;
                 Ok(new)
             })
         })

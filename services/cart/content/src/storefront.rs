@@ -8,7 +8,7 @@ use cart_client::storefront::{
     Layout, LayoutQuery, Menu, MenuHandle, PreviewSections, RenderedSection, SaveMenu, SaveSections, Section,
     SectionList, StorefrontApi,
 };
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;
@@ -30,7 +30,7 @@ impl StorefrontApi for Content {
     async fn save_menu(&self, caller: &Caller, handle: MenuHandle, input: SaveMenu) -> Result<Menu, Error> {
         validate(&input)?;
         let operation = Operation::new(CartClient::SAVE_MENU, caller, None, &(handle, &input))?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(handle.to_string()) };
+        let operator = caller.operator()?.because(handle.to_string());
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 pages::repository::lock(tx).await?;
@@ -38,7 +38,7 @@ impl StorefrontApi for Content {
                     model::next_revision(repository::menu(tx, handle).await?.revision, input.expected_revision)?;
                 let menu = Menu { revision, items: input.items };
                 repository::save_menu(tx, handle, &menu).await?;
-                audit::record(tx, &operator, SAVE_MENU, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                operator.record(tx, SAVE_MENU, Subject::new(Uuid::nil())).await?;
                 Ok(menu)
             })
         })
@@ -64,7 +64,7 @@ impl StorefrontApi for Content {
         validate(&input)?;
         let operation = Operation::new(CartClient::SAVE_SECTIONS, caller, None, &input)?;
         let path = input.page.as_ref().map_or_else(|| "/".to_owned(), |slug| format!("/pages/{slug}"));
-        let operator = Operator { actor: caller.actor()?, reason: Some(path) };
+        let operator = caller.operator()?.because(path);
         let sections = render(input.sections).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -77,7 +77,7 @@ impl StorefrontApi for Content {
                     repository::publish(tx, page).await?;
                 }
                 model::check_uploads(repository::list_uploads_in_settings(tx).await?)?;
-                audit::record(tx, &operator, SAVE_SECTIONS, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                operator.record(tx, SAVE_SECTIONS, Subject::new(Uuid::nil())).await?;
                 repository::layout(tx, page).await
             })
         })

@@ -9,7 +9,7 @@ use cart_client::CartClient;
 use cart_client::shipping::ShippingMethod;
 use cart_client::storefront::MenuHandle;
 use cart_client::translations::{ContentTranslationsApi, ShopTexts};
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use database::{BoxFuture, Connection, Transaction};
 use events::Language;
 use service::idempotency::{self, Operation};
@@ -65,13 +65,13 @@ impl ContentTranslationsApi for Content {
         let (shop, host) = (self.shop.get(), self.pricing);
         let language = target_language(&input.language, shop.language(None))?;
         let operation = Operation::new(CartClient::SAVE_CONTENT_TRANSLATIONS, caller, None, &input)?;
-        let reason = format!("{language}: {}", input.ids().join(", ")).chars().take(200).collect();
-        let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
+        let reason: String = format!("{language}: {}", input.ids().join(", ")).chars().take(200).collect();
+        let operator = caller.operator()?.because(reason);
         let changes_settings = input.changes.iter().any(|change| model::is_shop_text(&change.id));
         let saved = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let saved = save(tx, &shop, host, language, input).await?;
-                audit::record(tx, &operator, SAVE, &[Subject::new(Uuid::nil())], audit::Outcome::Done).await?;
+                operator.record(tx, SAVE, Subject::new(Uuid::nil())).await?;
                 Ok(saved)
             })
         })

@@ -65,7 +65,7 @@ impl SalesSummary {
 }
 
 /// A CSV file of the books. Each has one row per entry and tax rate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum Book {
     /// Confirmed orders, by the day on which they were confirmed.
@@ -74,17 +74,6 @@ pub enum Book {
     Refunds,
     /// Invoices and credit notes, by their date of issue.
     Invoices,
-}
-
-impl Book {
-    /// Returns the name used in URLs.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Book::Orders => "orders",
-            Book::Refunds => "refunds",
-            Book::Invoices => "invoices",
-        }
-    }
 }
 
 /// The decimal separator of a CSV file, which also determines its column separator.

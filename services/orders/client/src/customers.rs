@@ -1,9 +1,10 @@
 //! Customer records: one per email address, for staff. See ADR 56.
 
 use chrono::{DateTime, Utc};
+use events::rules::line;
 use events::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
@@ -125,7 +126,7 @@ pub struct CustomerFilter {
     /// Each word must start a word of the name or email address, ignoring case and accents. With an `@` after its first
     /// character, the text must start the email address. Phone numbers and postal addresses are searched too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, max = 254), custom(is_line)))]
+    #[garde(inner(length(chars, max = 254), custom(line)))]
     #[param(max_length = 254)]
     pub q: Option<String>,
     /// Only customers with this tag.
@@ -147,7 +148,7 @@ pub struct CustomerFilter {
 }
 
 /// The fields that staff enter. An absent field is unchanged, and an empty text clears it.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CustomerFields {
@@ -155,31 +156,23 @@ pub struct CustomerFields {
     #[schema(max_length = 254)]
     pub email: Option<String>,
     /// Name.
-    #[garde(inner(length(chars, max = 200), custom(is_line)))]
-    #[schema(max_length = 200)]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
     pub name: Option<String>,
     /// Phone number.
-    #[garde(inner(length(chars, max = 40), custom(is_line)))]
-    #[schema(max_length = 40)]
+    #[garde(inner(length(chars, max = 40), custom(line)))]
     pub phone: Option<String>,
     /// Note for staff.
     #[garde(inner(length(chars, max = 5000)))]
-    #[schema(max_length = 5000)]
     pub note: Option<String>,
     /// Up to 20 tags of 1 to 40 characters, without commas.
     #[garde(inner(length(max = 20), inner(custom(is_tag))))]
-    #[schema(max_items = 20, max_length = 40)]
+    #[schema(max_length = 40)]
     pub tags: Option<Vec<String>>,
     /// Up to 20 addresses, the preferred one first.
     #[garde(length(max = 20), dive)]
-    #[schema(max_items = 20)]
     pub addresses: Option<Vec<Address>>,
     /// Records or withdraws the consent to the newsletter. A later consent at checkout replaces it.
     pub newsletter_consent: Option<bool>,
-}
-
-pub(crate) fn is_line(text: &str, (): &()) -> garde::Result {
-    if text.contains(char::is_control) { Err(garde::Error::new("must not contain control characters")) } else { Ok(()) }
 }
 
 /// The data stored under a customer's email address, apart from orders.

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use events::{MetadataChange, Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -11,7 +11,7 @@ use crate::{ItemQuantity, ListTimelines, Order, OrdersClient};
 
 /// Units to add to an order. They cost today's price less the order's percentage discounts. Those that replace units of
 /// the same product cost the amount paid, plus the difference of the regular prices.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct AddedItem {
     /// Id of the product.
@@ -19,7 +19,7 @@ pub struct AddedItem {
     pub product_id: ProductId,
     /// Number of units.
     #[garde(range(min = 1, max = 999))]
-    #[schema(example = 1, minimum = 1, maximum = 999)]
+    #[schema(example = 1)]
     pub quantity: u32,
     /// Replaces the price of one unit, and all discounts. It includes tax if the order's unit prices do.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -44,19 +44,17 @@ impl AddedItem {
 }
 
 /// Request to edit an order, or to preview that.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct EditOrder {
     /// The products to add. Each becomes a new line item, or several if its units differ in price or metadata.
     #[serde(default)]
     #[garde(length(max = 50), dive)]
-    #[schema(max_items = 50)]
     pub add: Vec<AddedItem>,
     /// The unshipped units to remove, each line item at most once. They go back into stock.
     #[serde(default)]
     #[garde(length(max = 100))]
-    #[schema(max_items = 100)]
     pub remove: Vec<ItemQuantity>,
     /// A received return to exchange for the added products. Not together with `remove`.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,29 +1,29 @@
 //! The storefront's contact form and newsletter sign-up.
 
 use events::Language;
+use events::rules::{filled, line, lines};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use shop_settings::rules;
 
 use crate::OrdersClient;
 
 /// A message to staff.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ContactMessage {
     /// The sender's name.
-    #[garde(length(chars, max = 200), custom(rules::filled), custom(rules::line))]
-    #[schema(min_length = 1, max_length = 200)]
+    #[garde(length(chars, max = 200), custom(filled), custom(line))]
+    #[schema(min_length = 1)]
     pub name: String,
     /// The address that a reply goes to.
     #[garde(skip)]
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
     /// Plain text.
-    #[garde(length(chars, max = 5000), custom(rules::filled), custom(rules::lines))]
-    #[schema(min_length = 1, max_length = 5000)]
+    #[garde(length(chars, max = 5000), custom(filled), custom(lines))]
+    #[schema(min_length = 1)]
     pub message: String,
 }
 
@@ -40,12 +40,11 @@ pub struct NewsletterSignUp {
 }
 
 /// Confirmation of a sign-up.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct NewsletterConfirmation {
     /// The token from the email's link.
     #[garde(length(chars, max = 200))]
-    #[schema(max_length = 200)]
     pub token: String,
 }
 

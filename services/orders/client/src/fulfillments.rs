@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use events::{FulfillmentId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody};
 
@@ -105,13 +105,12 @@ pub struct FulfillmentItem {
 }
 
 /// Request to ship units of an order as one parcel.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CreateFulfillment {
     /// The units to ship, naming each line item at most once. If absent, all unshipped units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(min = 1, max = 100)))]
-    #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<ItemQuantity>>,
     /// Tracking information for the parcel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -121,7 +120,7 @@ pub struct CreateFulfillment {
     /// request fails with 409 `address_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(example = "5D41402A", max_length = 100)]
+    #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
 }
 
@@ -144,17 +143,16 @@ pub struct UpdateFulfillment {
 }
 
 /// Request to ship all unshipped units of several orders, as one parcel each.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ShipOrders {
     /// 1 to 100 different orders.
     #[garde(length(min = 1, max = 100), dive)]
-    #[schema(min_items = 1, max_items = 100)]
     pub orders: Vec<OrderToShip>,
 }
 
 /// One order of a bulk shipment.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct OrderToShip {
     /// Order id.
@@ -168,7 +166,7 @@ pub struct OrderToShip {
     /// fails with `address_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(example = "5D41402A", max_length = 100)]
+    #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
 }
 

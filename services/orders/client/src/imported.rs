@@ -1,15 +1,15 @@
 //! Customers and read-only orders from the shop's previous software. See ADR 64.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use events::rules::line;
 use events::{Address, CustomerId, ImportedOrderId, Money};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes, Source};
 use service::{Caller, Error, Page, PageQuery};
 
 use crate::OrdersClient;
-use crate::customers::is_line;
 
 /// A customer of the previous shop. A value that Prost cannot store is shortened or left out, with a notice.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -75,22 +75,19 @@ pub enum ImportedFulfillment {
 }
 
 /// An item or a fee of an imported order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 #[graphql(name = "ImportedOrderItem")]
 pub struct ImportedItem {
     /// The product's name, with its variant.
     #[garde(length(chars, max = 1000))]
-    #[schema(max_length = 1000)]
     pub name: String,
     /// The SKU.
     #[garde(inner(length(chars, max = 255)))]
-    #[schema(max_length = 255)]
     pub sku: Option<String>,
     /// The number of units.
     #[garde(range(max = 1_000_000_000))]
-    #[schema(maximum = 1_000_000_000)]
     pub quantity: u32,
     /// The price of all units, before discounts.
     #[graphql(name = "lineTotal")]
@@ -99,24 +96,21 @@ pub struct ImportedItem {
 
 /// An order of the previous shop. Its amounts share a currency, and are stored as given. Its addresses may be
 /// incomplete.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderRecord {
     /// Identifies the order within its source: Shopify's name, or WooCommerce's id.
     #[garde(length(chars, min = 1, max = 100))]
-    #[schema(min_length = 1, max_length = 100)]
     #[graphql(skip)]
     pub key: String,
     /// The number that it had, e.g. #1001.
-    #[garde(length(chars, min = 1, max = 100), custom(is_line))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, min = 1, max = 100), custom(line))]
     pub number: String,
     /// When it was placed.
     pub placed_at: DateTime<Utc>,
     /// The `source_id` of the customer whose account placed it; null for a guest.
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     #[graphql(skip)]
     pub customer_source_id: Option<String>,
     /// The buyer's email address at that time. Staff need CUSTOMERS_READ.
@@ -135,7 +129,6 @@ pub struct OrderRecord {
     pub is_cancelled: bool,
     /// The items and fees.
     #[garde(length(max = 1000), dive)]
-    #[schema(max_items = 1000)]
     pub items: Vec<ImportedItem>,
     /// The sum of the discounts, as a positive amount.
     #[graphql(name = "discountTotal")]
@@ -156,7 +149,7 @@ pub struct OrderRecord {
     /// The discount codes that it used.
     #[serde(default)]
     #[garde(length(max = 50), inner(length(chars, max = 255)))]
-    #[schema(max_items = 50, max_length = 255)]
+    #[schema(max_length = 255)]
     pub discount_codes: Vec<String>,
     /// The name of the shipping method.
     #[schema(max_length = 255)]
@@ -250,7 +243,7 @@ impl ImportedOrder {
 pub struct ImportedOrderFilter {
     /// An order number, email address, phone number or SKU, or the starts of words in its number, addresses or products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, max = 254), custom(is_line)))]
+    #[garde(inner(length(chars, max = 254), custom(line)))]
     #[param(max_length = 254)]
     pub q: Option<String>,
     /// Only the orders of this customer record.

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use events::OrderId;
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -30,16 +30,16 @@ pub struct OrderNote {
 }
 
 /// Request to add a note to an order.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct AddOrderNote {
     /// Plain text, 1 to 2,000 characters.
-    #[garde(length(chars, max = 2000), custom(is_text))]
-    #[schema(min_length = 1, max_length = 2000)]
+    #[garde(length(chars, max = 2000), custom(is_note))]
+    #[schema(min_length = 1)]
     pub text: String,
 }
 
-fn is_text(text: &str, (): &()) -> garde::Result {
+fn is_note(text: &str, (): &()) -> garde::Result {
     if text.trim().is_empty() || text.contains('\0') {
         return Err(garde::Error::new("must not be blank or contain NUL characters"));
     }

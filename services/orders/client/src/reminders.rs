@@ -4,7 +4,7 @@ use cart_client::Cart;
 use chrono::{DateTime, Utc};
 use events::{CartId, Language, Money, OrderId, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
@@ -46,22 +46,20 @@ pub struct AcceptedStockRequest {
 }
 
 /// The link in a reminder.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReminderLink {
     /// The link's token.
     #[garde(length(chars, max = 200))]
-    #[schema(max_length = 200)]
     pub token: String,
 }
 
 /// Request for the cart of a reminder.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct RecoverCart {
     /// The link's token.
     #[garde(length(chars, max = 200))]
-    #[schema(max_length = 200)]
     pub token: String,
     /// The shopper's current cart. If it is the reminder's, it is returned instead of a copy.
     #[garde(skip)]

@@ -1,9 +1,10 @@
 //! Returns: shipped units that a shopper sends back, and that staff approve, receive and refund.
 
 use chrono::{DateTime, Utc};
+use events::rules::{filled, lines};
 use events::{Money, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
@@ -117,25 +118,22 @@ pub struct OrderReturns {
 }
 
 /// Request to return shipped units. It does not implement `Debug`, because of the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct RequestReturn {
     /// The units to return.
     #[garde(length(min = 1, max = 1000))]
-    #[schema(min_items = 1, max_items = 1000)]
     pub items: Vec<ItemQuantity>,
     /// Why they are returned.
     #[garde(skip)]
     pub reason: ReturnReason,
     /// Details for staff.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(is_text)))]
-    #[schema(max_length = 1000)]
+    #[garde(inner(length(chars, max = 1000), custom(lines)))]
     pub comment: Option<String>,
     /// The token of the link in the order's emails, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
-    #[schema(max_length = 100)]
     pub token: Option<String>,
     /// Whether to email the customer; true by default. False needs ORDERS_WRITE.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -144,13 +142,12 @@ pub struct RequestReturn {
 }
 
 /// Request to approve a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ApproveReturn {
     /// A message to the shopper.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(is_text)))]
-    #[schema(max_length = 1000)]
+    #[garde(inner(length(chars, max = 1000), custom(lines)))]
     pub message: Option<String>,
     /// Only for a bank transfer: leaves the refund of a withdrawal's unshipped units pending and due until staff record
     /// it. By default it is recorded as made at once.
@@ -164,34 +161,32 @@ pub struct ApproveReturn {
 }
 
 /// Request to close a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnMessage {
     /// A message to the shopper.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(is_text)))]
-    #[schema(max_length = 1000)]
+    #[garde(inner(length(chars, max = 1000), custom(lines)))]
     pub message: Option<String>,
 }
 
 /// Request to decline a return.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct DeclineReturn {
     /// The reason, for the shopper.
-    #[garde(length(chars, max = 1000), custom(is_text), custom(is_filled))]
-    #[schema(min_length = 1, max_length = 1000)]
+    #[garde(length(chars, max = 1000), custom(lines), custom(filled))]
+    #[schema(min_length = 1)]
     pub message: String,
 }
 
 /// Request to record the arrival of a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReceiveReturn {
     /// The units that arrived; by default all. The others can be requested again.
     #[serde(default)]
     #[garde(length(min = 1, max = 1000))]
-    #[schema(min_items = 1, max_items = 1000)]
     pub items: Option<Vec<ItemQuantity>>,
     /// Whether all units that arrived go back into stock. Not together with `restock_items`.
     #[serde(default)]
@@ -200,7 +195,6 @@ pub struct ReceiveReturn {
     /// The units that go back into stock, if only some do.
     #[serde(default)]
     #[garde(length(max = 1000))]
-    #[schema(max_items = 1000)]
     pub restock_items: Option<Vec<ItemQuantity>>,
     /// Whether to email the customer; true by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -256,17 +250,6 @@ impl ReturnStep {
             ReturnStep::Decline(_) | ReturnStep::Close(_) => true,
         }
     }
-}
-
-fn is_text(text: &str, (): &()) -> garde::Result {
-    if text.contains(|c: char| c.is_control() && !matches!(c, '\n' | '\r' | '\t')) {
-        return Err(garde::Error::new("must not contain control characters"));
-    }
-    Ok(())
-}
-
-fn is_filled(text: &str, (): &()) -> garde::Result {
-    if text.trim().is_empty() { Err(garde::Error::new("must not be blank")) } else { Ok(()) }
 }
 
 /// Filter for listing returns.

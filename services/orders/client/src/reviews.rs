@@ -2,13 +2,13 @@
 
 use std::fmt;
 
+use events::rules::{line, lines};
 use events::{OrderId, ProductGroupId, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use products_client::reviews::Review;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
-use shop_settings::rules;
 
 use crate::OrdersClient;
 
@@ -60,7 +60,7 @@ impl fmt::Debug for ListReviewable {
 }
 
 /// A buyer's review. `Debug` does not print the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CreateReview {
@@ -68,15 +68,13 @@ pub struct CreateReview {
     pub product_id: ProductId,
     /// 1 to 5 stars.
     #[garde(range(min = 1, max = 5))]
-    #[schema(example = 5, minimum = 1, maximum = 5)]
+    #[schema(example = 5)]
     pub rating: i32,
     /// Plain text with line breaks.
-    #[garde(inner(length(chars, max = 5000), custom(rules::lines)))]
-    #[schema(max_length = 5000)]
+    #[garde(inner(length(chars, max = 5000), custom(lines)))]
     pub text: Option<String>,
     /// The name to show. Without one, the review is anonymous.
-    #[garde(inner(length(chars, max = 60), custom(rules::line)))]
-    #[schema(max_length = 60)]
+    #[garde(inner(length(chars, max = 60), custom(line)))]
     pub author_name: Option<String>,
     /// The `token` in the fragment of the order's link, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -2,7 +2,7 @@
 
 use events::{CustomerId, OrderId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -75,22 +75,21 @@ pub struct CustomerSummary {
 }
 
 /// Request to add and remove tags. A tag has 1 to 40 characters and no comma; case and accents are ignored.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct TagOrders {
     /// 1 to 100 orders.
     #[garde(length(min = 1, max = 100))]
-    #[schema(min_items = 1, max_items = 100)]
     pub order_ids: Vec<OrderId>,
     /// Tags to add. An order can have 20.
     #[serde(default)]
     #[garde(length(max = 20), inner(custom(is_tag)))]
-    #[schema(max_items = 20, max_length = 40)]
+    #[schema(max_length = 40)]
     pub add: Vec<String>,
     /// Tags to remove.
     #[serde(default)]
     #[garde(length(max = 20), inner(custom(is_tag)))]
-    #[schema(max_items = 20, max_length = 40)]
+    #[schema(max_length = 40)]
     pub remove: Vec<String>,
 }
 

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use events::{Language, OrderId, ReturnId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
@@ -11,20 +11,20 @@ use uuid::Uuid;
 use crate::OrdersClient;
 
 /// A shopper's statement of withdrawal from a contract.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SubmitWithdrawal {
     /// The shopper's name.
     #[garde(length(chars, max = 100), custom(is_plain_line))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[schema(min_length = 1)]
     pub name: String,
     /// The order number, or any other text that identifies the order. It need not match an order.
     #[garde(length(chars, max = 60), custom(is_plain_line))]
-    #[schema(min_length = 1, max_length = 60, example = "P-100001")]
+    #[schema(min_length = 1, example = "P-100001")]
     pub order_number: String,
     /// The address that the receipt is sent to.
     #[garde(length(max = 254), email)]
-    #[schema(max_length = 254, example = "ines@example.com")]
+    #[schema(example = "ines@example.com")]
     pub email: String,
     /// Language of the receipt. Defaults to the shop's.
     #[serde(default, skip_serializing_if = "Option::is_none")]

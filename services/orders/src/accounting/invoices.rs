@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use chrono::Utc;
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{InvoiceId, OrderId, OrderStatus};
 pub use logos::LogoCopier;
 use orders_client::OrdersClient;
@@ -77,7 +77,7 @@ impl InvoicesApi for Invoices {
 
     async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::ISSUE_INVOICE, caller, None, &order_id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let orders = &self.links.orders;
         let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
         idempotency::write(&orders.database, operation, move |tx| {
@@ -135,6 +135,5 @@ async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: O
     }
     tx.run(&invoice_queue::insert(&[order_id], Reason::Invoice)).await?;
     let subject = Subject::of_saga(order_id.uuid(), order.correlation_id);
-    audit::record(tx, operator, ISSUE_INVOICE, &[subject], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, ISSUE_INVOICE, subject).await?)
 }

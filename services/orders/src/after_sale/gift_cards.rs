@@ -212,7 +212,7 @@ impl OrderGiftCardsApi for Links {
         self.orders.check_mail()?;
         let language = self.orders.config.shop.get().language(input.language);
         let email = Mail::to_address(GIFT_CARD, Uuid::now_v7(), &to, language, json!({ "gift_card_id": id }));
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let database = &self.orders.database;
         idempotency::write(database, operation, move |tx| Box::pin(queue(tx, vec![email], vec![id], operator))).await?;
         if card.replaces.is_some() { self.orders.ledger()?.mark_sent(vec![id]).await } else { Ok(()) }
@@ -231,7 +231,7 @@ impl OrderGiftCardsApi for Links {
                 return Ok(());
             }
             let (emails, ids): (Vec<_>, Vec<_>) = cards.iter().map(|card| (email(card), card.id)).unzip();
-            let (queued, operator) = (ids.clone(), Operator { actor: caller.actor()?, reason: None });
+            let (queued, operator) = (ids.clone(), caller.operator()?);
             self.orders.database.write(move |tx| Box::pin(queue(tx, emails, queued, operator))).await?;
             ledger.mark_sent(ids).await?;
         }

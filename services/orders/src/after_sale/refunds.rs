@@ -6,7 +6,7 @@ mod worker;
 
 use std::sync::Arc;
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::OrderId;
 use mail::Due;
@@ -77,7 +77,7 @@ impl Refunds {
         if view.sells_gift_cards() && Box::pin(self.cancels_order(&view, &request)).await? {
             Box::pin(self.orders.block_gift_cards(request.order_id)).await?;
         }
-        let operator = Operator { actor: caller.actor()?, reason: request.options.reason.clone() };
+        let operator = caller.operator()?.because(request.options.reason.clone());
         let config = self.orders.config.clone();
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { carry_out(tx, &config, &operator, &view, request).await })
@@ -207,7 +207,7 @@ async fn carry_out(
     let subject = Subject::of_saga(request.order_id.uuid(), sale.order.correlation_id);
     Box::pin(super::fulfillments::save_and_complete(tx, config, sale)).await?;
     mail::record(tx, email.as_slice()).await?;
-    audit::record(tx, operator, request.action, &[subject], audit::Outcome::Done).await?;
+    operator.record(tx, request.action, subject).await?;
     let order = record::repository::order(tx, request.order_id).await?;
     let refund = applied.refund.map(|refund| model::shown(&order, &refund, Audience::Staff));
     Ok(RefundedOrder { order, refund })

@@ -6,7 +6,7 @@ pub(crate) mod repository;
 
 use std::sync::Arc;
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
 use events::{OrderId, ReturnId};
 use model::Effects;
@@ -299,10 +299,9 @@ async fn save(
 }
 
 async fn record_audit_entry(tx: &Transaction, caller: &Caller, action: &'static str, sale: &Sale) -> Result<(), Error> {
-    let operator = Operator { actor: caller.actor()?, reason: None };
+    let operator = caller.operator()?;
     let subject = Subject::of_saga(sale.order.id.uuid(), sale.order.correlation_id);
-    audit::record(tx, &operator, Action::named(action), &[subject], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, Action::named(action), subject).await?)
 }
 
 fn no_return() -> Error {

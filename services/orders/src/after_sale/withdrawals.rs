@@ -6,7 +6,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{OrderId, UserId};
 use model::Receipt;
 use orders_client::withdrawals::{
@@ -117,7 +117,7 @@ impl WithdrawalsApi for Withdrawals {
 
     async fn complete_withdrawal(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::COMPLETE_WITHDRAWAL, caller, None, &id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { complete(tx, &operator, id).await })
         })
@@ -151,7 +151,7 @@ async fn submit(
 
 async fn complete(tx: &Transaction, operator: &Operator, id: Uuid) -> Result<(), Error> {
     if repository::complete(tx, id).await? {
-        audit::record(tx, operator, COMPLETE_WITHDRAWAL, &[Subject::new(id)], audit::Outcome::Done).await?;
+        operator.record(tx, COMPLETE_WITHDRAWAL, Subject::new(id)).await?;
     } else if !repository::exists(tx, id).await? {
         return Err(Error::not_found("withdrawal_not_found", "withdrawal not found"));
     }

@@ -3,7 +3,7 @@
 use std::slice;
 
 use cart_client::CheckoutCart;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
 use events::{Address, CartCheckoutInitiated, CartId, OrderDeleted, OrderId, UserId};
 use orders_client::summaries::is_tag;
@@ -227,7 +227,7 @@ impl OrdersApi for Orders {
     }
 
     async fn retry_saga(&self, caller: &Caller, id: Uuid) -> Result<SagaDetail, Error> {
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let operation = Operation::new(OrdersClient::RETRY_SAGA, caller, None, &id)?;
         let (caller, config) = (caller.clone(), self.config.clone());
         idempotency::write(&self.database, operation, move |tx| {
@@ -236,7 +236,7 @@ impl OrdersApi for Orders {
                 let refusal = Error::conflict("saga_not_stuck", "this saga is not stuck and does not need a retry");
                 take_step(tx, &config, &caller, &Step::of(saga.order_id, Input::Retry), refusal).await?;
                 let subject = Subject::of_saga(saga.id, saga.correlation_id);
-                audit::record(tx, &operator, RETRY_SAGA, &[subject], audit::Outcome::Done).await?;
+                operator.record(tx, RETRY_SAGA, subject).await?;
                 saga_detail(tx, id).await
             })
         })

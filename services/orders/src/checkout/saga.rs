@@ -7,7 +7,8 @@
 use events::OrderStatus;
 
 /// A compensation: the action that reverses one step.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, events::Named)]
+#[named(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Compensation {
     /// The payments service refunds what it captured, and captures nothing more.
     Refund,
@@ -18,15 +19,6 @@ pub enum Compensation {
 }
 
 impl Compensation {
-    /// Returns the name stored in `saga_states.compensation_log`.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Compensation::Refund => "REFUND",
-            Compensation::Release => "RELEASE",
-            Compensation::Reopen => "REOPEN",
-        }
-    }
-
     /// Parses a stored name.
     pub fn parse(name: &str) -> Option<Compensation> {
         [Compensation::Refund, Compensation::Release, Compensation::Reopen]

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use cart_client::order_checks::{OrderCheck, OrderSource, OrderSummary};
 use cart_client::staff_orders::{PriceDraft, PricedOrder, StaffOrdersApi};
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Database, Transaction};
 use events::{CartCheckoutInitiated, DraftOrderId, OrderId};
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrder, DraftOrdersApi};
@@ -71,11 +71,11 @@ impl DraftOrdersApi for Drafts {
 
     async fn delete_draft_order(&self, caller: &Caller, id: DraftOrderId) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::DELETE_DRAFT_ORDER, caller, None, &id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 repository::delete(tx, id).await?.then_some(()).ok_or_else(not_found)?;
-                audit::record(tx, &operator, DELETE, &[Subject::new(id.uuid())], Outcome::Done).await?;
+                operator.record(tx, DELETE, Subject::new(id.uuid())).await?;
                 Ok(())
             })
         })
@@ -248,7 +248,7 @@ async fn save(
     let customer_key = if let Buyer::WithoutEmail(user) = buyer { user.to_string() } else { content.email.clone() };
     let draft = repository::save(tx, target.id(), &customer_key, &content, &priced).await?;
     let subject = Subject::of_saga(draft.id.uuid(), priced.snapshot.correlation_id);
-    audit::record(tx, &Operator { actor, reason }, SAVE, &[subject], Outcome::Done).await?;
+    Operator { actor, reason }.record(tx, SAVE, subject).await?;
     Ok(draft)
 }
 

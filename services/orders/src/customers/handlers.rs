@@ -5,7 +5,7 @@
 
 use chrono::Utc;
 use database::Transaction;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{CustomerId, Metadata, UpdateMetadata, UserId};
 use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
 use orders_client::{Order, OrdersClient};
@@ -241,8 +241,7 @@ async fn save(
 }
 
 async fn record(tx: &Transaction, id: CustomerId, actor: String, action: Action) -> Result<(), Error> {
-    audit::record(tx, &Operator { actor, reason: None }, action, &[Subject::new(id.uuid())], Outcome::Done).await?;
-    Ok(())
+    Ok(Operator { actor, reason: None }.record(tx, action, Subject::new(id.uuid())).await?)
 }
 
 fn not_found() -> Error {

@@ -4,7 +4,7 @@ pub(crate) mod repository;
 
 use std::collections::BTreeSet;
 
-use database::audit::{self, Action, Operator, Outcome};
+use database::audit::{self, Action, Outcome};
 use events::OrderId;
 use orders_client::OrdersClient;
 use orders_client::summaries::{OrderSummariesApi, OrderSummary, TagOrders};
@@ -33,7 +33,7 @@ impl OrderSummariesApi for Customers {
     async fn tag_orders(&self, caller: &Caller, input: TagOrders) -> Result<(), Error> {
         validate(&input)?;
         let operation = Operation::new(OrdersClient::TAG_ORDERS, caller, None, &input)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let too_many = || Error::conflict("too_many_tags", "an order can have at most 20 tags; remove one first");
         idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {

@@ -16,7 +16,7 @@ database::statements! {
 }
 
 /// Why an order is in the queue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
 pub enum Reason {
     /// It gets an invoice.
     Invoice,
@@ -31,21 +31,6 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Every reason.
-    pub const ALL: [Reason; 5] =
-        [Reason::Invoice, Reason::Confirmation, Reason::Shipment, Reason::Refund, Reason::Test];
-
-    /// Returns the stored name.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Reason::Invoice => "invoice",
-            Reason::Confirmation => "confirmation",
-            Reason::Shipment => "shipment",
-            Reason::Refund => "refund",
-            Reason::Test => "test",
-        }
-    }
-
     /// Applies the invoice settings; `None` if no document follows. Without settings, the decision is left to the worker.
     pub fn decided(self, shop: Option<&Shop>) -> Option<Reason> {
         let (timing, shop) = match (self, shop) {

@@ -1,6 +1,6 @@
 //! The audit entry and the event that accompany a change of an order.
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use database::{Transaction, outbox};
 use events::{Draft, OrderId, OrderUpdated};
 use orders_client::Order;
@@ -17,10 +17,9 @@ pub async fn record_audit_entry(
     order: &Order,
     reason: Option<String>,
 ) -> Result<(), Error> {
-    let operator = Operator { actor: caller.actor()?, reason };
+    let operator = caller.operator()?.because(reason);
     let subject = Subject::of_saga(order.id.uuid(), order.correlation_id);
-    audit::record(tx, &operator, act, &[subject], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, act, subject).await?)
 }
 
 /// Publishes `OrderUpdated` for a change that does not go through the saga or a `Sale`. Returns the changed order.

@@ -10,7 +10,9 @@ use serde::{Deserialize, Serialize};
 use crate::{Payment, RefundStatus, UnknownStatus};
 
 /// Where a refund started.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundOrigin {
     /// Requested or recorded in this shop.
@@ -22,17 +24,6 @@ pub enum RefundOrigin {
     Dispute,
 }
 
-impl RefundOrigin {
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            RefundOrigin::Shop => "shop",
-            RefundOrigin::Provider => "provider",
-            RefundOrigin::Dispute => "dispute",
-        }
-    }
-}
-
 impl FromStr for RefundOrigin {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
@@ -42,7 +33,8 @@ impl FromStr for RefundOrigin {
 }
 
 /// The status of a dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+// In the order in which a dispute can pass through them, which `ALL` keeps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum DisputeStatus {
     /// The bank asks for information. No money has been withdrawn.
@@ -58,21 +50,6 @@ pub enum DisputeStatus {
 }
 
 impl DisputeStatus {
-    /// Every status, in the order in which a dispute can pass through them.
-    pub const ALL: [DisputeStatus; 5] =
-        [DisputeStatus::Inquiry, DisputeStatus::Closed, DisputeStatus::Open, DisputeStatus::Lost, DisputeStatus::Won];
-
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            DisputeStatus::Inquiry => "inquiry",
-            DisputeStatus::Closed => "closed",
-            DisputeStatus::Open => "open",
-            DisputeStatus::Lost => "lost",
-            DisputeStatus::Won => "won",
-        }
-    }
-
     /// Returns whether the bank has yet to decide.
     pub fn is_undecided(self) -> bool {
         matches!(self, DisputeStatus::Inquiry | DisputeStatus::Open)
@@ -82,7 +59,7 @@ impl DisputeStatus {
 impl FromStr for DisputeStatus {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
-        Self::ALL.into_iter().find(|status| status.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+        Self::from_name(text).ok_or_else(|| UnknownStatus(text.to_owned()))
     }
 }
 

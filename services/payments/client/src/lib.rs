@@ -105,7 +105,7 @@ pub trait PaymentsApi: Send + Sync {
 }
 
 /// The status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
     /// Requested; the provider's response is not known yet.
@@ -136,36 +136,10 @@ impl fmt::Display for UnknownStatus {
 
 impl std::error::Error for UnknownStatus {}
 
-impl PaymentStatus {
-    /// Every status.
-    pub const ALL: [PaymentStatus; 7] = [
-        PaymentStatus::Pending,
-        PaymentStatus::Authorized,
-        PaymentStatus::Captured,
-        PaymentStatus::Declined,
-        PaymentStatus::Failed,
-        PaymentStatus::Refunded,
-        PaymentStatus::PartiallyRefunded,
-    ];
-
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            PaymentStatus::Pending => "pending",
-            PaymentStatus::Authorized => "authorized",
-            PaymentStatus::Captured => "captured",
-            PaymentStatus::Declined => "declined",
-            PaymentStatus::Failed => "failed",
-            PaymentStatus::Refunded => "refunded",
-            PaymentStatus::PartiallyRefunded => "partially_refunded",
-        }
-    }
-}
-
 impl FromStr for PaymentStatus {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
-        Self::ALL.into_iter().find(|status| status.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+        Self::from_name(text).ok_or_else(|| UnknownStatus(text.to_owned()))
     }
 }
 
@@ -255,7 +229,7 @@ pub struct Payment {
 }
 
 /// Status of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundStatus {
     /// In progress; retried until the provider returns a result. For a bank transfer: due until staff record it.
@@ -266,24 +240,10 @@ pub enum RefundStatus {
     Failed,
 }
 
-impl RefundStatus {
-    /// Every status.
-    pub const ALL: [RefundStatus; 3] = [RefundStatus::Pending, RefundStatus::Succeeded, RefundStatus::Failed];
-
-    /// Returns the name used in the database and in JSON.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            RefundStatus::Pending => "pending",
-            RefundStatus::Succeeded => "succeeded",
-            RefundStatus::Failed => "failed",
-        }
-    }
-}
-
 impl FromStr for RefundStatus {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
-        Self::ALL.into_iter().find(|status| status.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+        Self::from_name(text).ok_or_else(|| UnknownStatus(text.to_owned()))
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use apps::api::{AppActivity, AppDetails, AppWithSecret, AppsApi, AppsClient, CreateApp, UpdateApp, app_not_found};
 use apps::{App, call_log};
 use chrono::Utc;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{BoxFuture, Transaction};
 use events::AppId;
 use serde::{Deserialize, Serialize};
@@ -94,7 +94,7 @@ impl AppRegistry {
                 model::check_fits(&app, &apps::repository::all(tx).await?)?;
                 repository::save_as_pending(tx, &app).await?;
                 let operator = Operator { actor, reason: Some(app.name.clone()) };
-                audit::record(tx, &operator, action, &[Subject::new(app.id.uuid())], Outcome::Done).await?;
+                operator.record(tx, action, Subject::new(app.id.uuid())).await?;
                 // The job also covers a caller that disconnects now.
                 tx.after_commit(move || has_pending.notify_one());
                 Ok(Saved { version: app.version, app: model::details(app) })

@@ -1,7 +1,7 @@
 //! Implementation of [`ProviderConnectionsApi`].
 
 use database::Transaction;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Operator, Subject};
 use payments_client::connections::{
     ConnectPayPal, ConnectStripe, DisconnectProvider, ProviderConnections, ProviderConnectionsApi, ProviderKind,
 };
@@ -173,6 +173,5 @@ impl Payments {
 
 async fn record(tx: &Transaction, actor: String, action: Action, name: &str) -> Result<(), Error> {
     let operator = Operator { actor, reason: Some(name.to_owned()) };
-    audit::record(tx, &operator, action, &[Subject::new(Uuid::nil())], Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, action, Subject::new(Uuid::nil())).await?)
 }

@@ -3,7 +3,7 @@
 use std::slice;
 use std::time::Duration;
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{Connection, Transaction};
 use events::{GiftCardId, GiftCardUse, OrderId};
 use payments_client::gift_cards::{
@@ -41,7 +41,7 @@ impl GiftCardsApi for Payments {
         check_text("note", request.note.as_deref(), MAX_NOTE_CHARS)?;
         let operation = Operation::new(PaymentsClient::CREATE_GIFT_CARD, caller, None, &request)?;
         let CreateGiftCard { amount, note } = request;
-        let operator = Operator { actor: caller.actor()?, reason: Some(amount.to_string()) };
+        let operator = caller.operator()?.because(amount.to_string());
         // Until the shop is live, anyone may have logged in as the demo admin.
         let test = !live::is_live(&self.worker).await?;
         let new = NewCard { source: GiftCardSource::Staff, amount, test, order: None, line_key: None, note };
@@ -66,7 +66,7 @@ impl GiftCardsApi for Payments {
         check_text("note", request.note.as_deref(), MAX_NOTE_CHARS)?;
         let operation = Operation::new(PaymentsClient::UPDATE_GIFT_CARD, caller, None, &(id, &request))?;
         let reason = request.disabled.map(|disabled| format!("disabled: {disabled}"));
-        let operator = Operator { actor: caller.actor()?, reason };
+        let operator = caller.operator()?.because(reason);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let card = repository::lock(tx, &[id]).await?.pop().ok_or_else(not_found)?;
@@ -167,7 +167,7 @@ impl GiftCardsApi for Payments {
         check_usable(&gift_card, self.counted_cards().await?)?;
         // A service has the nil id. It asks for every email, so only staff get an audit entry.
         let is_staff = !caller.authenticated()?.user_id.uuid().is_nil();
-        let operator = is_staff.then_some(Operator { actor: caller.actor()?, reason: None });
+        let operator = is_staff.then_some(caller.operator()?);
         Ok(GiftCardWithCode { code: self.hand_out_code(id, operator).await?, gift_card })
     }
 
@@ -249,8 +249,7 @@ async fn with_transactions(db: &Connection, id: GiftCardId) -> Result<GiftCard, 
 }
 
 pub(super) async fn record(tx: &Transaction, operator: &Operator, action: Action, id: GiftCardId) -> Result<(), Error> {
-    audit::record(tx, operator, action, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, action, Subject::new(id.uuid())).await?)
 }
 
 fn not_found() -> Error {

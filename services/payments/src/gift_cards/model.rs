@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use chrono::{DateTime, Datelike, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
+use events::rules::lines;
 use events::{GiftCardId, GiftCardUse, Money, MoneyError, OrderId, ProductId, UserId};
 use payments_client::gift_cards::{GiftCard, GiftCardPeriod, GiftCardSource, GiftCardTransactionKind};
 use rust_decimal::Decimal;
@@ -174,7 +175,7 @@ pub(super) fn check_text(field: &str, text: Option<&str>, max_chars: usize) -> R
     if text.chars().count() > max_chars {
         return Err(Error::invalid(field, "too_long", format!("must be at most {max_chars} characters")));
     }
-    shop_settings::rules::lines(text, &()).map_err(|error| Error::invalid(field, "invalid", error.to_string()))
+    lines(text, &()).map_err(|error| Error::invalid(field, "invalid", error.to_string()))
 }
 
 /// Returns the time that a period's days span in a time zone.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Subject};
 use database::{Transaction, outbox};
 use events::{Currency, OrderId, PaymentId, payment_method};
 use payments_client::hosted::{
@@ -95,7 +95,7 @@ impl HostedPaymentsApi for Payments {
             return Err(Error::invalid("note", "too_long", "note must be at most 500 characters"));
         }
         let reason = request.note.clone().filter(|note| !note.trim().is_empty());
-        let operator = Operator { actor: caller.actor()?, reason };
+        let operator = caller.operator()?.because(reason);
         let operation = idempotency::Operation::new(PaymentsClient::MARK_PAID, caller, None, &(order_id, &request))?;
         let (worker, caller) = (Arc::clone(&self.worker), caller.clone());
         idempotency::write(&self.database, operation, move |tx| {
@@ -114,7 +114,7 @@ impl HostedPaymentsApi for Payments {
                 };
                 if let Some(id) = recorded {
                     let subject = Subject::of_saga(id.uuid(), payment.correlation_id);
-                    audit::record(tx, &operator, MARK_PAID, &[subject], audit::Outcome::Done).await?;
+                    operator.record(tx, MARK_PAID, subject).await?;
                 }
                 shown::payment_by_id(tx, recorded.unwrap_or(payment.id), None).await?.ok_or_else(not_found)
             })
@@ -123,14 +123,14 @@ impl HostedPaymentsApi for Payments {
     }
 
     async fn mark_payments_as_test(&self, caller: &Caller, order_id: OrderId) -> Result<Payment, Error> {
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let operation = idempotency::Operation::new(PaymentsClient::MARK_PAYMENTS_AS_TEST, caller, None, &order_id)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let (checkout, has_changed) = accounts::mark_as_test(tx, order_id).await?;
                 if has_changed {
                     let subject = Subject::of_saga(checkout.id.uuid(), checkout.correlation_id);
-                    audit::record(tx, &operator, MARK_AS_TEST, &[subject], audit::Outcome::Done).await?;
+                    operator.record(tx, MARK_AS_TEST, subject).await?;
                 }
                 shown::payment_by_id(tx, checkout.id, None).await?.ok_or_else(not_found)
             })

@@ -79,7 +79,7 @@ impl Method {
 }
 
 /// Status of a charge in the ledger.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
 enum Status {
     Captured,
     Declined,
@@ -89,15 +89,6 @@ enum Status {
 }
 
 impl Status {
-    fn as_str(self) -> &'static str {
-        match self {
-            Status::Captured => "captured",
-            Status::Declined => "declined",
-            Status::Faulty => "faulty",
-            Status::Voided => "voided",
-        }
-    }
-
     fn parse(text: &str) -> Option<Status> {
         [Status::Captured, Status::Declined, Status::Faulty, Status::Voided]
             .into_iter()

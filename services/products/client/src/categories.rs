@@ -1,14 +1,15 @@
 //! Categories, and the requests that create or change one.
 
 use chrono::{DateTime, Utc};
+use events::rules::filled;
 use events::{CategoryId, ProductGroupId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
 
 use crate::Product;
-use crate::rules::{is_label, is_picture_url, is_slug, named, not_blank};
+use crate::rules::{is_label, is_picture_url, is_slug};
 
 /// A category of the catalogue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
@@ -87,18 +88,20 @@ pub enum CategorySort {
 }
 
 /// Conditions that fill a category. A product must meet each one that is set. Case and accents are ignored.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(deny_unknown_fields)]
 pub struct CategoryRules {
     /// If not empty, the product must have one of these tags.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
-    #[schema(max_items = 50, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub tags: Vec<String>,
     /// If not empty, the product must be of one of these brands.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
-    #[schema(max_items = 50, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub brands: Vec<String>,
     /// If true, the product must have a compare-at price.
     #[serde(default)]
@@ -107,17 +110,16 @@ pub struct CategoryRules {
 }
 
 /// A new category.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CreateCategory {
     /// Unique among its siblings, ignoring case.
-    #[garde(length(chars, max = 100), custom(not_blank))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, max = 100), custom(filled))]
+    #[schema(min_length = 1)]
     pub name: String,
     /// Short description.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 2000))]
-    #[schema(max_length = 2000)]
     pub description: Option<String>,
     /// The category that contains it; categories nest up to 10 levels deep.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -136,7 +138,6 @@ pub struct CreateCategory {
     /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 20_000)))]
-    #[schema(max_length = 20000)]
     pub description_html: Option<String>,
     /// The default order of its products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -145,7 +146,6 @@ pub struct CreateCategory {
     /// The product groups that come first in the manual order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
-    #[schema(max_items = 1000)]
     pub product_order: Option<Vec<ProductGroupId>>,
     /// Products that match are members, besides those assigned by hand.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -154,51 +154,50 @@ pub struct CreateCategory {
 }
 
 /// A category update. Omitted fields are unchanged; `null` clears a field.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateCategory {
     /// Unique among its siblings, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 100), inner(custom(not_blank)))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, max = 100), inner(custom(filled)))]
+    #[schema(min_length = 1)]
     pub name: Option<String>,
     /// Short description. `null` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(length(chars, max = 2000)))]
-    #[schema(value_type = Option<String>, max_length = 2000)]
+    #[schema(value_type = Option<String>)]
     pub description: Option<Option<String>>,
     /// The category that contains it; `null` moves it to the top.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<CategoryId>)]
     pub parent_id: Option<Option<CategoryId>>,
     /// Unique name for URLs. `null` derives it from the name again. A change adds a redirect.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_category_slug))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub slug: Option<Option<String>>,
     /// Its image: a path on the gateway, or an https URL.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_picture_url))))]
     #[schema(value_type = Option<String>, max_length = 2048)]
     pub image_url: Option<Option<String>>,
     /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 20_000))))]
-    #[schema(value_type = Option<String>, max_length = 20000)]
+    #[schema(value_type = Option<String>)]
     pub description_html: Option<Option<String>>,
     /// The default order of its products.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<CategorySort>)]
     pub sort: Option<Option<CategorySort>>,
     /// The product groups that come first in the manual order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
-    #[schema(max_items = 1000)]
     pub product_order: Option<Vec<ProductGroupId>>,
     /// Products that match are members, besides those assigned by hand.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(dive)]
     #[schema(value_type = Option<CategoryRules>)]
     pub rules: Option<Option<CategoryRules>>,

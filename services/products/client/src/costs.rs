@@ -3,19 +3,18 @@
 use chrono::{DateTime, Utc};
 use events::{Money, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::{MAX_IDS, ProductsClient};
 
 /// Request for the costs of variants.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CostLookup {
     /// Up to 1,000 variants.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub items: Vec<CostKey>,
 }
 

@@ -1,13 +1,13 @@
 //! Customer groups, to which price lists can be limited.
 
+use events::rules::{filled, line};
 use events::{CustomerGroupId, UserId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
 use crate::ProductsClient;
-use crate::rules::{is_line, not_blank};
 
 /// Manages customer groups. An account is in at most one.
 #[service::api(client = ProductsClient, tag = "customer groups")]
@@ -65,13 +65,13 @@ pub struct CustomerGroup {
 }
 
 /// The fields of a new or changed customer group. An absent field keeps its value.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CustomerGroupFields {
     /// The name, which is unique, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 100), inner(custom(not_blank), custom(is_line)))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, max = 100), inner(custom(filled), custom(line)))]
+    #[schema(min_length = 1)]
     pub name: Option<String>,
     /// Whether the storefront shows members prices without tax. False for a new group by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]

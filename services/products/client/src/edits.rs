@@ -2,25 +2,26 @@
 //!
 //! Absent fields are left out when serialised, because idempotency keys hash the request.
 
+use events::rules::filled;
 use events::{CategoryId, MetadataChange, Money, ProductGroupId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use crate::rules::{
     MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_label, is_picture_url, is_price,
-    is_slug, is_tax_class, named, not_blank,
+    is_slug, is_tax_class,
 };
 use crate::variant::{NetContent, ProductOption, StockPolicy, are_options, is_content};
 
 /// A new product.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CreateProduct {
     /// Name as shown.
-    #[garde(length(chars, max = 200), custom(not_blank))]
-    #[schema(min_length = 1, max_length = 200)]
+    #[garde(length(chars, max = 200), custom(filled))]
+    #[schema(min_length = 1)]
     pub name: String,
     /// Stock keeping unit, unique and kept as written.
     #[garde(custom(is_label))]
@@ -32,12 +33,11 @@ pub struct CreateProduct {
     /// Plain description.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = MAX_DESCRIPTION_CHARS))]
-    #[schema(max_length = 50000)]
     pub description: Option<String>,
     /// Units on hand.
     #[serde(default)]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 1000000000)]
+    #[schema(maximum = 1000000000)]
     pub stock_quantity: i32,
     /// Its category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -51,7 +51,7 @@ pub struct CreateProduct {
     /// Further images, in gallery order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = MAX_IMAGES), inner(custom(is_picture_url)))]
-    #[schema(max_items = 250, max_length = 2048)]
+    #[schema(max_length = 2048)]
     pub images: Vec<String>,
     /// The supplier's id.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -86,7 +86,6 @@ pub struct CreateProduct {
     /// Shipping weight in grams.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 0)))]
-    #[schema(minimum = 0)]
     pub weight_grams: Option<i32>,
     /// Tax class, which selects the tax rate. Blank is the standard class.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -119,12 +118,11 @@ pub struct CreateProduct {
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first. Use this or `category_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_CATEGORIES)))]
-    #[schema(max_items = 50)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// The group's URL name; derived from the name of a new product by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -134,7 +132,6 @@ pub struct CreateProduct {
     /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = MAX_HTML_CHARS)))]
-    #[schema(max_length = 100000)]
     pub description_html: Option<String>,
     /// Public metadata, which anyone can read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -185,13 +182,13 @@ impl CreateProduct {
 }
 
 /// Changes to one variant. Absent fields keep their value; `null` clears it.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateProduct {
     /// Name as shown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 200), inner(custom(not_blank)))]
-    #[schema(min_length = 1, max_length = 200)]
+    #[garde(length(chars, max = 200), inner(custom(filled)))]
+    #[schema(min_length = 1)]
     pub name: Option<String>,
     /// Stock keeping unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -203,34 +200,34 @@ pub struct UpdateProduct {
     #[garde(inner(custom(is_price)))]
     pub price: Option<Money>,
     /// Plain description.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(length(chars, max = MAX_DESCRIPTION_CHARS)))]
-    #[schema(value_type = Option<String>, max_length = 50000)]
+    #[schema(value_type = Option<String>)]
     pub description: Option<Option<String>>,
     /// Its category.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<CategoryId>)]
     pub category_id: Option<Option<CategoryId>>,
     /// The main image.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_picture_url))))]
     #[schema(value_type = Option<String>, max_length = 2048)]
     pub image_url: Option<Option<String>>,
     /// The complete new list of further images, in gallery order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
-    #[schema(max_items = 250, max_length = 2048)]
+    #[schema(max_length = 2048)]
     pub images: Option<Vec<String>>,
     /// The supplier's id.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<Uuid>)]
     pub supplier_id: Option<Option<Uuid>>,
     /// The new available stock; reserved units are not affected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 1000000000)]
+    #[schema(maximum = 1000000000)]
     pub stock_quantity: Option<i32>,
     /// The stock that the caller read. If it has changed since, the update fails with 409 `stock_changed`, whichever
     /// fields it changes.
@@ -247,12 +244,12 @@ pub struct UpdateProduct {
     #[garde(skip)]
     pub draft: Option<bool>,
     /// The struck-out price: higher than `price`, in the same currency.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_price))))]
     #[schema(value_type = Option<Money>)]
     pub compare_at_price: Option<Option<Money>>,
     /// The cost of one unit without tax, in the currency of `price`. Only staff can read it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_price))))]
     #[schema(value_type = Option<Money>)]
     pub cost: Option<Option<Money>>,
@@ -261,17 +258,17 @@ pub struct UpdateProduct {
     #[garde(skip)]
     pub stock_policy: Option<StockPolicy>,
     /// Shipping weight in grams.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(range(min = 0))))]
-    #[schema(value_type = Option<i32>, minimum = 0)]
+    #[schema(value_type = Option<i32>)]
     pub weight_grams: Option<Option<i32>>,
     /// Tax class, which selects the tax rate. Null or blank is the standard class.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub tax_class: Option<Option<String>>,
     /// Shipping class, for which shipping methods can have a price. Null or blank is none.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub shipping_class: Option<Option<String>>,
@@ -280,29 +277,28 @@ pub struct UpdateProduct {
     #[garde(skip)]
     pub requires_shipping: Option<bool>,
     /// GTIN, ISBN or another barcode.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_label))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub barcode: Option<Option<String>>,
     /// The quantity in one unit, for the unit price.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_content))))]
     #[schema(value_type = Option<NetContent>)]
     pub net_content: Option<Option<NetContent>>,
     /// Brand or vendor.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_label))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub brand: Option<Option<String>>,
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first. Use this or `category_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_CATEGORIES)))]
-    #[schema(max_items = 50)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// The group's URL name; derived from the name of a new product by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -310,9 +306,9 @@ pub struct UpdateProduct {
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
     /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
-    #[schema(value_type = Option<String>, max_length = 100000)]
+    #[schema(value_type = Option<String>)]
     pub description_html: Option<Option<String>>,
     /// Changes to the public metadata. Other keys keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

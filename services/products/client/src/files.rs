@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use events::{FileUploadId, ProductFileId, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
@@ -112,7 +112,7 @@ pub struct ProductFile {
 }
 
 /// A file to upload.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CreateFileUpload {
@@ -120,11 +120,10 @@ pub struct CreateFileUpload {
     pub product_id: ProductId,
     /// The name under which buyers save it, such as `Recipes.epub`.
     #[garde(length(chars, min = 1, max = 200), custom(is_file_name))]
-    #[schema(min_length = 1, max_length = 200)]
     pub name: String,
     /// Its size in bytes.
     #[garde(range(min = 1, max = MAX_FILE_BYTES))]
-    #[schema(example = 1, minimum = 1, maximum = 2_147_483_647)]
+    #[schema(example = 1, maximum = 2_147_483_647)]
     pub size_bytes: u32,
     /// A file of this variant that the finished upload replaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]

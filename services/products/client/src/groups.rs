@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use events::rules::line;
 use events::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::reviews::Rating;
 use crate::rules::{
-    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_color, is_label, is_line,
-    is_picture_url, is_price, is_slug, named,
+    MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_TAGS, is_color, is_label, is_picture_url,
+    is_price, is_slug,
 };
 use crate::variant::are_option_names;
 use crate::{AttributeFacets, MAX_LISTS, PastPrice, Product, ProductFilter, ProductsClient};
@@ -155,7 +156,17 @@ pub struct ProductGroup {
 
 /// The alt text of a product image.
 #[derive(
-    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    graphql::InputObject,
+    Bounds,
 )]
 #[serde(deny_unknown_fields)]
 #[graphql(input_name = "ImageAltInput")]
@@ -165,8 +176,7 @@ pub struct ImageAlt {
     #[schema(max_length = 2048)]
     pub url: String,
     /// Describes the image, in up to 512 characters. A blank text is not stored.
-    #[garde(length(chars, max = 512), custom(is_line))]
-    #[schema(max_length = 512)]
+    #[garde(length(chars, max = 512), custom(line))]
     pub alt: String,
 }
 
@@ -197,7 +207,7 @@ pub struct GroupOption {
 }
 
 /// Changes to a group and all its variants. Absent fields keep their value; `null` clears it.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateGroup {
     /// The product's name, without options.
@@ -211,64 +221,61 @@ pub struct UpdateGroup {
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
     /// Plain description. Changing it alone removes the formatted one.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_DESCRIPTION_CHARS))))]
-    #[schema(value_type = Option<String>, max_length = 50000)]
+    #[schema(value_type = Option<String>)]
     pub description: Option<Option<String>>,
     /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
-    #[schema(value_type = Option<String>, max_length = 100000)]
+    #[schema(value_type = Option<String>)]
     pub description_html: Option<Option<String>>,
     /// Brand or vendor.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_label))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub brand: Option<Option<String>>,
     /// The manufacturer's name and contact details, as plain text.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 2000))))]
-    #[schema(value_type = Option<String>, max_length = 2000)]
+    #[schema(value_type = Option<String>)]
     pub manufacturer: Option<Option<String>>,
     /// Warnings and safety information, as plain text.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 10_000))))]
-    #[schema(value_type = Option<String>, max_length = 10000)]
+    #[schema(value_type = Option<String>)]
     pub safety_information: Option<Option<String>>,
     /// The page title for search engines.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
-    #[garde(inner(inner(length(chars, max = 255), custom(is_line))))]
-    #[schema(value_type = Option<String>, max_length = 255)]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[garde(inner(inner(length(chars, max = 255), custom(line))))]
+    #[schema(value_type = Option<String>)]
     pub seo_title: Option<Option<String>>,
     /// The page description for search engines.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 1000))))]
-    #[schema(value_type = Option<String>, max_length = 1000)]
+    #[schema(value_type = Option<String>)]
     pub seo_description: Option<Option<String>>,
     /// The complete new list of alt texts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive, length(max = 250))]
-    #[schema(max_items = 250)]
     pub image_alts: Option<Vec<ImageAlt>>,
     /// The complete new list of swatches.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive, length(max = 250))]
-    #[schema(max_items = 250)]
     pub swatches: Option<Vec<Swatch>>,
     /// Tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
     /// All its categories, the main one first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_CATEGORIES)))]
-    #[schema(max_items = 50)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// The gallery. A variant keeps an image of its own unless that is removed from the gallery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
-    #[schema(max_items = 250, max_length = 2048)]
+    #[schema(max_length = 2048)]
     pub images: Option<Vec<String>>,
     /// Shoppers cannot list, find or buy a draft.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -279,14 +286,13 @@ pub struct UpdateGroup {
     #[garde(skip)]
     pub unlisted: Option<bool>,
     /// The quantities of each variant that a shopper can order.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<QuantityRule>)]
     pub quantity_rule: Option<Option<QuantityRule>>,
     /// The complete new list of hand-picked related groups.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 24)))]
-    #[schema(max_items = 24)]
     pub related_ids: Option<Vec<ProductGroupId>>,
     /// Changes to the public metadata of every variant. Other keys keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -331,12 +337,11 @@ fn are_option_changes(options: &[OptionChange], (): &()) -> garde::Result {
 }
 
 /// One change to all variants of several groups.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct BulkUpdate {
     /// The groups: 1 to 100, with at most 5,000 variants in total.
     #[garde(length(min = 1, max = MAX_LISTS))]
-    #[schema(min_items = 1, max_items = 100)]
     pub group_ids: Vec<ProductGroupId>,
     /// Shoppers cannot list, find or buy a draft.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -362,12 +367,12 @@ pub struct BulkUpdate {
     /// Tags to add.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub add_tags: Option<Vec<String>>,
     /// Tags to remove, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
-    #[schema(max_items = 250, min_length = 1, max_length = 255)]
+    #[schema(min_length = 1, max_length = 255)]
     pub remove_tags: Option<Vec<String>>,
 }
 

@@ -14,15 +14,16 @@ use axum::body::Bytes;
 use chrono::{DateTime, Utc};
 use events::{Currency, Money};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 
+use crate::ProductsClient;
+
 pub use self::kinds::{ImportKind, RecordKind};
 pub use self::move_report::{BrokenUrl, MoveReport, MoveReportKind, MoveReportLine, MoveReportTotal};
 pub use self::proof::{DifferenceCause, MoveDifference, MoveProof};
-use crate::ProductsClient;
 
 /// Size of every chunk of a file except the last. It fits the default body limit of Prost and of common proxies.
 pub const CHUNK_BYTES: usize = 512 * 1024;
@@ -137,12 +138,11 @@ impl FromStr for ImportId {
 }
 
 /// A file that is about to be uploaded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CreateImport {
     /// The name to show. The format is detected from the contents.
     #[garde(length(chars, min = 1, max = 255))]
-    #[schema(min_length = 1, max_length = 255)]
     pub file_name: String,
     /// The file's size; 200 MB at most.
     #[garde(skip)]
@@ -151,7 +151,9 @@ pub struct CreateImport {
 }
 
 /// How a file is read and applied.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportOptions {
     /// Currency of prices for which the file names none. By default new variants get the shop's currency, and
@@ -162,11 +164,9 @@ pub struct ImportOptions {
     pub currency: Option<Currency>,
     /// Headings that are read as other headings.
     #[garde(length(max = 1000), dive)]
-    #[schema(max_items = 1000)]
     pub heading_map: Vec<HeadingMapping>,
     /// Encoding of a CSV file, such as `windows-1250`. Detected by default.
     #[garde(length(chars, max = 40))]
-    #[schema(max_length = 40)]
     pub encoding: Option<String>,
     /// The decimal separator that was chosen for the last preview; null if it is detected.
     #[garde(skip)]
@@ -184,16 +184,14 @@ pub struct ImportOptions {
 }
 
 /// A heading of an imported file and its meaning.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct HeadingMapping {
     /// The heading in the file.
     #[garde(length(chars, max = 1000))]
-    #[schema(max_length = 1000)]
     pub from: String,
     /// A standard heading; empty ignores the column.
     #[garde(length(chars, max = 1000))]
-    #[schema(max_length = 1000)]
     pub to: String,
 }
 
@@ -394,7 +392,7 @@ pub struct ImportFailure {
 }
 
 /// A section of an import's preview or report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "snake_case")]
 #[graphql(name = "ProductImportLineKind")]
 pub enum LineKind {

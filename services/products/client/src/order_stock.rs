@@ -2,14 +2,14 @@
 
 use events::{OrderEditId, OrderId, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::ProductsClient;
 
 /// Units of one product that an edit adds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct AddedUnits {
     /// Id of the product.
@@ -17,16 +17,16 @@ pub struct AddedUnits {
     pub product_id: ProductId,
     /// Number of added units.
     #[garde(range(min = 1, max = 999))]
-    #[schema(example = 1, minimum = 1, maximum = 999)]
+    #[schema(example = 1)]
     pub quantity: u32,
     /// Units of this product on the order's earlier lines.
     #[garde(range(max = 1_000_000))]
-    #[schema(example = 0, maximum = 1_000_000)]
+    #[schema(example = 0)]
     pub ordered_before: u32,
 }
 
 /// Request to take the stock for an edit.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct TakeStock {
@@ -36,7 +36,6 @@ pub struct TakeStock {
     pub edit_id: OrderEditId,
     /// The units, naming each product once.
     #[garde(length(min = 1, max = 50), dive)]
-    #[schema(min_items = 1, max_items = 50)]
     pub lines: Vec<AddedUnits>,
 }
 

@@ -5,15 +5,15 @@ use std::str::FromStr;
 
 use axum::body::Bytes;
 use chrono::{DateTime, Utc};
+use events::rules::{filled, line};
 use events::{CategoryId, Currency, CustomerGroupId, Money, Percent, PriceListId, ProductId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
 use crate::ProductsClient;
-use crate::rules::{is_line, named, not_blank};
 
 /// Maximum number of price lists.
 pub const MAX_PRICE_LISTS: usize = 200;
@@ -173,14 +173,14 @@ pub struct PriceList {
 }
 
 /// The fields of a new or changed price list. An absent field keeps its value, and null clears an optional one.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct PriceListFields {
     /// The name, for staff.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 100), inner(custom(not_blank), custom(is_line)))]
-    #[schema(min_length = 1, max_length = 100)]
+    #[garde(length(chars, max = 100), inner(custom(filled), custom(line)))]
+    #[schema(min_length = 1)]
     pub name: Option<String>,
     /// The currency of the prices. It cannot be changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -189,32 +189,30 @@ pub struct PriceListFields {
     /// The countries in which the list applies; empty for all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 250))]
-    #[schema(max_items = 250, pattern = "^[A-Za-z]{2}$")]
+    #[schema(pattern = "^[A-Za-z]{2}$")]
     pub country_codes: Option<Vec<String>>,
     /// The quantity of one variant from which the list applies. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 999))]
-    #[schema(minimum = 1, maximum = 999)]
     pub min_quantity: Option<i32>,
     /// The categories to which the percentage applies, with their subcategories; empty for all products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 50))]
-    #[schema(max_items = 50)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// The customer group whose members get the prices; null for all shoppers.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<CustomerGroupId>)]
     pub customer_group_id: Option<Option<CustomerGroupId>>,
     /// When the list starts. A list with a start or an end is a sale.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<DateTime<Utc>>)]
     pub starts_at: Option<Option<DateTime<Utc>>>,
     /// When the list stops applying.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<DateTime<Utc>>)]
     pub ends_at: Option<Option<DateTime<Utc>>>,
     /// The percentage off the regular price of variants without a fixed price, above 0 and below 100.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Percent>)]
     pub percent_off: Option<Option<Percent>>,
     /// Whether the list also reduces prices in all other currencies. Fixed prices are converted at the exchange rate.
@@ -222,26 +220,25 @@ pub struct PriceListFields {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub all_currencies: Option<bool>,
     /// Units of the list's currency per unit of the shop's, for variants without a fixed price.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Number>)]
     pub exchange_rate: Option<Option<Number>>,
     /// The exchange rate with which invoices state VAT in the shop's currency, if the list has none or another. It
     /// converts no product's price. Without an exchange rate, it converts discounts, limits and gift cards.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Number>)]
     pub invoice_rate: Option<Option<Number>>,
     /// Rounds computed prices to a multiple of this amount, such as 0.05. Reduced prices are rounded down.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Number>)]
     pub round_to: Option<Option<Number>>,
     /// The ending of computed prices, such as 0.99. It is less than the rounding step, which then defaults to 1.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Number>)]
     pub price_ending: Option<Option<Number>>,
     /// The fixed prices to set or remove. Those of other variants stay.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 10_000))]
-    #[schema(max_items = 10000)]
     pub prices: Vec<PriceChange>,
 }
 

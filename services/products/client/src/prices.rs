@@ -6,7 +6,7 @@ use events::{
     SellerRate, UserId,
 };
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
@@ -89,7 +89,7 @@ impl PriceMarkets {
 }
 
 /// A line to price.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct LineToPrice {
     /// The variant.
@@ -97,12 +97,11 @@ pub struct LineToPrice {
     pub product_id: ProductId,
     /// The quantity that selects the tier. Lines do not add up.
     #[garde(range(max = 1_000_000))]
-    #[schema(maximum = 1_000_000)]
     pub quantity: u32,
 }
 
 /// Request for unit prices.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct PriceLookup {
     /// The market. Its currency defaults to that of a list that names the country, and then to the shop's.
@@ -118,7 +117,6 @@ pub struct PriceLookup {
     pub customer_group_id: Option<CustomerGroupId>,
     /// Up to 1,000 lines.
     #[garde(length(max = 1000), dive)]
-    #[schema(max_items = 1000)]
     pub lines: Vec<LineToPrice>,
 }
 

@@ -1,14 +1,14 @@
 //! Redirects from paths that the shop does not have.
 
 use chrono::{DateTime, Utc};
+use events::rules::line;
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 
 use crate::ProductsClient;
-use crate::rules::is_line;
 
 /// The query parameters with which WordPress names a page at the path `/`.
 pub const WORDPRESS_PARAMETERS: [&str; 8] =
@@ -82,16 +82,16 @@ pub struct Redirect {
 }
 
 /// A new redirect.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRedirect {
     /// The old path, or a URL with that path. With a query string, only requests that have it are redirected.
     #[garde(length(chars, max = 2048))]
-    #[schema(min_length = 1, max_length = 2048)]
+    #[schema(min_length = 1)]
     pub from: String,
     /// A path, or an http or https URL.
     #[garde(length(chars, max = 2048))]
-    #[schema(min_length = 1, max_length = 2048)]
+    #[schema(min_length = 1)]
     pub to: String,
 }
 
@@ -101,18 +101,18 @@ pub struct CreateRedirect {
 pub struct RedirectFilter {
     /// Only redirects whose path or target contains this text, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(length(chars, max = 200), inner(custom(is_line)))]
+    #[garde(length(chars, max = 200), inner(custom(line)))]
     #[param(max_length = 200)]
     pub q: Option<String>,
 }
 
 /// A lookup of redirects.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ResolveRedirects {
     /// Up to 200 paths as browsers send them, with any query. An invalid or overlong one has no target.
     #[garde(length(max = 200), inner(length(chars, max = 65_536)))]
-    #[schema(max_items = 200, max_length = 65536)]
+    #[schema(max_length = 65536)]
     pub paths: Vec<String>,
     /// Applies only the redirects that are stored for exactly these paths.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -1,13 +1,13 @@
 //! Product reviews. The orders service verifies a purchase before it stores one.
 
 use chrono::{DateTime, Utc};
+use events::rules::{line, lines};
 use events::{OrderId, ProductGroupId, ProductId, ReviewId, UserId};
 use garde::Validate;
-use openapi::{IntoParams, ToSchema};
+use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
-use crate::rules::is_line;
 use crate::{MAX_IDS, ProductsClient};
 
 /// Stores, lists and moderates reviews.
@@ -40,7 +40,7 @@ pub trait ReviewsApi: Send + Sync {
 }
 
 /// The moderation status of a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewStatus {
     /// It waits for staff.
@@ -107,7 +107,7 @@ pub struct ReviewFilter {
 }
 
 /// A review to store.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct NewReview {
@@ -115,15 +115,13 @@ pub struct NewReview {
     pub product_id: ProductId,
     /// 1 to 5 stars.
     #[garde(range(min = 1, max = 5))]
-    #[schema(example = 5, minimum = 1, maximum = 5)]
+    #[schema(example = 5)]
     pub rating: i32,
     /// Plain text with line breaks.
-    #[garde(length(chars, max = 5000), inner(custom(is_text)))]
-    #[schema(max_length = 5000)]
+    #[garde(length(chars, max = 5000), inner(custom(lines)))]
     pub text: Option<String>,
     /// The name to show.
-    #[garde(length(chars, max = 60), inner(custom(is_line)))]
-    #[schema(max_length = 60)]
+    #[garde(length(chars, max = 60), inner(custom(line)))]
     pub author_name: Option<String>,
     /// The verified purchase.
     #[garde(dive)]
@@ -131,7 +129,7 @@ pub struct NewReview {
 }
 
 /// The purchase that a review is about.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ReviewedPurchase {
@@ -145,38 +143,33 @@ pub struct ReviewedPurchase {
     pub by_guest: bool,
     /// The customer's account and guests, none of which may have reviewed the product.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub customer_user_ids: Vec<UserId>,
 }
 
 /// A decision about a review. An absent field keeps its value.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct ModerateReview {
     /// `published` or `rejected`.
     pub status: Option<ReviewStatus>,
     /// The reason for a rejection, which needs one. The audit log and the author see it.
-    #[garde(length(chars, max = 500), inner(custom(is_text)))]
-    #[schema(max_length = 500)]
+    #[garde(length(chars, max = 500), inner(custom(lines)))]
     pub reason: Option<String>,
     /// The shop's public reply. An empty text removes it.
-    #[garde(length(chars, max = 2000), inner(custom(is_text)))]
-    #[schema(max_length = 2000)]
+    #[garde(length(chars, max = 2000), inner(custom(lines)))]
     pub reply: Option<String>,
 }
 
 /// A lookup of reviews and products.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewLookup {
     /// The authors.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub user_ids: Vec<UserId>,
     /// The variants, which may be deleted.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub product_ids: Vec<ProductId>,
 }
 
@@ -190,20 +183,13 @@ pub struct FoundReviews {
 }
 
 /// The reviews to delete.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct EraseReviews {
     /// Those by these users.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub user_ids: Vec<UserId>,
     /// Those of these orders.
     #[garde(length(max = MAX_IDS))]
-    #[schema(max_items = 1000)]
     pub order_ids: Vec<OrderId>,
-}
-
-fn is_text(text: &str, (): &()) -> garde::Result {
-    let has_controls = text.contains(|c: char| c.is_control() && !matches!(c, '\n' | '\r' | '\t'));
-    if has_controls { Err(garde::Error::new("must not contain control characters")) } else { Ok(()) }
 }

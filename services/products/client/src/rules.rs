@@ -1,7 +1,6 @@
 //! Limits of product data, and the validators that enforce them.
 
 use events::{MAX_TAX_CLASS_CHARS, Money};
-use serde::{Deserialize, Deserializer};
 
 /// Maximum number of images of a product, not counting `image_url`.
 pub const MAX_IMAGES: usize = 250;
@@ -22,17 +21,6 @@ pub const MAX_HTML_CHARS: usize = 100_000;
 /// The highest price, in minor units (100,000,000.00 EUR): the fullest cart of such products still has a total.
 pub const MAX_PRICE_MINOR: i64 = 10_000_000_000;
 
-/// Distinguishes `null` from an absent field.
-pub(crate) fn named<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
-    deserializer: D,
-) -> Result<Option<Option<T>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
-}
-
-pub(crate) fn not_blank(text: &str, (): &()) -> garde::Result {
-    if text.trim().is_empty() { Err(garde::Error::new("must not be blank")) } else { Ok(()) }
-}
-
 /// One line of text, which is compared as written.
 pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
     if !(1..=MAX_LABEL_CHARS).contains(&text.chars().count()) {
@@ -42,10 +30,6 @@ pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
         return Err(garde::Error::new("must not begin or end with a space, or contain control characters"));
     }
     Ok(())
-}
-
-pub(crate) fn is_line(text: &str, (): &()) -> garde::Result {
-    if text.contains(char::is_control) { Err(garde::Error::new("must be one line of text")) } else { Ok(()) }
 }
 
 pub(crate) fn is_color(color: &str, (): &()) -> garde::Result {

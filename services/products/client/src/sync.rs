@@ -1,45 +1,44 @@
 //! Synchronisation with other systems: lookup by SKU, bulk stock and prices, the change feed and private metadata.
 
+use events::rules::filled;
 use events::{Metadata, Money, ProductId};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
 use service::{Caller, Error, ErrorBody};
 
-use crate::rules::{named, not_blank};
 use crate::{Product, ProductsClient};
 
 /// Maximum number of SKUs in one lookup or update.
 pub const MAX_SKUS: usize = 1000;
 
 /// Request to find products by SKU.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SkuLookup {
     /// Up to 1,000 SKUs, which are compared as written.
     #[garde(length(max = MAX_SKUS), inner(length(chars, max = 255)))]
-    #[schema(max_items = 1000, max_length = 255)]
+    #[schema(max_length = 255)]
     pub skus: Vec<String>,
 }
 
 /// Request to set the stock and prices of several products.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SkuUpdates {
     /// Up to 1,000 products. An invalid item is reported in its result and skipped.
     #[garde(length(max = MAX_SKUS))]
-    #[schema(max_items = 1000)]
     pub items: Vec<SkuUpdate>,
     /// Reason, recorded in the stock history. Default: "set by SKU".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 500), inner(custom(is_reason)))]
-    #[schema(min_length = 1, max_length = 500)]
+    #[schema(min_length = 1)]
     pub reason: Option<String>,
 }
 
 fn is_reason(text: &str, (): &()) -> garde::Result {
-    if text.contains('\0') { Err(garde::Error::new("must not contain a NUL character")) } else { not_blank(text, &()) }
+    if text.contains('\0') { Err(garde::Error::new("must not contain a NUL character")) } else { filled(text, &()) }
 }
 
 /// New stock and prices of one product. Absent fields keep their value.
@@ -65,7 +64,7 @@ pub struct SkuUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
     /// The struck-out price: higher than the price, in the same currency. `null` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "named")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub compare_at_price: Option<Option<Money>>,
 }

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
+use events::rules::filled;
 use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
 use uuid::Uuid;
 
 use crate::prices::PriceTier;
-use crate::rules::not_blank;
 use crate::{NetContent, ProductOption, StockPolicy};
 
 /// Version of the public catalogue without its stock. See [`crate::ProductsApi::version`].
@@ -259,13 +259,13 @@ impl Precondition {
 }
 
 /// A stock adjustment. Give exactly one of `set` and `adjust`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct StockAdjustment {
     /// New available quantity, e.g. after a stock-take.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0, maximum = 1000000000)]
+    #[schema(maximum = 1000000000)]
     pub set: Option<i32>,
     /// Units to add, or to remove if negative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -276,11 +276,10 @@ pub struct StockAdjustment {
     /// sold units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
-    #[schema(minimum = 0)]
     pub expected_stock: Option<i32>,
     /// Reason, recorded in the stock history.
-    #[garde(length(chars, max = 500), custom(not_blank))]
-    #[schema(min_length = 1, max_length = 500)]
+    #[garde(length(chars, max = 500), custom(filled))]
+    #[schema(min_length = 1)]
     pub reason: String,
 }
 

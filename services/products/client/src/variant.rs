@@ -48,7 +48,9 @@ pub(crate) fn are_option_names<'a>(names: impl ExactSizeIterator<Item = &'a str>
 }
 
 /// Whether stock limits the sales of a variant.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum StockPolicy {
     /// Stock is counted, and sales stop at zero.

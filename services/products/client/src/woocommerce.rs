@@ -4,7 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 use garde::Validate;
-use openapi::ToSchema;
+use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::Source;
 use service::{Caller, Error};
@@ -64,7 +64,7 @@ impl From<FetchWooCommerce> for FetchShop {
 }
 
 /// A shop, and the records to fetch from it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct FetchShop {
     /// The shop's software.
@@ -76,17 +76,16 @@ pub struct FetchShop {
     pub records: RecordKind,
     /// The URL of the site's home page, with `https://`.
     #[garde(length(chars, min = 1, max = 200))]
-    #[schema(min_length = 1, max_length = 200)]
     pub url: String,
     /// The consumer key of a WooCommerce API key with read access.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, min = 1, max = 200)))]
-    #[schema(min_length = 1, max_length = 200, format = Password)]
+    #[schema(format = Password)]
     pub consumer_key: Option<String>,
     /// The consumer secret of that key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, min = 1, max = 200)))]
-    #[schema(min_length = 1, max_length = 200, format = Password)]
+    #[schema(format = Password)]
     pub consumer_secret: Option<String>,
 }
 
@@ -108,7 +107,7 @@ impl fmt::Debug for FetchShop {
 }
 
 /// A WooCommerce shop, and the records to fetch from it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct FetchWooCommerce {
     /// The records to fetch.
@@ -116,15 +115,14 @@ pub struct FetchWooCommerce {
     pub kind: WooCommerceKind,
     /// The URL of the site's home page, with `https://`.
     #[garde(length(chars, min = 1, max = 200))]
-    #[schema(min_length = 1, max_length = 200)]
     pub url: String,
     /// The consumer key of an API key with read access.
     #[garde(length(chars, min = 1, max = 200))]
-    #[schema(min_length = 1, max_length = 200, format = Password)]
+    #[schema(format = Password)]
     pub consumer_key: String,
     /// The consumer secret of that key.
     #[garde(length(chars, min = 1, max = 200))]
-    #[schema(min_length = 1, max_length = 200, format = Password)]
+    #[schema(format = Password)]
     pub consumer_secret: String,
 }
 

@@ -2,7 +2,7 @@
 
 use axum::body::Bytes;
 use chrono::Utc;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use database::{BoxFuture, Transaction};
 use events::{Currency, PriceListId};
 use products_client::ProductsClient;
@@ -136,7 +136,7 @@ impl Products {
             Box::pin(async move {
                 let (response, reason) = change(tx).await?;
                 let operator = Operator { actor, reason: Some(reason) };
-                audit::record(tx, &operator, action, &[Subject::new(subject)], audit::Outcome::Done).await?;
+                operator.record(tx, action, Subject::new(subject)).await?;
                 tx.keep_until_end(cache.changing(vec![CATALOGUE]).await);
                 Ok(response)
             })

@@ -1,7 +1,7 @@
 //! Changes to price lists in the transaction of an import, which has validated them.
 
 use database::Transaction;
-use database::audit::{self, Operator, Outcome, Subject};
+use database::audit::{Operator, Subject};
 use events::PriceListId;
 use products_client::price_lists::{PriceChange, PriceListTerms};
 use service::Error;
@@ -34,6 +34,6 @@ pub async fn apply(tx: &Transaction, change: &ListChange, actor: &str) -> Result
         action = DELETE;
     }
     let operator = Operator { actor: actor.to_owned(), reason: Some(format!("{}: imported", change.terms.name)) };
-    audit::record(tx, &operator, action, &[Subject::new(id.0)], Outcome::Done).await?;
+    operator.record(tx, action, Subject::new(id.0)).await?;
     Ok(is_empty)
 }

@@ -11,8 +11,6 @@ use super::model::filled;
 use crate::cached::Ratings;
 use crate::model::variants::Visibility;
 
-const STATUSES: [ReviewStatus; 3] = [ReviewStatus::Pending, ReviewStatus::Published, ReviewStatus::Rejected];
-
 macro_rules! columns {
     () => {
         "id, group_id, order_id, test, rating, text, author_name, status, rejection_reason, reply, created_at"
@@ -57,17 +55,8 @@ database::statements! {
         SELECT id FROM deleted";
 }
 
-/// The stored form of a status.
-pub fn name(status: ReviewStatus) -> &'static str {
-    match status {
-        ReviewStatus::Pending => "pending",
-        ReviewStatus::Published => "published",
-        ReviewStatus::Rejected => "rejected",
-    }
-}
-
 fn review(row: &Row) -> Review {
-    let status = STATUSES.into_iter().find(|status| name(*status) == row.get::<_, &str>("status"));
+    let status = ReviewStatus::from_name(row.get("status"));
     Review {
         id: row.get("id"),
         group_id: row.get("group_id"),
@@ -92,7 +81,9 @@ pub async fn list(
     shop: &Shop,
     page: &PageQuery,
 ) -> Result<Page<Review>, Error> {
-    let statuses = filter.status.map_or_else(|| STATUSES.map(name).to_vec(), |status| vec![name(status)]);
+    let statuses = filter
+        .status
+        .map_or_else(|| ReviewStatus::ALL.map(ReviewStatus::as_str).to_vec(), |status| vec![status.as_str()]);
     let (before, limit) = (page.after()?.unwrap_or(Uuid::max()), page.rows()?);
     let sees_all = visibility != Visibility::Published;
     let rows = match filter.group_id {
@@ -143,7 +134,7 @@ pub async fn lock(tx: &Transaction, id: ReviewId) -> Result<Option<Review>, Erro
 
 /// Saves a review's status and reply.
 pub async fn update(tx: &Transaction, review: &Review) -> Result<(), Error> {
-    tx.execute(UPDATE_REVIEW, &[&review.id, &name(review.status), &review.rejection_reason, &review.reply]).await?;
+    tx.execute(UPDATE_REVIEW, &[&review.id, &review.status.as_str(), &review.rejection_reason, &review.reply]).await?;
     Ok(())
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{ApiKeyId, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Claims, Error, Page, PageQuery, async_methods};
@@ -41,8 +41,7 @@ async fn check_not_revoked(tx: &Transaction, claims: &Claims) -> Result<(), Erro
 
 async fn record(tx: &Transaction, actor: String, action: Action, key: &ApiKey) -> Result<(), Error> {
     let operator = Operator { actor, reason: Some(key.name.clone()) };
-    audit::record(tx, &operator, action, &[Subject::new(key.id.uuid())], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, action, Subject::new(key.id.uuid())).await?)
 }
 
 /// Revokes the keys that an account created, with an audit entry for each.

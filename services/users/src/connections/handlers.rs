@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::Transaction;
-use database::audit::{self, Action, Operator, Outcome, Subject};
+use database::audit::{Action, Operator, Subject};
 use service::{Caller, Error, Role, async_methods};
 use users_client::connections::{
     BACKEND_URL, Confirmation, ConfirmationApi, ConnectEmail, ConnectionSource, ConnectionStatus, EmailConnection,
@@ -126,6 +126,5 @@ impl EmailConnectionApi for Connections {
 
 pub(super) async fn record(tx: &Transaction, actor: String, action: Action, name: &str) -> Result<(), Error> {
     let operator = Operator { actor, reason: Some(name.to_owned()) };
-    audit::record(tx, &operator, action, &[Subject::new(Uuid::nil())], Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, action, Subject::new(Uuid::nil())).await?)
 }

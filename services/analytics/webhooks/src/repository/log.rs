@@ -7,8 +7,6 @@ use webhooks_client::{WebhookDelivery, WebhookDeliveryStatus};
 use crate::model::header_id;
 
 const KEPT_DAYS: i32 = 30;
-const STATUSES: [WebhookDeliveryStatus; 3] =
-    [WebhookDeliveryStatus::Pending, WebhookDeliveryStatus::Succeeded, WebhookDeliveryStatus::Failed];
 
 macro_rules! delivery_columns {
     () => {
@@ -54,14 +52,6 @@ database::statements! {
         ORDER BY created_at LIMIT 5000))";
 }
 
-pub fn status_name(status: WebhookDeliveryStatus) -> &'static str {
-    match status {
-        WebhookDeliveryStatus::Pending => "PENDING",
-        WebhookDeliveryStatus::Succeeded => "SUCCEEDED",
-        WebhookDeliveryStatus::Failed => "FAILED",
-    }
-}
-
 pub async fn find(db: &Connection, id: Uuid) -> Result<Option<WebhookDelivery>, service::Error> {
     db.query_opt(DELIVERY, &[&id]).await?.as_ref().map(delivery).transpose()
 }
@@ -74,8 +64,9 @@ pub async fn list(
     before: Option<Uuid>,
     rows: i64,
 ) -> Result<Vec<WebhookDelivery>, service::Error> {
-    let wanted = STATUSES.into_iter().filter(|candidate| status.is_none_or(|status| status == *candidate));
-    let statuses: Vec<&str> = wanted.map(status_name).collect();
+    let wanted =
+        WebhookDeliveryStatus::ALL.into_iter().filter(|candidate| status.is_none_or(|status| status == *candidate));
+    let statuses: Vec<&str> = wanted.map(WebhookDeliveryStatus::as_str).collect();
     let before = before.unwrap_or(Uuid::max());
     db.query(DELIVERIES, &[&webhook, &statuses, &before, &rows]).await?.iter().map(delivery).collect()
 }
@@ -106,7 +97,7 @@ pub async fn prune(tx: &Transaction) -> Result<u64, Error> {
 
 fn delivery(row: &Row) -> Result<WebhookDelivery, service::Error> {
     let name: &str = row.get("status");
-    let status = STATUSES.into_iter().find(|status| status_name(*status) == name);
+    let status = WebhookDeliveryStatus::from_name(name);
     Ok(WebhookDelivery {
         id: row.get("id"),
         webhook_id: row.get("webhook_id"),

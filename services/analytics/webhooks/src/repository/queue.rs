@@ -11,7 +11,6 @@ use uuid::Uuid;
 use webhooks_client::{WebhookAttempt, WebhookDeliveryStatus};
 
 use super::endpoints::{PREVIOUS_SECRET, SECRET};
-use super::log::status_name;
 use crate::messages::{Message, NewDelivery, Subscriber};
 use crate::model::{EventType, Source};
 
@@ -241,7 +240,7 @@ fn signing_secrets(keyring: &Keyring, webhook: &str, row: &Row) -> Result<Vec<To
 pub async fn record(tx: &Transaction, results: &[Settled]) -> Result<(), Error> {
     let command = Command::new(RECORD_ATTEMPTS)
         .column(results, |result| result.id)
-        .column(results, |result| status_name(result.status))
+        .column(results, |result| result.status.as_str())
         .column(results, |result| result.failures)
         .column(results, |result| result.delay.map(|delay| delay.as_secs_f64()))
         .column(results, |result| result.attempt.as_ref().map(json));

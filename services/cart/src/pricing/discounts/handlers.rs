@@ -7,7 +7,7 @@ use cart_client::discounts::{
 };
 use chrono::{NaiveDate, Utc};
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{CategoryId, DiscountId};
 use products_client::Category;
 use service::idempotency::{self, Operation};
@@ -184,6 +184,5 @@ fn describe(terms: &DiscountTerms) -> String {
 
 async fn record(tx: &Transaction, actor: String, action: Action, id: DiscountId, reason: String) -> Result<(), Error> {
     let operator = Operator { actor, reason: Some(reason) };
-    audit::record(tx, &operator, action, &[Subject::new(id.uuid())], audit::Outcome::Done).await?;
-    Ok(())
+    Ok(operator.record(tx, action, Subject::new(id.uuid())).await?)
 }

@@ -56,7 +56,7 @@ pub fn check_limits(limits: Limits, uses: Uses) -> Result<(), Refusal> {
 }
 
 /// The state of one order's use of one discount. Checkout creates it as `Held`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, events::Named)]
 pub enum Redemption {
     /// The order is pending.
     Held,
@@ -88,15 +88,6 @@ impl Redemption {
     /// Returns whether the redemption counts against limits.
     pub fn is_live(self) -> bool {
         self != Redemption::Released
-    }
-
-    /// Returns the name in `redemptions.state`.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Redemption::Held => "held",
-            Redemption::Confirmed => "confirmed",
-            Redemption::Released => "released",
-        }
     }
 
     /// Finds the state with this name.

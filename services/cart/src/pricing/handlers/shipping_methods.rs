@@ -4,7 +4,7 @@
 use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::ShippingMethodId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
@@ -31,7 +31,7 @@ impl ShippingApi for Pricing {
     ) -> Result<ShippingMethod, Error> {
         let operation = Operation::new(CartClient::CREATE_SHIPPING_METHOD, caller, None, &input)?;
         let mut method = methods::new_method(input)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let zones = destinations::lock(tx).await?;
@@ -52,7 +52,7 @@ impl ShippingApi for Pricing {
         changes: UpdateShippingMethod,
     ) -> Result<ShippingMethod, Error> {
         let operation = Operation::new(CartClient::UPDATE_SHIPPING_METHOD, caller, None, &(id, &changes))?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let zones = destinations::lock(tx).await?;
@@ -68,7 +68,7 @@ impl ShippingApi for Pricing {
 
     async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error> {
         let operation = Operation::new(CartClient::DELETE_SHIPPING_METHOD, caller, None, &id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let zones = destinations::lock(tx).await?;
@@ -85,7 +85,6 @@ impl ShippingApi for Pricing {
 async fn record(tx: &Transaction, operator: Operator, action: Action, method: &ShippingMethod) -> Result<(), Error> {
     let name = method.terms.name.as_deref().unwrap_or("default");
     let reason = format!("{}: {name}, {}", method.country_code, method.terms.price);
-    let operator = Operator { reason: Some(reason), ..operator };
-    audit::record(tx, &operator, action, &[Subject::new(method.id.uuid())], audit::Outcome::Done).await?;
-    Ok(())
+    let operator = operator.because(reason);
+    Ok(operator.record(tx, action, Subject::new(method.id.uuid())).await?)
 }

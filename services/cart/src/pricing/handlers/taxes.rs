@@ -9,7 +9,7 @@ use cart_client::taxes::{
 };
 use cart_client::{CartClient, Region};
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::{AppliedRate, STANDARD_TAX_CLASS, TaxRateId, TaxRegion, ZERO_TAX_CLASS};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
@@ -59,7 +59,7 @@ impl TaxesApi for Pricing {
         let rate = model::checked(&input, &mut warnings).map_err(|error| Error::validation(vec![error]))?;
         let operation = Operation::new(CartClient::SET_TAX_RATE, caller, None, &input)?;
         let reason = format!("{} {}: {} %", rate.country_code.as_deref().unwrap_or("*"), rate.tax_class, rate.percent);
-        let (operator, replaced) = (Operator { actor: caller.actor()?, reason: Some(reason) }, input.id);
+        let (operator, replaced) = (caller.operator()?.because(Some(reason)), input.id);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let tax_rate = save(tx, rate, replaced).await?;
@@ -74,7 +74,7 @@ impl TaxesApi for Pricing {
 
     async fn remove_tax_rate(&self, caller: &Caller, id: TaxRateId) -> Result<(), Error> {
         let operation = Operation::new(CartClient::REMOVE_TAX_RATE, caller, None, &id)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 repository::lock(tx).await?;
@@ -94,7 +94,7 @@ impl TaxesApi for Pricing {
         let operation = Operation::new(CartClient::IMPORT_TAX_RATES, caller, None, &(options, &file[..]))?;
         let file = erased::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
         let reason = format!("{} rates{}", file.rates.len(), if options.replace { ", replacing all" } else { "" });
-        let operator = Operator { actor: caller.actor()?, reason: Some(reason) };
+        let operator = caller.operator()?.because(reason);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let imported = import(tx, file, options).await?;
@@ -216,6 +216,6 @@ async fn count_within_limit(tx: &Transaction) -> Result<usize, Error> {
 
 /// Records a change in the audit log, and makes all processes reload their tax table.
 async fn publish(tx: &Transaction, operator: &Operator, action: Action, subject: Uuid) -> Result<(), Error> {
-    audit::record(tx, operator, action, &[Subject::new(subject)], audit::Outcome::Done).await?;
+    operator.record(tx, action, Subject::new(subject)).await?;
     revision::revise_taxes(tx).await
 }

@@ -3,7 +3,7 @@
 use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{CartClient, Destination, Rate, Region};
 use database::Transaction;
-use database::audit::{self, Action, Operator, Subject};
+use database::audit::{Action, Operator, Subject};
 use events::Currency;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
@@ -30,13 +30,13 @@ impl ZonesApi for Pricing {
         validate(&rate)?;
         let operation = Operation::new(CartClient::SET_DESTINATION, caller, None, &(region, &rate))?;
         let (region, rate) = (region.checked()?, with_checked_texts(rate)?);
-        let operator = Operator { actor: caller.actor()?, reason: Some(describe_rate(region, &rate)) };
+        let operator = caller.operator()?.because(describe_rate(region, &rate));
         let rules = self.current_rules().await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let id = destinations::put(tx, region, &rate).await?;
                 destinations::split(tx).await?;
-                audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+                operator.record(tx, SET_DESTINATION, Subject::new(id)).await?;
                 let zones = destinations::read(tx).await?;
                 let saved =
                     Zone::serving(&zones, region, rate.shipping.currency()).ok_or_else(destination_not_found)?;
@@ -48,7 +48,7 @@ impl ZonesApi for Pricing {
 
     async fn remove_destination(&self, caller: &Caller, region: Region, currency: Currency) -> Result<(), Error> {
         let operation = Operation::new(CartClient::REMOVE_DESTINATION, caller, None, &(region, currency))?;
-        let operator = Operator { actor: caller.actor()?, reason: Some(format!("{region}, {currency}")) };
+        let operator = caller.operator()?.because(format!("{region}, {currency}"));
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 // The code is not checked, so that every stored zone can be removed.
@@ -57,7 +57,7 @@ impl ZonesApi for Pricing {
                     deleted => deleted,
                 };
                 let id = id.ok_or_else(destination_not_found)?;
-                audit::record(tx, &operator, REMOVE_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+                operator.record(tx, REMOVE_DESTINATION, Subject::new(id)).await?;
                 Ok(())
             })
         })
@@ -67,7 +67,7 @@ impl ZonesApi for Pricing {
     async fn set_zone(&self, caller: &Caller, input: SetZone) -> Result<Vec<Destination>, Error> {
         let operation = Operation::new(CartClient::SET_ZONE, caller, None, &input)?;
         let rates = zone_plan::rates(&input)?;
-        let operator = Operator { actor: caller.actor()?, reason: None };
+        let operator = caller.operator()?;
         let rules = self.current_rules().await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -91,7 +91,7 @@ impl ZonesApi for Pricing {
                     return Err(destination_not_found());
                 }
                 let operator = Operator { actor, reason: Some(countries.join(", ")) };
-                audit::record(tx, &operator, REMOVE_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+                operator.record(tx, REMOVE_DESTINATION, Subject::new(id)).await?;
                 Ok(())
             })
         })
@@ -108,7 +108,7 @@ async fn save(tx: &Transaction, mut operator: Operator, plan: &Plan) -> Result<U
     for (region, rate) in &plan.rates {
         let row = destinations::put(tx, *region, rate).await?;
         operator.reason = Some(describe_rate(*region, rate));
-        audit::record(tx, &operator, SET_DESTINATION, &[Subject::new(row)], audit::Outcome::Done).await?;
+        operator.record(tx, SET_DESTINATION, Subject::new(row)).await?;
         rows.push(row);
     }
     for (region, former) in &plan.moved {
@@ -121,7 +121,7 @@ async fn save(tx: &Transaction, mut operator: Operator, plan: &Plan) -> Result<U
     for region in &plan.removed {
         destinations::delete(tx, *region, plan.currency).await?;
         operator.reason = Some(format!("{region}, {}", plan.currency));
-        audit::record(tx, &operator, REMOVE_DESTINATION, &[Subject::new(id)], audit::Outcome::Done).await?;
+        operator.record(tx, REMOVE_DESTINATION, Subject::new(id)).await?;
     }
     for method in &plan.methods {
         methods::repository::save(tx, id, method).await?;

@@ -52,7 +52,7 @@ impl From<tables::Error> for ReadError {
 }
 
 /// Kind of a [`ReadError`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ErrorCode {
     /// The file, or its unpacked contents, exceed the size limit.
@@ -75,22 +75,4 @@ pub enum ErrorCode {
     InvalidMapping,
     /// The file has prices, but none in the requested currency.
     CurrencyNotInFile,
-}
-
-impl ErrorCode {
-    /// The code as it is serialised.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            ErrorCode::FileTooLarge => "FILE_TOO_LARGE",
-            ErrorCode::TooManyRows => "TOO_MANY_ROWS",
-            ErrorCode::EmptyFile => "EMPTY_FILE",
-            ErrorCode::UnsupportedFile => "UNSUPPORTED_FILE",
-            ErrorCode::InvalidEncoding => "INVALID_ENCODING",
-            ErrorCode::InvalidQuotes => "INVALID_QUOTES",
-            ErrorCode::UnknownFormat => "UNKNOWN_FORMAT",
-            ErrorCode::DuplicateColumn => "DUPLICATE_COLUMN",
-            ErrorCode::InvalidMapping => "INVALID_MAPPING",
-            ErrorCode::CurrencyNotInFile => "CURRENCY_NOT_IN_FILE",
-        }
-    }
 }

@@ -36,7 +36,7 @@ pub enum Severity {
 }
 
 /// Kind of an [`Issue`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, events::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum IssueCode {
     /// The file is not Unicode, so its encoding was guessed.
@@ -95,42 +95,6 @@ pub enum IssueCode {
     DuplicateRecord,
     /// A value is assumed or repaired, or the file may be incomplete.
     CheckValues,
-}
-
-impl IssueCode {
-    /// The code as it is serialised.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            IssueCode::EncodingGuessed => "ENCODING_GUESSED",
-            IssueCode::EncodingMixed => "ENCODING_MIXED",
-            IssueCode::RowsIgnored => "ROWS_IGNORED",
-            IssueCode::CheckPrices => "CHECK_PRICES",
-            IssueCode::PriceRounded => "PRICE_ROUNDED",
-            IssueCode::NoStockColumn => "NO_STOCK_COLUMN",
-            IssueCode::SkuGenerated => "SKU_GENERATED",
-            IssueCode::SlugChanged => "SLUG_CHANGED",
-            IssueCode::ImageUnusable => "IMAGE_UNUSABLE",
-            IssueCode::NegativeStock => "NEGATIVE_STOCK",
-            IssueCode::SharedStock => "SHARED_STOCK",
-            IssueCode::OptionsChanged => "OPTIONS_CHANGED",
-            IssueCode::DescriptionsDiffer => "DESCRIPTIONS_DIFFER",
-            IssueCode::Truncated => "TRUNCATED",
-            IssueCode::ValueIgnored => "VALUE_IGNORED",
-            IssueCode::Withheld => "WITHHELD",
-            IssueCode::UnsupportedType => "UNSUPPORTED_TYPE",
-            IssueCode::NoPrice => "NO_PRICE",
-            IssueCode::NoVariants => "NO_VARIANTS",
-            IssueCode::MissingValue => "MISSING_VALUE",
-            IssueCode::InvalidValue => "INVALID_VALUE",
-            IssueCode::AmbiguousNumber => "AMBIGUOUS_NUMBER",
-            IssueCode::CellCount => "CELL_COUNT",
-            IssueCode::MissingParent => "MISSING_PARENT",
-            IssueCode::DuplicateVariant => "DUPLICATE_VARIANT",
-            IssueCode::TooManyVariants => "TOO_MANY_VARIANTS",
-            IssueCode::DuplicateRecord => "DUPLICATE_RECORD",
-            IssueCode::CheckValues => "CHECK_VALUES",
-        }
-    }
 }
 
 impl From<NoticeKind> for IssueCode {

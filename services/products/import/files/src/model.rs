@@ -363,7 +363,7 @@ pub struct OptionValue {
 }
 
 /// How a variant's stock is counted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum StockPolicy {
     /// Sold while there is stock.
@@ -372,17 +372,6 @@ pub enum StockPolicy {
     Untracked,
     /// Counted, and also sold when out of stock.
     Backorder,
-}
-
-impl StockPolicy {
-    /// The word in Prost's files.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            StockPolicy::Tracked => "tracked",
-            StockPolicy::Untracked => "untracked",
-            StockPolicy::Backorder => "backorder",
-        }
-    }
 }
 
 /// How much a variant contains, such as 0.75 l.
@@ -396,7 +385,7 @@ pub struct NetContent {
 }
 
 /// Unit of a net content.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
     /// Gram.
@@ -413,24 +402,6 @@ pub enum Unit {
     M2,
     /// Piece.
     Item,
-}
-
-impl Unit {
-    /// Every unit.
-    pub const ALL: [Unit; 7] = [Unit::G, Unit::Kg, Unit::Ml, Unit::L, Unit::M, Unit::M2, Unit::Item];
-
-    /// The word in Prost's files.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Unit::G => "g",
-            Unit::Kg => "kg",
-            Unit::Ml => "ml",
-            Unit::L => "l",
-            Unit::M => "m",
-            Unit::M2 => "m2",
-            Unit::Item => "item",
-        }
-    }
 }
 
 /// A word that is not a [`Unit`].

@@ -2,7 +2,6 @@
 
 use catalogue_files::Review;
 use events::{ProductGroupId, UserId};
-use products::importing::review_status;
 use products_client::reviews::ReviewStatus;
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};
@@ -75,7 +74,7 @@ pub fn plan(
         }
         _ => return (Outcome::skipped("The review or its author was erased in Prost."), None),
     };
-    let rejected = review_status(ReviewStatus::Rejected).to_owned();
+    let rejected = ReviewStatus::Rejected.as_str().to_owned();
     let (mut content, imported) = match &new.review {
         Some(review) => {
             let content = content(review, current.group_id, &mut messages);
@@ -125,7 +124,7 @@ fn content(review: &Review, group_id: ProductGroupId, messages: &mut Vec<String>
         rating: review.rating,
         text: fit("text", &review.text, 5000),
         author_name: review.author_name.as_deref().map(|name| fit("name", name, 60)),
-        status: review_status(review.status).to_owned(),
+        status: review.status.as_str().to_owned(),
         reply: review.reply.as_deref().map(|reply| fit("reply", reply, 2000)),
     }
 }

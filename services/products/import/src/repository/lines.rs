@@ -25,7 +25,7 @@ pub async fn insert(tx: &Transaction, id: ImportId, lines: &[(LineKind, ImportLi
     }
     let command = Command::new(INSERT_LINES)
         .with(id.0)
-        .column(lines, |(kind, _)| name(*kind))
+        .column(lines, |(kind, _)| kind.as_str())
         .column(lines, |(_, line)| line.line.cast_signed())
         .column(lines, |(_, line)| Json(line));
     tx.run(&command).await?;
@@ -35,7 +35,7 @@ pub async fn insert(tx: &Transaction, id: ImportId, lines: &[(LineKind, ImportLi
 /// A page of one section, in file order.
 pub async fn list(db: &Connection, id: ImportId, kind: LineKind, query: &PageQuery) -> Result<Page<ImportLine>, Error> {
     let (line, number): (i32, i64) = query.after()?.unwrap_or_default();
-    let rows = db.query(LIST_LINES, &[&id.0, &name(kind), &line, &number, &query.rows()?]).await?;
+    let rows = db.query(LIST_LINES, &[&id.0, &kind.as_str(), &line, &number, &query.rows()?]).await?;
     let page = Page::new(query, rows, |row| (row.get::<_, i32>("line"), row.get::<_, i64>("number")))?;
     Ok(page.map(|row| row.get::<_, Json<ImportLine>>("details").0))
 }
@@ -44,15 +44,4 @@ pub async fn list(db: &Connection, id: ImportId, kind: LineKind, query: &PageQue
 pub async fn delete(tx: &Transaction, id: ImportId) -> Result<(), Error> {
     tx.execute(DELETE_LINES, &[&id.0]).await?;
     Ok(())
-}
-
-fn name(kind: LineKind) -> &'static str {
-    match kind {
-        LineKind::Created => "created",
-        LineKind::Changed => "changed",
-        LineKind::Skipped => "skipped",
-        LineKind::Refused => "refused",
-        LineKind::Notice => "notice",
-        LineKind::ImageFailed => "image_failed",
-    }
 }
