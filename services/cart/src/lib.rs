@@ -64,15 +64,15 @@ static MIGRATIONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/migrations");
 /// Returns the service's operations, except those of the shop settings.
 pub fn api(carts: Arc<Carts>) -> Api {
     let pricing = PricingTexts {
-        names: |db| Box::pin(pricing::names::read(db)),
+        names: |db| Box::pin(pricing::repository::names::read(db)),
         methods: |db| Box::pin(pricing::shipping::zones::repository::methods(db)),
-        revise: |tx| Box::pin(pricing::revision::revise(tx)),
+        revise: |tx| Box::pin(pricing::repository::revision::revise(tx)),
     };
     let content = Arc::new(Content { database: carts.database.clone(), shop: carts.config.shop.clone(), pricing });
     let replica = apps::Replica {
         database: carts.database.clone(),
         keyring: carts.config.apps.keyring.clone(),
-        revise: |tx| Box::pin(pricing::revision::revise(tx)),
+        revise: |tx| Box::pin(pricing::repository::revision::revise(tx)),
     };
     Api::default()
         .with::<dyn AppReplicaApi>(Arc::new(replica))
@@ -109,11 +109,11 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         carts::repository::checkouts::ALL,
         catalogue::repository::ALL,
         pricing::discounts::imports::repository::ALL,
-        pricing::discounts::redemptions::ALL,
+        pricing::discounts::repository::redemptions::ALL,
         pricing::discounts::repository::ALL,
         pricing::discounts::wrong_codes::ALL,
-        pricing::names::ALL,
-        pricing::revision::ALL,
+        pricing::repository::names::ALL,
+        pricing::repository::revision::ALL,
         pricing::shipping::methods::repository::ALL,
         pricing::shipping::zones::repository::ALL,
         pricing::taxes::repository::ALL,

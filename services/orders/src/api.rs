@@ -2,6 +2,7 @@
 
 mod batch;
 pub mod changes;
+mod customers;
 mod handlers;
 pub mod history;
 mod links;

@@ -6,13 +6,12 @@ use database::BoxFuture;
 use messaging::Transport;
 use service::jobs::Jobs;
 
-use crate::Orders;
 use crate::after_sale::{returns, withdrawals};
 use crate::checkout::guards::declines;
 use crate::checkout::watchdog;
 use crate::customers::imported::retention;
-use crate::customers::{drafts, forms};
 use crate::lifecycle::erasure;
+use crate::{Orders, drafts, forms};
 
 /// Runs the watchdog and the daily erasure of personal data until shutdown. Several instances can run at once, because each
 /// skips locked rows. `transport` must be the one that the service's consumers use.

@@ -1,14 +1,7 @@
 //! Customer records, and the task that keeps them in step with users and orders. See ADR 56.
 
-pub mod drafts;
-pub(crate) mod feed;
-pub(crate) mod forms;
-mod handlers;
 pub mod imported;
-pub(crate) mod projection;
-pub mod reminders;
 pub(crate) mod repository;
-pub(crate) mod reviews;
 pub(crate) mod summaries;
 
 use std::sync::Arc;
@@ -25,9 +18,11 @@ use tokio::sync::Mutex;
 use users_client::changes::UserChangesApi;
 use users_client::{MAX_IDS, User};
 
+use self::repository::{feed, projection};
 use crate::SERVICE;
 use crate::after_sale::links::Links;
 use crate::lifecycle::erasure;
+use crate::record::repository::reminder_queue;
 
 /// The task pauses this many times as long as it has worked, within these bounds. Readers do not wait for it.
 const PAUSE_FACTOR: u32 = 30;
@@ -45,7 +40,7 @@ pub struct Customers {
     pub(crate) links: Arc<Links>,
     feed: Arc<dyn UserChangesApi>,
     payments: Arc<dyn PaymentErasureApi>,
-    reviews: Arc<dyn ReviewsApi>,
+    pub(crate) reviews: Arc<dyn ReviewsApi>,
     /// Keeps concurrent readers from applying the same batch.
     applying: Mutex<()>,
 }
@@ -79,7 +74,7 @@ impl Customers {
     }
 
     /// Applies all changes. Errors: 503 if that takes too long, as it can just after an upgrade.
-    async fn catch_up(&self) -> Result<(), Error> {
+    pub(crate) async fn catch_up(&self) -> Result<(), Error> {
         let all = async {
             while self.apply_batch().await? {}
             Ok(())
@@ -97,7 +92,7 @@ impl Customers {
                 return Ok(has_more);
             }
             if self.links.orders.config.shop.get().reminders.abandoned_checkout {
-                reminders::repository::note_buyers(&self.database().write_autocommit().await?, &batch.users).await?;
+                reminder_queue::note_buyers(&self.database().write_autocommit().await?, &batch.users).await?;
             }
             let (is_full, users) = (batch.is_full(), self.users(&batch.users).await?);
             self.database().write_batch(move |tx| Box::pin(projection::apply(tx, batch, users))).await?;
@@ -116,12 +111,12 @@ impl Customers {
         Ok(has_more)
     }
 
-    async fn forward_erasures(&self) -> Result<Next, Error> {
+    pub(crate) async fn forward_erasures(&self) -> Result<Next, Error> {
         erasure::payments::forward(self.database(), &*self.payments, &*self.reviews, &self.as_service()?).await
     }
 
     /// Returns those of these users who are not closed.
-    async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
+    pub(crate) async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
         let (caller, mut users) = (self.as_service()?, Vec::new());
         for some in ids.chunks(MAX_IDS) {
             users.extend(self.links.users.users_by_ids(&caller, some).await?);

@@ -12,8 +12,7 @@ use chrono::{NaiveDate, Utc};
 use database::{Batcher, Lookup};
 use events::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Dispatch, Due, Mailer, REMINDER, Recipient, Recipients, UNSUBSCRIBE_URL};
-use orders_client::carriers;
-use orders_client::{Order, PaymentMethodKind};
+use orders_client::{Order, PaymentMethodKind, carriers};
 use payments_client::PaymentsApi;
 use payments_client::accounts::account_of;
 use payments_client::hosted::MANUAL_PROVIDER;
@@ -35,11 +34,10 @@ use crate::after_sale::{fulfillments, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
-use crate::customers::reminders::Reminders;
-use crate::customers::reviews;
 use crate::record::occasions::ANNOUNCES;
-use crate::record::reminder_queue::REVIEW_INVITATION;
-use crate::{Orders, SERVICE};
+use crate::record::repository::reminder_queue::REVIEW_INVITATION;
+use crate::reminders::Reminders;
+use crate::{Orders, SERVICE, reviews};
 
 struct Sources {
     orders: Arc<Orders>,

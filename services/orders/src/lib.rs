@@ -9,9 +9,13 @@ mod background;
 pub mod checkout;
 mod consumers;
 pub mod customers;
+pub mod drafts;
 mod emails;
+mod forms;
 pub mod lifecycle;
 mod record;
+pub mod reminders;
+mod reviews;
 mod start;
 
 use std::sync::Arc;
@@ -77,8 +81,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         record::repository::ALL,
         record::repository::search::ALL,
-        record::timelines::ALL,
-        record::invoice_queue::ALL,
+        record::repository::timelines::ALL,
+        record::repository::invoice_queue::ALL,
         record::occasions::ALL,
         emails::repository::ALL,
         checkout::repository::ALL,
@@ -92,15 +96,15 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         api::changes::repository::ALL,
         checkout::guards::declines::repository::ALL,
         customers::repository::ALL,
-        customers::projection::ALL,
-        customers::feed::ALL,
-        customers::drafts::repository::ALL,
+        customers::repository::projection::ALL,
+        customers::repository::feed::ALL,
+        drafts::repository::ALL,
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
         after_sale::downloads::repository::ALL,
         api::history::repository::ALL,
-        customers::imported::reads::ALL,
-        customers::imported::writes::ALL,
+        customers::imported::repository::reads::ALL,
+        customers::imported::repository::writes::ALL,
         customers::imported::retention::ALL,
         customers::summaries::repository::ALL,
         after_sale::fulfillments::tracking_files::repository::ALL,
@@ -111,9 +115,9 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         checkout::monitoring::problems::ALL,
         after_sale::returns::repository::ALL,
         after_sale::withdrawals::repository::ALL,
-        customers::forms::repository::ALL,
-        customers::reminders::repository::ALL,
-        record::reminder_queue::ALL,
+        forms::repository::ALL,
+        reminders::repository::ALL,
+        record::repository::reminder_queue::ALL,
         accounting::books::repository::ALL,
         accounting::margins::repository::ALL,
         accounting::distance_sales::repository::ALL,
@@ -194,7 +198,7 @@ pub struct Orders {
     declines: NetworkLimit,
     stored_responses: StoredResponses,
     by_id: Lookup<OrderId, Order, service::Error>,
-    timelines: Lookup<record::timelines::TimelineKey, orders_client::Timeline, service::Error>,
+    timelines: Lookup<record::repository::timelines::TimelineKey, orders_client::Timeline, service::Error>,
     printer: accounting::invoices::Printer,
     config: OrdersConfig,
 }
@@ -234,7 +238,7 @@ impl Orders {
             })
         });
         let timelines = Lookup::new(database.clone(), |db, keys| {
-            Box::pin(async { Ok(record::timelines::timelines(db, keys).await?) })
+            Box::pin(async { Ok(record::repository::timelines::timelines(db, keys).await?) })
         });
         let printer = accounting::invoices::Printer::default();
         Arc::new(Orders {

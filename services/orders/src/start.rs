@@ -44,11 +44,11 @@ use crate::after_sale::returns::Returns;
 use crate::after_sale::withdrawals::Withdrawals;
 use crate::checkout::guards::buyers::report_buyers;
 use crate::checkout::monitoring::problems::{stalled, stuck};
-use crate::customers::drafts::Drafts;
 use crate::customers::imported::Importer;
-use crate::customers::reminders::{self, Reminders};
 use crate::customers::{self, Customers};
-use crate::{Orders, OrdersConfig, api, background, consumers, deliver_emails};
+use crate::drafts::Drafts;
+use crate::reminders::Reminders;
+use crate::{Orders, OrdersConfig, api, background, consumers, deliver_emails, reminders};
 
 /// The services that orders calls.
 pub struct Clients {

@@ -22,7 +22,6 @@ pub mod lifecycle;
 /// Public for the `proof` crate, which calls these functions.
 #[doc(hidden)]
 pub mod model;
-mod notices;
 mod page;
 mod paypal;
 mod problems;
@@ -40,14 +39,10 @@ mod worker;
 
 use std::sync::Arc;
 
-pub use app_registry::AppRegistry;
 use connections::Connections;
-pub use connections::{Console, SECRETS};
-pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use events::OrderId;
-pub use gift_cards::imports::GiftCardImports;
 use include_dir::{Dir, include_dir};
 use payments_client::accounts::AccountsApi;
 use payments_client::connections::ProviderConnectionsApi;
@@ -57,22 +52,27 @@ use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, StalledRefundsApi};
+use service::Api;
+use service::jobs::Jobs;
+use tokio::sync::{Mutex, mpsc};
+use tokio_util::sync::CancellationToken;
+use users_client::connections::ConfirmationApi;
+use worker::{ProviderResponse, Worker};
+
+pub use app_registry::AppRegistry;
+pub use connections::{Console, SECRETS};
+pub use consumers::consumers;
+pub use gift_cards::imports::GiftCardImports;
 pub use paypal::{PayPal, PayPalConfig};
 pub use problems::{action_needed, missing_method, refused_key, stalled_charges};
 pub use provider::{
     Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
     ReversalOutcome, UnknownOutcome, WebhookSubject,
 };
-use service::Api;
-use service::jobs::Jobs;
 pub use start::{Clients, start};
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
 pub use test_provider::TestProvider;
-use tokio::sync::{Mutex, mpsc};
-use tokio_util::sync::CancellationToken;
-use users_client::connections::ConfirmationApi;
 pub use worker::PaymentsConfig;
-use worker::{ProviderResponse, Worker};
 
 /// Service name. Its database role is `prost_payments`.
 pub const SERVICE: &str = "payments";
@@ -117,7 +117,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         gift_cards::cover::ALL,
         gift_cards::imports::repository::ALL,
         paypal::ALL,
-        notices::ALL,
+        repository::notices::ALL,
         protection::ALL,
         rounding::ALL,
         webhooks::ALL,

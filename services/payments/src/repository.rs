@@ -61,6 +61,7 @@ macro_rules! refund_columns {
     };
 }
 
+pub(crate) mod notices;
 pub(crate) mod shown;
 
 database::statements! {

@@ -1,6 +1,5 @@
 //! Handlers for customer groups. They live beside the price lists, so that a stock reservation can check a member's price.
 
-mod closed_accounts;
 pub mod repository;
 
 use database::audit::Action;
@@ -12,7 +11,6 @@ use products_client::customer_groups::{
 use service::idempotency::Operation;
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 
-pub use self::closed_accounts::remove_closed_accounts;
 use crate::Products;
 
 const CREATE: Action = Action::named("customer_group.create");

@@ -13,6 +13,7 @@
 
 mod cached;
 mod categories;
+mod closed_accounts;
 pub mod consumers;
 mod costs;
 mod customer_groups;

@@ -7,7 +7,7 @@ use operations::{Host, Started};
 use service::Error;
 use users_client::UsersClient;
 
-use crate::customer_groups::remove_closed_accounts;
+use crate::closed_accounts::remove_closed_accounts;
 use crate::{Products, api, background, consumers, image_store};
 
 /// Starts the workers of `products`, which the caller has built with the cache of its choice.

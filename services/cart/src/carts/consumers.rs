@@ -21,7 +21,7 @@ use super::model::CartState;
 use super::repository::checkouts::{self, ReservationLine};
 use crate::SERVICE;
 use crate::catalogue::{CatalogueProduct, ProductDetails, repository as products};
-use crate::pricing::discounts::redemptions;
+use crate::pricing::discounts::repository::redemptions;
 
 /// Creates the consumers of this service, one per queue.
 pub fn consumers(service: &Arc<Carts>) -> Vec<Consumer> {

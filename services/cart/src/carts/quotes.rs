@@ -24,7 +24,7 @@ use self::inputs::Inputs;
 use super::Carts;
 use super::model::{Pricer, Sources, StaleDetails, StoredCart, cart_not_found};
 use crate::pricing::apps::{Inquiry, Pending, Replies};
-use crate::pricing::discounts::redemptions::Wanted;
+use crate::pricing::discounts::repository::redemptions::Wanted;
 use crate::pricing::discounts::{Customer, Ledger, Offers};
 use crate::pricing::markets::ListPrices;
 

@@ -5,7 +5,6 @@ mod handlers;
 pub(crate) mod imports;
 mod ledger;
 pub mod model;
-pub(crate) mod redemptions;
 pub(crate) mod repository;
 pub(crate) mod staff_orders;
 mod terms;

@@ -12,9 +12,10 @@ use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;
 
+use super::repository::revision;
 use super::shipping::tariff::{AppTerms, Tariff};
 use super::shipping::zones::{Zone, repository as destinations};
-use super::{discounts, revision, taxes};
+use super::{discounts, taxes};
 
 /// The pricing rules of one revision. The default is that of a shop that never had any.
 #[derive(Default)]

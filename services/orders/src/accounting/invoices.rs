@@ -15,21 +15,22 @@ use chrono::Utc;
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
 use events::{InvoiceId, OrderId, OrderStatus};
-pub use logos::LogoCopier;
 use orders_client::OrdersClient;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,
 };
-pub(crate) use printer::Printer;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, Page, PageQuery, Permission, async_methods};
 use shop_settings::Shop;
-pub use worker::issue_invoices;
 
 use crate::after_sale::links::Links;
-use crate::checkout;
-use crate::record;
-use crate::record::invoice_queue::{self, Reason};
+use crate::record::repository::invoice_queue;
+use crate::record::repository::invoice_queue::Reason;
+use crate::{checkout, record};
+
+pub use logos::LogoCopier;
+pub(crate) use printer::Printer;
+pub use worker::issue_invoices;
 
 const ISSUE_INVOICE: Action = Action::named("invoice.issue");
 

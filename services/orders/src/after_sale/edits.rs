@@ -21,14 +21,15 @@ use payments_client::PaymentsApi;
 use products_client::order_stock::OrderStockApi;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys, async_methods};
-pub use stock::release_abandoned;
 
 use super::sale::{PaymentView, Removal, Sale};
 use super::{addresses, apps, fulfillments, returns};
-use crate::record;
-use crate::record::invoice_queue::{self, Reason};
+use crate::record::repository::invoice_queue;
+use crate::record::repository::invoice_queue::Reason;
 use crate::record::updates::record_audit_entry;
-use crate::{Orders, OrdersConfig, SERVICE};
+use crate::{Orders, OrdersConfig, SERVICE, record};
+
+pub use stock::release_abandoned;
 
 const EDIT: Action = Action::named("order.edit");
 

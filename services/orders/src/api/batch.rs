@@ -7,7 +7,7 @@ use orders_client::customers::{CustomerEvent, CustomerEventQuery};
 use service::{Caller, Error, async_methods};
 
 use crate::Orders;
-use crate::customers::feed;
+use crate::customers::repository::feed;
 use crate::record::model::check_batch;
 use crate::record::repository;
 

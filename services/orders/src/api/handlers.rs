@@ -23,8 +23,9 @@ use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
 use crate::checkout::{self, monitoring};
 use crate::record::model::{is_owner, not_found, own_or};
+use crate::record::repository;
+use crate::record::repository::timelines;
 use crate::record::updates::record_audit_entry;
-use crate::record::{repository, timelines};
 use crate::{Orders, OrdersConfig, SERVICE};
 
 /// Maximum length of a text to search for.

@@ -21,8 +21,8 @@ use super::repository::{self, Locked, NewTimelineEntry};
 use super::saga::{self, Command, Compensation, Input, State, Transition};
 use super::{emails, placement};
 use crate::OrdersConfig;
-use crate::record::invoice_queue::{self, Reason};
-use crate::record::reminder_queue;
+use crate::record::repository::invoice_queue::Reason;
+use crate::record::repository::{invoice_queue, reminder_queue};
 
 /// Result of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,10 +7,9 @@
 mod handlers;
 mod merge;
 mod model;
-pub(crate) mod reads;
+pub(crate) mod repository;
 pub(crate) mod retention;
 mod tidy;
-pub(crate) mod writes;
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -23,9 +22,11 @@ use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};
 use users_client::imports::{ImportPeople, ImportedPerson, UserImportsApi};
 
-pub(crate) use self::model::is_without_user;
 use self::model::{Buyer, ERASED, Entry};
-use super::projection;
+use self::repository::writes;
+use super::repository::projection;
+
+pub(crate) use self::model::is_without_user;
 
 /// Applies the batches of an import.
 pub struct Importer {

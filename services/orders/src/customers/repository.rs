@@ -1,5 +1,8 @@
 //! SQL that reads customer records, and stores what staff enter.
 
+pub(crate) mod feed;
+pub(crate) mod projection;
+
 use database::{Connection, Error, Row, Transaction};
 use events::{Address, CustomerId, Metadata, Money, OrderId, UserId};
 use json::Json;

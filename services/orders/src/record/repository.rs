@@ -7,8 +7,11 @@ macro_rules! awaiting_payment {
     };
 }
 
+pub mod invoice_queue;
 pub mod listing;
+pub mod reminder_queue;
 pub mod search;
+pub mod timelines;
 
 use std::collections::HashMap;
 

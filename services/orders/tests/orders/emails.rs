@@ -127,7 +127,7 @@ pub async fn deliver(links: Arc<Links>, payments: Arc<FakePayments>, settings: C
     let erasures = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
     let customers = orders::customers::Customers::new(links, users, erasures, products.clone());
     tokio::spawn(orders::deliver_emails(
-        orders::customers::reminders::Reminders::new(customers, products.clone()),
+        orders::reminders::Reminders::new(customers, products.clone()),
         payments,
         products.clone(),
         products,

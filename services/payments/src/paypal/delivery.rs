@@ -15,8 +15,8 @@ use super::model::Order;
 use super::orders::ORDERS;
 use super::repository::{self, Entry, StoredOrder};
 use super::{PayPal, storage_error};
-use crate::notices;
 use crate::provider::UnknownOutcome;
+use crate::repository::notices;
 
 impl PayPal {
     /// Passes a changed address to an order that is not captured yet.

@@ -10,8 +10,8 @@ use super::delivery::{fingerprint, shipping};
 use super::model::{self, Amount, Capture, Ending, Order, OrderStatus, Status};
 use super::repository::{self, Entry, StoredOrder};
 use super::{PayPal, log_misconfiguration, storage_error};
-use crate::notices;
 use crate::provider::{Charge, ChargeOutcome, PageRequest, UnknownOutcome};
+use crate::repository::notices;
 
 pub(super) const ORDERS: &str = "/v2/checkout/orders";
 /// How often a shopper may approve again after a refused capture.

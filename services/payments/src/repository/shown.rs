@@ -11,7 +11,7 @@ use rust_decimal::Decimal;
 
 use super::{StoreError, payment, refund};
 use crate::checks::disputes_of;
-use crate::notices;
+use crate::repository::notices;
 
 /// SQL condition for the payments for which [`crate::model::Payment::refund_due`] returns an amount. Each half of the
 /// union has a partial index.

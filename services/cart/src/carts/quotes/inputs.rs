@@ -10,7 +10,8 @@ use service::Error;
 
 use crate::carts::model::StoredCart;
 use crate::carts::repository::{carts, checkouts};
-use crate::pricing::discounts::redemptions::{self, Counts, Wanted};
+use crate::pricing::discounts::repository::redemptions;
+use crate::pricing::discounts::repository::redemptions::{Counts, Wanted};
 use crate::pricing::rules::{Rules, RulesCache};
 
 /// Finds the inputs of carts.

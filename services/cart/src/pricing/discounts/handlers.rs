@@ -15,7 +15,7 @@ use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validat
 
 use super::repository::{self, Stored};
 use super::{Discounts, terms};
-use crate::pricing::revision;
+use crate::pricing::repository::revision;
 
 const CREATE: Action = Action::named("discount.create");
 const UPDATE: Action = Action::named("discount.update");

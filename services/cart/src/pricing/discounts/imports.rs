@@ -12,7 +12,7 @@ use service::{Caller, Error, async_methods};
 use self::model::{Change, Incoming, Plan, Version};
 use super::Discounts;
 use super::repository::{self as discounts, Stored};
-use crate::pricing::revision;
+use crate::pricing::repository::revision;
 
 #[async_methods]
 impl DiscountImportsApi for Discounts {

@@ -11,7 +11,8 @@ use pricing::Discount;
 use service::Error;
 
 use super::model::{Customer, Refusal, Rule, Uses, code_key};
-use super::redemptions::{self, Counts, CustomerUses, NewRedemption, Wanted};
+use super::repository::redemptions;
+use super::repository::redemptions::{Counts, CustomerUses, NewRedemption, Wanted};
 
 /// The discounts that some carts can use, and how often each has been used.
 ///

@@ -1,5 +1,7 @@
 //! SQL for discounts and their codes.
 
+pub(crate) mod redemptions;
+
 use cart_client::discounts::{Discount, DiscountTerms, SingleUseCode};
 use chrono::NaiveDate;
 use database::{Connection, Row, Transaction};

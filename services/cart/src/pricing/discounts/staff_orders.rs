@@ -8,7 +8,8 @@ use database::Transaction;
 use events::DiscountId;
 use service::{Error, OnConstraint};
 
-use super::{Customer, Ledger, Rule, redemptions, repository};
+use super::repository::redemptions;
+use super::{Customer, Ledger, Rule, repository};
 
 /// Takes one use of each discount, unless the order has done so. A code must still be usable. An automatic discount is
 /// part of the agreed price even after its end, so only its limits are checked.

@@ -15,13 +15,14 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use uuid::Uuid;
 
+use crate::pricing::Pricing;
+use crate::pricing::repository::revision;
 use crate::pricing::shipping::tariff::Tariff;
 use crate::pricing::shipping::zones::{repository as destinations, tax_warnings};
 use crate::pricing::taxation::Taxation;
 use crate::pricing::taxes::file::{self, RateFile};
 use crate::pricing::taxes::repository::{self, ListKey};
 use crate::pricing::taxes::{self, TaxTable, model, review};
-use crate::pricing::{Pricing, revision};
 
 const SET: Action = Action::named("tax_rate.set");
 const REMOVE: Action = Action::named("tax_rate.remove");

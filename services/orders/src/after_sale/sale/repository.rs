@@ -13,17 +13,15 @@ use service::Error;
 
 use super::model::Changes;
 use super::{Line, PaymentView, Refund, RefundKind, RefundPart, Sale};
-use crate::OrdersConfig;
-use crate::checkout;
 use crate::checkout::repository::NewTimelineEntry;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::State;
-use crate::record;
-use crate::record::invoice_queue::{self, Reason};
 use crate::record::model::not_found;
 use crate::record::prices::{OrderDetails, Prices};
-use crate::record::repository::money;
+use crate::record::repository::invoice_queue::Reason;
+use crate::record::repository::{invoice_queue, money};
 use crate::record::units::Units;
+use crate::{OrdersConfig, checkout, record};
 
 database::statements! {
     HAS_INVOICE = "SELECT FROM invoices WHERE order_id = $1 LIMIT 1";

@@ -5,7 +5,7 @@ use events::ImportedOrderId;
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedReport};
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 
-use super::reads;
+use super::repository::reads;
 use super::tidy::FIRST_YEAR;
 use crate::customers::Customers;
 

@@ -10,8 +10,8 @@ use service::Error;
 use uuid::Uuid;
 
 use super::model::{Change, Known, Snapshot, Version};
-use crate::pricing::discounts::redemptions::email_hash;
 use crate::pricing::discounts::repository::count_automatic;
+use crate::pricing::discounts::repository::redemptions::email_hash;
 
 database::statements! {
     LOCK_IMPORTS = "SELECT pg_advisory_xact_lock(hashtext('cart.imported_discounts')::bigint)";

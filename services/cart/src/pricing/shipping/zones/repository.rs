@@ -9,7 +9,7 @@ use service::Error;
 use uuid::Uuid;
 
 use super::Zone;
-use crate::pricing::revision;
+use crate::pricing::repository::revision;
 use crate::pricing::taxes::repository::exact_or;
 
 database::statements! {

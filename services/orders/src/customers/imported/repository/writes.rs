@@ -8,8 +8,9 @@ use json::Json;
 use orders_client::imported::{CustomerRecord, OrderRecord};
 use service::imports::{Batch, Effect};
 
-use super::model::{Account, Buyer, Entry, StoredOrder, derived_id, digits, is_sold, key_in};
-use crate::customers::projection::{self, id_at};
+use crate::customers::imported::model::{Account, Buyer, Entry, StoredOrder, derived_id, digits, is_sold, key_in};
+use crate::customers::repository::projection;
+use crate::customers::repository::projection::id_at;
 
 database::statements! {
     /// An id that two buyers have identifies nobody: they may come from different shops.

@@ -15,8 +15,8 @@ use service::jobs::{HOUR, Jobs, Next};
 use service::{Caller, Error, TokenKeys};
 
 use self::model::Kind;
-use super::Customers;
 use crate::Orders;
+use crate::customers::Customers;
 
 /// Interval between polls for due reminders, while any kind is turned on.
 const POLL_INTERVAL: Duration = Duration::from_secs(3);

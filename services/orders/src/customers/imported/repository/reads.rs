@@ -9,7 +9,7 @@ use service::{Error, email_address};
 use users_client::User;
 use uuid::Uuid;
 
-use super::tidy::FIRST_YEAR;
+use crate::customers::imported::tidy::FIRST_YEAR;
 use crate::customers::repository::{id_of_address, users};
 use crate::record::model::start_of;
 use crate::record::repository::listing::{Listing, Words};

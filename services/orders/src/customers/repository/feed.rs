@@ -8,7 +8,7 @@ use events::CustomerId;
 use orders_client::customers::{CustomerEvent, CustomerEventKind};
 use uuid::Uuid;
 
-use super::repository;
+use crate::customers::repository;
 
 database::statements! {
     CUSTOMER_EVENTS = "SELECT at, customer_id, kind, changes_consent FROM customer_events WHERE at > $1 ORDER BY at LIMIT 100";

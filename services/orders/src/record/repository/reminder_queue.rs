@@ -1,7 +1,7 @@
-//! Schedules the reminders that follow from an order.
+//! SQL for the reminders that an order schedules or concerns.
 
 use database::{Error, Transaction};
-use events::OrderId;
+use events::{OrderId, UserId};
 
 /// Template of the email that asks for a review.
 pub const REVIEW_INVITATION: &str = "review_invitation";
@@ -11,9 +11,18 @@ database::statements! {
         SELECT gen_random_uuid(), 'review_invitation', id, user_id, (SELECT payload ->> 'language' FROM saga_states WHERE order_id = orders.id),
             now() + make_interval(days => $2), now() + make_interval(days => $2 + 30)
         FROM orders WHERE id = ANY ($1) ON CONFLICT DO NOTHING";
+    /// Orders have no index by cart.
+    NOTE_BUYERS = "UPDATE reminders SET buyer_id = o.user_id
+        FROM unnest($1::uuid[]) buyer, LATERAL (SELECT user_id, cart_id FROM orders WHERE user_id = buyer ORDER BY created_at DESC LIMIT 3) o
+        WHERE (subject_id = o.cart_id AND kind = 'checkout_reminder' OR copy_id = o.cart_id) AND buyer_id IS NULL";
 }
 
 /// Schedules one review invitation per order.
 pub async fn invite(tx: &Transaction, orders: &[OrderId], delay_days: i32) -> Result<(), Error> {
     tx.execute(INVITE, &[&orders, &delay_days]).await.map(drop)
+}
+
+/// Links these users to the reminders of the carts that they last checked out.
+pub async fn note_buyers(tx: &Transaction, users: &[UserId]) -> Result<(), Error> {
+    tx.execute(NOTE_BUYERS, &[&users]).await.map(drop)
 }

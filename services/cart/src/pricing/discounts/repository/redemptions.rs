@@ -10,8 +10,8 @@ use database::{Command, Connection, Row, Transaction};
 use events::{DiscountId, Money, OrderConfirmed, OrderId};
 use service::Error;
 
-use super::model::{Customer, Redemption, Rule, Settlement, code_key};
-use super::repository;
+use crate::pricing::discounts::model::{Customer, Redemption, Rule, Settlement, code_key};
+use crate::pricing::discounts::repository;
 
 /// The keyed hash of the column `email`: HMAC-SHA-256 with independent inner and outer keys. The server computes it, so
 /// that a checkout needs no statement to read the keys.
@@ -21,7 +21,7 @@ macro_rules! email_hash {
     };
 }
 
-pub(super) use email_hash;
+pub(crate) use email_hash;
 
 // `LIMIT` in a subquery forces one lookup per key, even if planned while the tables were small.
 database::statements! {

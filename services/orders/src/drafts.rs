@@ -18,13 +18,14 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, Page, PageQuery, async_methods};
 
 use self::buyer::Buyer;
-pub(crate) use self::redemptions::release_abandoned;
-use super::Customers;
 use crate::checkout::model::Step;
 use crate::checkout::saga::Input;
 use crate::checkout::{self, placement, runner};
+use crate::customers::Customers;
 use crate::record::updates::record_audit_entry;
 use crate::{Orders, OrdersConfig, record};
+
+pub(crate) use self::redemptions::release_abandoned;
 
 const SAVE: Action = Action::named("draft_order.save");
 const DELETE: Action = Action::named("draft_order.delete");
@@ -264,7 +265,7 @@ async fn place(
     redemptions::keep(tx, &checkout).await?;
     if draft.content.email.is_empty() {
         let address = checkout.billing_address.as_ref().unwrap_or(&checkout.shipping_address);
-        super::repository::insert_caller(tx, checkout.user_id, address).await?;
+        crate::customers::repository::insert_caller(tx, checkout.user_id, address).await?;
     }
     placement::repository::insert(tx, [&checkout], config.reservation_deadline).await?;
     repository::complete(tx, draft.id, id, &caller.actor()?).await?;

@@ -17,10 +17,11 @@ use service::{
 use shop_settings::FieldOwner;
 use users_client::{UpdateProfile, User, UserFilter};
 
-use super::{Customers, drafts, forms, imported, projection, repository};
 use crate::after_sale::{links, withdrawals};
+use crate::customers::repository::projection;
+use crate::customers::{Customers, imported, repository};
 use crate::lifecycle::erasure;
-use crate::record;
+use crate::{drafts, forms, record, reminders};
 
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
@@ -160,7 +161,7 @@ impl CustomersApi for Customers {
         let withdrawals = withdrawals::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let draft_orders = drafts::repository::of_customer(&db, &customer.email, &user_ids).await?;
         let mut form_submissions = forms::repository::of_sender(&db, &customer.email).await?;
-        form_submissions.extend(super::reminders::repository::of_shopper(&db, Some(&customer.email), &user_ids).await?);
+        form_submissions.extend(reminders::repository::of_shopper(&db, Some(&customer.email), &user_ids).await?);
         form_submissions.sort_by_key(|submission| submission.received_at);
         let customer = Customer { private_metadata: Metadata::default(), ..customer };
         Ok(CustomerData { customer, user_ids, withdrawals, draft_orders, form_submissions })

@@ -4,8 +4,8 @@ use database::Command;
 use events::OrderId;
 use shop_settings::{InvoiceTiming, Shop};
 
-use super::occasions::Occasion;
 use crate::OrdersConfig;
+use crate::record::occasions::Occasion;
 
 database::statements! {
     /// DO UPDATE locks an existing row, so that the worker cannot take it before this transaction's changes are visible.

@@ -84,10 +84,6 @@ database::statements! {
     STOP_REMINDER = "UPDATE reminders SET stopped = $2::jsonb #>> '{}' WHERE id = $1";
     POSTPONE_REMINDER = "UPDATE reminders SET mail_id = NULL, ready_at = greatest(ready_at, $2) WHERE id = $1";
     NOTE_CART = "UPDATE reminders SET items = $2, total = $3 WHERE id = $1";
-    /// Orders have no index by cart.
-    NOTE_BUYERS = "UPDATE reminders SET buyer_id = o.user_id
-        FROM unnest($1::uuid[]) buyer, LATERAL (SELECT user_id, cart_id FROM orders WHERE user_id = buyer ORDER BY created_at DESC LIMIT 3) o
-        WHERE (subject_id = o.cart_id AND kind = 'checkout_reminder' OR copy_id = o.cart_id) AND buyer_id IS NULL";
     NOTE_COPY = "UPDATE reminders SET copy_id = $2 WHERE id = $1";
     DELETE_REMINDER = "DELETE FROM reminders WHERE id = $1";
     PRUNE_REMINDERS = "DELETE FROM reminders WHERE id = ANY (ARRAY(SELECT id FROM reminders WHERE expires_at < now() LIMIT 1000))";
@@ -263,11 +259,6 @@ pub(super) async fn note_cart(tx: &Transaction, id: Uuid, cart: &Cart) -> Result
 
 pub(super) async fn note_copy(tx: &Transaction, id: Uuid, copy: CartId) -> Result<(), Error> {
     tx.execute(NOTE_COPY, &[&id, &copy]).await.map(drop)
-}
-
-/// Links these users to the reminders of the carts that they last checked out.
-pub async fn note_buyers(tx: &Transaction, users: &[UserId]) -> Result<(), Error> {
-    tx.execute(NOTE_BUYERS, &[&users]).await.map(drop)
 }
 
 pub(super) async fn prune(tx: &Transaction) -> Result<(), Error> {

@@ -10,7 +10,7 @@ use users_client::User;
 use users_client::changes::UserChanges;
 use uuid::{NoContext, Timestamp, Uuid};
 
-use super::imported;
+use crate::customers::imported;
 
 const BATCH_USERS: u16 = 500;
 const BATCH_CHANGES: u16 = 20_000;
@@ -201,7 +201,7 @@ async fn link(tx: &Transaction, users: &[User]) -> Result<Vec<CustomerId>, Error
 
 /// Gives a record a new address, or merges it into the one that has it. Returns the record of the address.
 pub async fn change_email(tx: &Transaction, id: CustomerId, email: &str) -> Result<CustomerId, Error> {
-    let Some(other) = super::repository::id_of_address(tx, email).await?.filter(|other| *other != id) else {
+    let Some(other) = super::id_of_address(tx, email).await?.filter(|other| *other != id) else {
         tx.execute(RENAME, &[&id, &email]).await?;
         return Ok(id);
     };
@@ -220,6 +220,6 @@ pub fn id_at(time: DateTime<Utc>) -> Uuid {
     Uuid::new_v7(Timestamp::from_unix(NoContext, time.timestamp().unsigned_abs(), time.timestamp_subsec_nanos()))
 }
 
-pub(super) fn is_staff(user: &User) -> bool {
+pub(crate) fn is_staff(user: &User) -> bool {
     user.role == Role::Admin || !user.permissions.is_empty()
 }

@@ -10,7 +10,7 @@ use service::{Caller, Error, TokenKeys};
 use users_client::{MAX_IDS, UsersApi};
 use uuid::Uuid;
 
-use super::repository;
+use crate::customer_groups::repository;
 
 /// The pause before each page of members.
 const PAUSE: Duration = Duration::from_secs(5);

@@ -13,8 +13,8 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, TokenKeys, async_methods, email_address, validate};
 use uuid::Uuid;
 
-use super::projection;
 use crate::after_sale::links::Links;
+use crate::customers::repository::projection;
 
 const CONTACT: &str = "staff_contact";
 const NEWSLETTER: &str = "newsletter_confirmation";

@@ -13,7 +13,7 @@ use shop_settings::ReviewInvitees;
 use users_client::User;
 use uuid::Uuid;
 
-use super::{Customers, repository};
+use crate::customers::{Customers, repository};
 use crate::record::model::not_found;
 
 /// The customer of an order, with their reviews and the products of the order's lines.

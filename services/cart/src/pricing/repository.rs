@@ -1,0 +1,4 @@
+//! SQL that spans discounts, taxes and shipping.
+
+pub(crate) mod names;
+pub(crate) mod revision;
