@@ -13,16 +13,15 @@ use payments_client::erasure::PaymentErasureApi;
 use products_client::reviews::ReviewsApi;
 use service::changes::ChangeQuery;
 use service::jobs::{HOUR, Jobs, Next};
-use service::{Caller, Error, Found};
+use service::{Caller, Error, Found, TokenKeys};
 use tokio::sync::Mutex;
 use users_client::changes::UserChangesApi;
-use users_client::{MAX_IDS, User};
+use users_client::{MAX_IDS, User, UsersApi};
 
 use self::repository::{feed, projection};
-use crate::SERVICE;
-use crate::after_sale::links::Links;
 use crate::lifecycle::erasure;
 use crate::record::repository::reminder_queue;
+use crate::{Orders, SERVICE};
 
 /// The task pauses this many times as long as it has worked, within these bounds. Readers do not wait for it.
 const PAUSE_FACTOR: u32 = 30;
@@ -37,7 +36,9 @@ const ERASURE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Keeps the customer records.
 pub struct Customers {
-    pub(crate) links: Arc<Links>,
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) keys: TokenKeys,
+    pub(crate) accounts: Arc<dyn UsersApi>,
     feed: Arc<dyn UserChangesApi>,
     payments: Arc<dyn PaymentErasureApi>,
     pub(crate) reviews: Arc<dyn ReviewsApi>,
@@ -48,20 +49,22 @@ pub struct Customers {
 impl Customers {
     /// Creates the feature. A task must run [`follow_changes`].
     pub fn new(
-        links: Arc<Links>,
+        orders: Arc<Orders>,
+        keys: TokenKeys,
+        accounts: Arc<dyn UsersApi>,
         feed: Arc<dyn UserChangesApi>,
         payments: Arc<dyn PaymentErasureApi>,
         reviews: Arc<dyn ReviewsApi>,
     ) -> Arc<Customers> {
-        Arc::new(Customers { links, feed, payments, reviews, applying: Mutex::new(()) })
+        Arc::new(Customers { orders, keys, accounts, feed, payments, reviews, applying: Mutex::new(()) })
     }
 
     pub(crate) fn database(&self) -> &Database {
-        &self.links.orders.database
+        &self.orders.database
     }
 
     pub(crate) fn as_service(&self) -> Result<Caller, Error> {
-        Caller::of_service(SERVICE, &self.links.keys)
+        Caller::of_service(SERVICE, &self.keys)
     }
 
     /// Applies a batch of changes, and returns a connection. While the users service is down, the records lag.
@@ -91,7 +94,7 @@ impl Customers {
             if batch.users.is_empty() {
                 return Ok(has_more);
             }
-            if self.links.orders.config.shop.get().reminders.abandoned_checkout {
+            if self.orders.config.shop.get().reminders.abandoned_checkout {
                 reminder_queue::note_buyers(&self.database().write_autocommit().await?, &batch.users).await?;
             }
             let (is_full, users) = (batch.is_full(), self.users(&batch.users).await?);
@@ -115,11 +118,16 @@ impl Customers {
         erasure::payments::forward(self.database(), &*self.payments, &*self.reviews, &self.as_service()?).await
     }
 
+    /// Returns a user; `None` if the account is closed.
+    pub(crate) async fn user(&self, id: UserId) -> Result<Option<User>, Error> {
+        Ok(self.users(&[id]).await?.pop())
+    }
+
     /// Returns those of these users who are not closed.
     pub(crate) async fn users(&self, ids: &[UserId]) -> Result<Vec<User>, Error> {
         let (caller, mut users) = (self.as_service()?, Vec::new());
         for some in ids.chunks(MAX_IDS) {
-            users.extend(self.links.users.users_by_ids(&caller, some).await?);
+            users.extend(self.accounts.users_by_ids(&caller, some).await?);
         }
         Ok(users)
     }

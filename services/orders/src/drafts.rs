@@ -124,7 +124,7 @@ impl DraftOrdersApi for Drafts {
 impl Drafts {
     /// Creates the feature.
     pub fn new(customers: Arc<Customers>, pricing: Arc<dyn StaffOrdersApi>) -> Arc<Drafts> {
-        Arc::new(Drafts { orders: Arc::clone(&customers.links.orders), customers, pricing })
+        Arc::new(Drafts { orders: Arc::clone(&customers.orders), customers, pricing })
     }
 
     fn database(&self) -> &Database {

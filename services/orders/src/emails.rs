@@ -17,7 +17,6 @@ use payments_client::PaymentsApi;
 use payments_client::accounts::account_of;
 use payments_client::hosted::MANUAL_PROVIDER;
 use products_client::ProductsApi;
-use products_client::files::FilesApi;
 use serde_json::{Value, json};
 use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys, async_methods, email_address};
@@ -29,11 +28,12 @@ use self::images::Images;
 use self::legal::LegalTexts;
 use crate::accounting::invoices;
 use crate::after_sale::downloads::Downloads;
-use crate::after_sale::links::{self, Links};
+use crate::after_sale::links::{self};
 use crate::after_sale::{fulfillments, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
+use crate::customers::Customers;
 use crate::record::occasions::ANNOUNCES;
 use crate::record::repository::reminder_queue::REVIEW_INVITATION;
 use crate::reminders::Reminders;
@@ -227,11 +227,11 @@ fn add_tracking_urls(data: &mut Value) {
 }
 
 /// Returns a batcher that finds the recipients of many emails with one request. A closed account has none.
-fn customers(links: Arc<Links>) -> Batcher<UserId, Option<Recipient>, Error> {
+fn recipients(customers: Arc<Customers>) -> Batcher<UserId, Option<Recipient>, Error> {
     Batcher::new(move |ids: Vec<UserId>, _| {
-        let links = Arc::clone(&links);
+        let customers = Arc::clone(&customers);
         Box::pin(async move {
-            let users = links.users.users_by_ids(&Caller::of_service(SERVICE, &links.keys)?, &ids).await?;
+            let users = customers.users(&ids).await?;
             let recipient = |user: &User| Recipient { name: user.called().to_owned(), email: user.email.clone() };
             Ok(ids.iter().map(|id| Some(Ok(users.iter().find(|user| user.id == *id).map(recipient)))).collect())
         })
@@ -243,21 +243,21 @@ pub async fn deliver_emails(
     reminders: Arc<Reminders>,
     payments: Arc<dyn PaymentsApi>,
     products: Arc<dyn ProductsApi>,
-    files: Arc<dyn FilesApi>,
+    downloads: Arc<Downloads>,
     pages: Arc<dyn PagesApi>,
     mailer: Arc<Mailer>,
     jobs: Jobs,
 ) {
-    let links = Arc::clone(&reminders.customers.links);
-    let database = links.orders.database.clone();
+    let customers = Arc::clone(&reminders.customers);
+    let database = customers.database().clone();
     let sources = Sources {
-        orders: Arc::clone(&links.orders),
-        keys: links.keys.clone(),
+        orders: Arc::clone(&customers.orders),
+        keys: customers.keys.clone(),
         correspondence: Lookup::new(database.clone(), |db, ids| Box::pin(repository::correspondence(db, ids))),
-        downloads: Downloads::new(Arc::clone(&links), files),
+        downloads,
         images: Images::new(products),
-        legal: LegalTexts::new(Arc::clone(&links.orders), pages, Arc::clone(&mailer)),
-        customers: customers(links),
+        legal: LegalTexts::new(Arc::clone(&customers.orders), pages, Arc::clone(&mailer)),
+        customers: recipients(customers),
         payments,
         reminders,
         mailer: Arc::clone(&mailer),

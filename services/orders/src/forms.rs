@@ -2,6 +2,7 @@
 
 pub(crate) mod repository;
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use mail::Mail;
@@ -13,7 +14,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, TokenKeys, async_methods, email_address, validate};
 use uuid::Uuid;
 
-use crate::after_sale::links::Links;
+use crate::Orders;
 use crate::customers::repository::projection;
 
 const CONTACT: &str = "staff_contact";
@@ -26,8 +27,14 @@ const MAX_WITH_ADDRESS: i64 = 5;
 /// Maximum uses of a form in an hour.
 const MAX_IN_ALL: i64 = 300;
 
+/// Receives the storefront's forms.
+pub struct Forms {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) keys: TokenKeys,
+}
+
 #[async_methods]
-impl FormsApi for Links {
+impl FormsApi for Forms {
     async fn send_contact_message(&self, caller: &Caller, input: ContactMessage) -> Result<(), Error> {
         validate(&input)?;
         let (id, email) = (Uuid::now_v7(), email_address::checked(&input.email)?);
@@ -36,7 +43,8 @@ impl FormsApi for Links {
         let data = json!({"form": {"name": input.name.trim(), "email": email, "text": input.message.trim()}, "reply_to": email});
         let to_staff = |to: &String| Mail::to_address(CONTACT, id, to, shop.language(None), data.clone());
         let emails = shop.staff_emails().iter().map(to_staff).collect();
-        submit(self, operation, Submission { id, form: CONTACT, email, network: caller.network() }, emails).await
+        submit(&self.orders, operation, Submission { id, form: CONTACT, email, network: caller.network() }, emails)
+            .await
     }
 
     async fn subscribe_to_newsletter(&self, caller: &Caller, input: NewsletterSignUp) -> Result<(), Error> {
@@ -45,7 +53,8 @@ impl FormsApi for Links {
         let data = json!({"form": {"email": email, "path": format!("/newsletter#{}", token(&self.keys, id))}});
         let language = self.orders.config.shop.get().language(input.language);
         let emails = vec![Mail::to_address(NEWSLETTER, id, &email, language, data)];
-        submit(self, operation, Submission { id, form: NEWSLETTER, email, network: caller.network() }, emails).await
+        submit(&self.orders, operation, Submission { id, form: NEWSLETTER, email, network: caller.network() }, emails)
+            .await
     }
 
     async fn confirm_newsletter(&self, caller: &Caller, input: NewsletterConfirmation) -> Result<(), Error> {
@@ -67,11 +76,11 @@ impl FormsApi for Links {
     }
 }
 
-async fn submit(links: &Links, operation: Operation, submission: Submission, emails: Vec<Mail>) -> Result<(), Error> {
-    if emails.is_empty() || !links.orders.config.sends_email.get() {
+async fn submit(orders: &Orders, operation: Operation, submission: Submission, emails: Vec<Mail>) -> Result<(), Error> {
+    if emails.is_empty() || !orders.config.sends_email.get() {
         return Err(Error::conflict("form_unavailable", "the shop has not set up email for this form"));
     }
-    idempotency::write(&links.orders.database, operation, move |tx| {
+    idempotency::write(&orders.database, operation, move |tx| {
         Box::pin(async move {
             admit(&repository::lock_recent(tx, &submission).await?)?;
             repository::insert(tx, &submission).await?;

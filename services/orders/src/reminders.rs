@@ -44,7 +44,7 @@ impl Reminders {
     }
 
     fn orders(&self) -> &Orders {
-        &self.customers.links.orders
+        &self.customers.orders
     }
 
     fn database(&self) -> &Database {
@@ -52,7 +52,7 @@ impl Reminders {
     }
 
     fn keys(&self) -> &TokenKeys {
-        &self.customers.links.keys
+        &self.customers.keys
     }
 
     /// Returns those of these variants that a visitor can see.

@@ -37,17 +37,20 @@ use crate::after_sale::delivery_reports;
 use crate::after_sale::downloads::Downloads;
 use crate::after_sale::edits::{self, Edits};
 use crate::after_sale::fulfillments::tracking_files::TrackingFiles;
-use crate::after_sale::gift_cards::Ledger;
+use crate::after_sale::gift_cards::{GiftCardDelivery, Ledger};
 use crate::after_sale::links::Links;
 use crate::after_sale::refunds::{self, Refunds};
 use crate::after_sale::returns::Returns;
 use crate::after_sale::withdrawals::Withdrawals;
+use crate::api::history::History;
 use crate::checkout::guards::buyers::report_buyers;
 use crate::checkout::monitoring::problems::{stalled, stuck};
 use crate::customers::imported::Importer;
 use crate::customers::{self, Customers};
 use crate::drafts::Drafts;
+use crate::forms::Forms;
 use crate::reminders::Reminders;
+use crate::reviews::Reviews;
 use crate::{Orders, OrdersConfig, api, background, consumers, deliver_emails, reminders};
 
 /// The services that orders calls.
@@ -76,9 +79,11 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         config,
     );
     let links = Links::new(orders.clone(), users.clone(), keys.clone());
-    let customers = Customers::new(links.clone(), users.clone(), payments.clone(), products.clone());
+    let customers =
+        Customers::new(orders.clone(), keys.clone(), users.clone(), users.clone(), payments.clone(), products.clone());
     let reminders = Reminders::new(customers.clone(), products.clone());
     let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
+    let downloads = Downloads::new(links.clone(), products.clone());
     let refunds = Refunds::new(orders.clone(), payments.clone(), keys.clone());
 
     tasks.spawn("orders", background(orders.clone(), transport.clone(), jobs.clone()));
@@ -91,30 +96,36 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
     tasks.spawn("delivery reports", reports);
     tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), LogoCopier::new(products.clone()), jobs.clone()));
-    let (files, pages) = (products.clone(), cart.clone());
-    let emails =
-        deliver_emails(reminders.clone(), payments.clone(), products.clone(), files, pages, mailer, jobs.clone());
+    let emails = deliver_emails(
+        reminders.clone(),
+        payments.clone(),
+        products.clone(),
+        downloads.clone(),
+        cart.clone(),
+        mailer,
+        jobs.clone(),
+    );
     tasks.spawn("email delivery of orders", emails);
 
     let api = api(orders.clone())
         .with::<dyn RemindersApi>(reminders)
         .with::<dyn CustomersApi>(customers.clone())
-        .with::<dyn OrderReviewsApi>(customers.clone())
+        .with::<dyn OrderReviewsApi>(Arc::new(Reviews { customers: customers.clone(), links: links.clone() }))
         .with::<dyn ImportedApi>(customers.clone())
         .with::<dyn OrderImportApi>(Importer::new(database.clone(), users.clone()))
         .with::<dyn OrderSummariesApi>(customers.clone())
         .with::<dyn DraftOrdersApi>(Drafts::new(customers, cart.clone()))
         .with::<dyn OrderEditsApi>(edits)
         .with::<dyn MarginsApi>(Arc::new(Margins { orders: orders.clone(), costs: products.clone() }))
-        .with::<dyn OrderHistoryApi>(links.clone())
+        .with::<dyn OrderHistoryApi>(Arc::new(History { orders: orders.clone(), links: links.clone() }))
         .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone(), payments.clone()))
         .with::<dyn OrderLinksApi>(links.clone())
-        .with::<dyn DownloadsApi>(Downloads::new(links.clone(), products.clone()))
-        .with::<dyn OrderGiftCardsApi>(links.clone())
+        .with::<dyn DownloadsApi>(downloads)
+        .with::<dyn OrderGiftCardsApi>(Arc::new(GiftCardDelivery { orders: orders.clone(), links: links.clone() }))
         .with::<dyn InvoicesApi>(Invoices::new(links.clone()))
         .with::<dyn RefundsApi>(refunds)
         .with::<dyn ReturnsApi>(Returns::new(links.clone(), payments.clone()))
-        .with::<dyn FormsApi>(links.clone())
+        .with::<dyn FormsApi>(Arc::new(Forms { orders: orders.clone(), keys: keys.clone() }))
         .with::<dyn WithdrawalsApi>(Withdrawals::new(links));
     Started { api, consumers: consumers(&orders), problems: problems(orders) }
 }

@@ -26,7 +26,7 @@ use shop_settings::Shop;
 use crate::after_sale::links::Links;
 use crate::record::repository::invoice_queue;
 use crate::record::repository::invoice_queue::Reason;
-use crate::{checkout, record};
+use crate::{Orders, checkout, record};
 
 pub use logos::LogoCopier;
 pub(crate) use printer::Printer;
@@ -36,13 +36,14 @@ const ISSUE_INVOICE: Action = Action::named("invoice.issue");
 
 /// Lists, renders and requests invoices.
 pub struct Invoices {
+    orders: Arc<Orders>,
     links: Arc<Links>,
 }
 
 impl Invoices {
     /// Creates the feature. `links` checks the tokens of order links.
     pub fn new(links: Arc<Links>) -> Arc<Invoices> {
-        Arc::new(Invoices { links })
+        Arc::new(Invoices { orders: links.orders.clone(), links })
     }
 
     async fn opens_order(&self, order_id: OrderId, token: Option<&str>) -> Result<bool, Error> {
@@ -55,7 +56,7 @@ impl Invoices {
 impl InvoicesApi for Invoices {
     async fn invoices(&self, _caller: &Caller, filter: InvoiceFilter, page: PageQuery) -> Result<Page<Invoice>, Error> {
         let (selection, rows) = (model::selection(filter, page.after()?)?, page.rows()?);
-        let db = self.links.orders.database.read().await?;
+        let db = self.orders.database.read().await?;
         Page::new(&page, repository::list(&db, &selection, rows).await?, |invoice| (invoice.issued_on, invoice.id))
     }
 
@@ -64,7 +65,7 @@ impl InvoicesApi for Invoices {
         if ids.len() > MAX_ORDERS {
             return Err(Error::invalid("ids", "too_many", "at most 100 orders at once"));
         }
-        let db = self.links.orders.database.read().await?;
+        let db = self.orders.database.read().await?;
         Ok(InvoiceList { items: repository::of_orders(&db, ids, owner).await? })
     }
 
@@ -79,7 +80,7 @@ impl InvoicesApi for Invoices {
     async fn issue_invoice(&self, caller: &Caller, order_id: OrderId) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::ISSUE_INVOICE, caller, None, &order_id)?;
         let operator = caller.operator()?;
-        let orders = &self.links.orders;
+        let orders = &self.orders;
         let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
         idempotency::write(&orders.database, operation, move |tx| {
             Box::pin(async move { request(tx, &shop, &operator, order_id).await })
@@ -97,7 +98,7 @@ impl Invoices {
         token: Option<&str>,
     ) -> Result<InvoiceFile, Error> {
         let not_found = || Error::not_found("invoice_not_found", "invoice not found");
-        let orders = &self.links.orders;
+        let orders = &self.orders;
         let stored = repository::find(&orders.database, id).await?.ok_or_else(not_found)?;
         let is_own = caller.user_id() == Some(stored.user_id);
         if !(is_own || caller.can(Permission::OrdersRead) || self.opens_order(stored.order_id, token).await?) {

@@ -14,10 +14,11 @@ use service::{Caller, Error, Found, Permission, async_methods};
 
 use super::links::{self, Links};
 use super::sale::Sale;
-use crate::SERVICE;
+use crate::{Orders, SERVICE};
 
 /// Lists the files of orders, and signs and checks their URLs.
 pub struct Downloads {
+    orders: Arc<Orders>,
     links: Arc<Links>,
     files: Arc<dyn FilesApi>,
 }
@@ -25,7 +26,7 @@ pub struct Downloads {
 impl Downloads {
     /// Creates the feature. `files` is asked for the current files of the variants.
     pub fn new(links: Arc<Links>, files: Arc<dyn FilesApi>) -> Arc<Downloads> {
-        Arc::new(Downloads { links, files })
+        Arc::new(Downloads { orders: links.orders.clone(), links, files })
     }
 
     /// Returns an order's downloads. A closed account has none.
@@ -41,7 +42,7 @@ impl Downloads {
 
     /// Returns each file that an order gives access to, with the first line that bought it.
     async fn files_of(&self, order: &Order) -> Result<Vec<(OrderItemId, ProductFile)>, Error> {
-        let (orders, unknown) = (&self.links.orders, || Error::unavailable("the shop's settings are not loaded yet"));
+        let (orders, unknown) = (&self.orders, || Error::unavailable("the shop's settings are not loaded yet"));
         if order.test && orders.config.shop.loaded().ok_or_else(unknown)?.live {
             return Ok(Vec::new());
         }
@@ -75,7 +76,7 @@ impl DownloadsApi for Downloads {
         input: ListDownloads,
     ) -> Result<Vec<Download>, Error> {
         let order = if caller.can(Permission::OrdersRead) {
-            self.links.orders.order(caller, id).await?
+            self.orders.order(caller, id).await?
         } else {
             self.links.held_order(caller, id, input.token.as_deref()).await?
         };
@@ -84,7 +85,7 @@ impl DownloadsApi for Downloads {
 
     async fn check_download(&self, _: &Caller, id: OrderId, input: CheckDownload) -> Result<(), Error> {
         let refusal = || Error::not_found("download_not_found", "this download link has expired or is no longer valid");
-        let order = self.links.orders.by_id.find(id).await?.ok_or_else(refusal)?;
+        let order = self.orders.by_id.find(id).await?.ok_or_else(refusal)?;
         let customer = self.links.customer(order.user_id).await?.ok_or_else(refusal)?;
         let holder = holder(&customer.email, input.file_id);
         let is_allowed = links::is_valid(&self.links.keys, &input.token, id, &holder, Utc::now())
@@ -96,7 +97,7 @@ impl DownloadsApi for Downloads {
         self.links.held_order(caller, id, input.token.as_deref()).await?;
         let operation =
             Operation::new(OrdersClient::SET_DOWNLOAD_CONSENT, caller, Some(id.uuid()), &(id, input.consent))?;
-        idempotency::write(&self.links.orders.database, operation, move |tx| {
+        idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move {
                 if repository::set_consent(tx, id, &input).await? {
                     return Ok(());

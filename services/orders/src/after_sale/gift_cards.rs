@@ -200,8 +200,14 @@ async fn queue(tx: &Transaction, emails: Vec<Mail>, cards: Vec<GiftCardId>, oper
     Ok(())
 }
 
+/// Emails gift cards, and reveals an order's to its customer.
+pub struct GiftCardDelivery {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) links: Arc<Links>,
+}
+
 #[async_methods]
-impl OrderGiftCardsApi for Links {
+impl OrderGiftCardsApi for GiftCardDelivery {
     async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error> {
         let to = email_address::checked(&input.email)?;
         let operation = Operation::new(OrdersClient::SEND_GIFT_CARD, caller, None, &(id, &input))?;
@@ -243,7 +249,7 @@ impl OrderGiftCardsApi for Links {
         id: OrderId,
         input: RevealGiftCard,
     ) -> Result<RevealedGiftCard, Error> {
-        self.held_order(caller, id, input.token.as_deref()).await?;
+        self.links.held_order(caller, id, input.token.as_deref()).await?;
         if self.orders.ledger()?.of_order(id).await?.iter().all(|card| card.id != input.gift_card_id) {
             return Err(Error::not_found("gift_card_not_found", "gift card not found"));
         }

@@ -61,7 +61,7 @@ impl CustomersApi for Customers {
         validate(&input)?;
         let email = input.email.as_deref().map(email_address::checked).transpose()?;
         let operation = Operation::new(OrdersClient::UPDATE_CUSTOMER, caller, None, &(id, &input))?;
-        if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
+        if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
         let (mut customer, mut users) = self.with_users(id).await?;
@@ -76,7 +76,7 @@ impl CustomersApi for Customers {
         // The account is first: only its address can be taken.
         for user in users.iter().copied().filter(|_| email.is_some()) {
             let change = UpdateProfile { email: email.clone(), ..UpdateProfile::default() };
-            self.links.users.update_profile(&caller.with_idempotency_key(None), user, change).await.found()?;
+            self.accounts.update_profile(&caller.with_idempotency_key(None), user, change).await.found()?;
         }
         if moves_alone {
             (customer, _) = self.with_users(CustomerId(users[0].uuid())).await?;
@@ -105,7 +105,7 @@ impl CustomersApi for Customers {
         input: UpdateMetadata,
     ) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::UPDATE_RECORD_METADATA, caller, None, &(id, &input))?;
-        let (actor, shop) = (caller.actor()?, self.links.orders.config.shop.get());
+        let (actor, shop) = (caller.actor()?, self.orders.config.shop.get());
         idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 projection::lock(tx).await?;
@@ -121,7 +121,7 @@ impl CustomersApi for Customers {
 
     async fn erase_customer(&self, caller: &Caller, id: CustomerId) -> Result<(), Error> {
         let operation = Operation::new(OrdersClient::ERASE_CUSTOMER, caller, None, &id)?;
-        if let Some(response) = self.links.orders.stored_responses.to(&operation).await? {
+        if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
         let (Customer { id, email, .. }, mut buyers) = self.with_users(id).await?;
@@ -139,7 +139,7 @@ impl CustomersApi for Customers {
             // A review can outlast its order.
             let reviews = EraseReviews { user_ids: vec![user.id], order_ids: Vec::new() };
             self.reviews.erase_reviews(&self.as_service()?, reviews).await.found()?;
-            self.links.users.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
+            self.accounts.delete_profile(&caller.with_idempotency_key(None), user.id).await.found()?;
         }
         let actor = caller.actor()?;
         idempotency::write(self.database(), operation, move |tx| {
@@ -170,7 +170,7 @@ impl CustomersApi for Customers {
     async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error> {
         let (reader, after, rows) = (caller.user()?.user_id, page.after()?, page.rows()?);
         let key = |order: &GuestOrder| order.id;
-        let Some(User { email, .. }) = self.links.customer(reader).await?.filter(|user| user.email_verified) else {
+        let Some(User { email, .. }) = self.user(reader).await?.filter(|user| user.email_verified) else {
             return Page::new(&page, Vec::new(), key);
         };
         let db = self.read_fresh().await?;
@@ -185,7 +185,7 @@ impl CustomersApi for Customers {
             total: order.total,
             current_total: Some(order.current().total),
             created_at: order.created_at,
-            token: links::sign(&self.links.keys, order.id, &email, Utc::now()),
+            token: links::sign(&self.keys, order.id, &email, Utc::now()),
         };
         Page::new(&page, ids.iter().filter_map(|id| orders.get(id)).map(linked).collect(), key)
     }
@@ -209,7 +209,7 @@ impl Customers {
         let (mut users, mut page) = (Vec::new(), PageQuery::first(service::pagination::MAX_LIMIT));
         loop {
             let filter = UserFilter { q: Some(email.to_owned()), role: None };
-            let found = self.links.users.users(&self.as_service()?, filter, page.clone()).await?;
+            let found = self.accounts.users(&self.as_service()?, filter, page.clone()).await?;
             users.extend(found.items.into_iter().filter(|user| email_address::is_same(&user.email, email)));
             let Some(cursor) = found.next_cursor else { return Ok(users) };
             page.cursor = Some(cursor);

@@ -2,6 +2,8 @@
 
 pub(crate) mod repository;
 
+use std::sync::Arc;
+
 use database::audit::Action;
 use events::OrderId;
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
@@ -9,14 +11,21 @@ use orders_client::{OrdersApi, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 
+use crate::Orders;
 use crate::after_sale::links::Links;
 use crate::record::model::not_found;
 use crate::record::updates::record_audit_entry;
 
 const RESEND: Action = Action::named("order.resend_email");
 
+/// Lists an order's history, and sends its emails again.
+pub struct History {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) links: Arc<Links>,
+}
+
 #[async_methods]
-impl OrderHistoryApi for Links {
+impl OrderHistoryApi for History {
     async fn order_history(&self, _: &Caller, id: OrderId) -> Result<Vec<HistoryEntry>, Error> {
         let entries = repository::entries(&self.orders.database.read().await?, id).await?;
         if entries.is_empty() { Err(not_found()) } else { Ok(entries) }
@@ -28,7 +37,7 @@ impl OrderHistoryApi for Links {
         if !self.orders.config.sends_email.get() {
             return Err(Error::conflict("no_mail", "this shop does not send email"));
         }
-        let (caller, has_recipient) = (caller.clone(), self.customer(order.user_id).await?.is_some());
+        let (caller, has_recipient) = (caller.clone(), self.links.customer(order.user_id).await?.is_some());
         let order = Box::new(order);
         idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move {

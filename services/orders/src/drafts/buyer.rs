@@ -68,9 +68,9 @@ impl Customers {
         if let Buyer::Verified(id) | Buyer::WithoutEmail(id) = buyer {
             return Ok(id);
         }
-        let (links, email) = (&self.links, draft.content.email.clone());
-        let key = hex::encode(links.keys.derive(&format!("guest of draft {} saved at {}", draft.id, draft.updated_at)));
+        let email = draft.content.email.clone();
+        let key = hex::encode(self.keys.derive(&format!("guest of draft {} saved at {}", draft.id, draft.updated_at)));
         let caller = self.as_service()?.with_idempotency_key(Some(IdempotencyKey::new(&key)?));
-        Ok(links.users.continue_as_guest(&caller, Guest { email }).await?.user.id)
+        Ok(self.accounts.continue_as_guest(&caller, Guest { email }).await?.user.id)
     }
 }

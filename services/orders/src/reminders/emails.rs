@@ -51,7 +51,7 @@ impl Reminders {
     async fn check(&self, reminder: &Reminder, email: &Due, backend_url: &str) -> Result<Checked, Error> {
         let mut address = reminder.email.clone();
         if let Some(id) = reminder.user_id {
-            address = self.customers.links.customer(id).await?.map(|user| address.unwrap_or(user.email));
+            address = self.customers.user(id).await?.map(|user| address.unwrap_or(user.email));
         }
         let Some(address) = address.filter(|_| !reminder.has_bought) else { return Ok(Err(Unsent::Deleted)) };
         let (mailbox, unsubscribed_at) = repository::suppression(&self.database().read().await?, &address).await?;

@@ -127,7 +127,7 @@ impl RemindersApi for Reminders {
 
     async fn own_reminders(&self, caller: &Caller) -> Result<Vec<FormSubmission>, Error> {
         let id = caller.user()?.user_id;
-        let email = self.customers.links.customer(id).await?.filter(|user| user.email_verified).map(|user| user.email);
+        let email = self.customers.user(id).await?.filter(|user| user.email_verified).map(|user| user.email);
         Ok(repository::of_shopper(&self.database().read().await?, email.as_deref(), &[id]).await?)
     }
 
@@ -163,7 +163,7 @@ impl Reminders {
             return Err(Error::conflict("form_unavailable", "this reminder is turned off, or the shop sends no email"));
         }
         let account = match caller.user_id() {
-            Some(id) => self.customers.links.customer(id).await?,
+            Some(id) => self.customers.user(id).await?,
             None => None,
         };
         Ok(Request {

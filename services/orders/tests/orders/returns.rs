@@ -25,12 +25,17 @@ use crate::support::{Checkout, Shop, eur, listen, refusal, with_key};
 /// The email address of every customer.
 const EMAIL: &str = "ada@example.com";
 
-fn keys() -> TokenKeys {
+pub fn keys() -> TokenKeys {
     TokenKeys::new(&"k".repeat(32), None).unwrap()
 }
 
 /// Returns order links with a users service that knows every customer.
 pub async fn links(shop: &Shop) -> Arc<Links> {
+    Links::new(shop.orders.clone(), users().await, keys())
+}
+
+/// Returns a users service that knows every customer.
+pub async fn users() -> Arc<users_client::UsersClient> {
     let user = |id: UserId| User {
         id,
         email: EMAIL.to_owned(),
@@ -45,7 +50,7 @@ pub async fn links(shop: &Shop) -> Arc<Links> {
     };
     let by_ids = move |Query(ByIds { ids })| async move { Json(Vec::from_iter(ids.into_iter().map(user))) };
     let users = listen(Router::new().route("/users/by-ids", get(by_ids))).await;
-    Links::new(shop.orders.clone(), Arc::new(users_client::UsersClient::http(&users).unwrap()), keys())
+    Arc::new(users_client::UsersClient::http(&users).unwrap())
 }
 
 struct Desk {

@@ -83,7 +83,13 @@ fn cycles(mut imports: Imports) -> Imports {
 
 #[test]
 fn groups_depend_one_way_and_have_no_cycle() {
-    let orders = [("customers", "after_sale"), ("accounting", "after_sale"), ("after_sale", "checkout")];
+    let orders = [
+        ("drafts", "customers"),
+        ("reminders", "customers"),
+        ("customers", "record"),
+        ("accounting", "after_sale"),
+        ("after_sale", "checkout"),
+    ];
     for (folder, prefix, directions) in [
         ("cli/commands/src", "crate::", &[("arguments", "up")][..]),
         ("cli/commands/src/wire", "crate::wire::", &[("serve", "open"), ("open", "schemas"), ("schemas", "settings")]),

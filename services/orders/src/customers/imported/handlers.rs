@@ -35,7 +35,7 @@ impl ImportedApi for Customers {
 
     async fn own_imported_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<ImportedOrder>, Error> {
         let (reader, after, rows) = (caller.user()?.user_id, page.after()?, page.rows()?);
-        let mut orders = match self.links.customer(reader).await? {
+        let mut orders = match self.user(reader).await? {
             Some(reader) => reads::own(&self.database().read().await?, &reader, after, rows).await?,
             None => Vec::new(),
         };
@@ -58,13 +58,8 @@ impl ImportedApi for Customers {
         if period.to.is_some() && period.to < period.from {
             return Err(Error::invalid("to", "invalid", "to must not be before from"));
         }
-        let shop = self
-            .links
-            .orders
-            .config
-            .shop
-            .loaded()
-            .ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let shop =
+            self.orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
         let rows = reads::sales(&self.database().read().await?, period, &shop.time_zone).await?;
         let (months, totals) = rows.into_iter().partition(|row| row.month.is_some());
         Ok(ImportedReport { totals, months })
