@@ -2,16 +2,22 @@
 
 use std::borrow::Cow;
 
-use utoipa::Number;
 use utoipa::openapi::schema::{Object, SchemaType};
 use utoipa::openapi::{Components, RefOr, Schema, Type};
+use utoipa::{Number, ToSchema};
 
 /// The limits of a type's fields, from `#[derive(Bounds)]`.
 pub struct DeclaredBounds {
-    /// Returns the name of the type's schema.
-    pub schema: fn() -> Cow<'static, str>,
-    /// The limits.
-    pub bounds: &'static [Bound],
+    name: fn() -> Cow<'static, str>,
+    schema: fn() -> RefOr<Schema>,
+    bounds: &'static [Bound],
+}
+
+impl DeclaredBounds {
+    /// Declares the limits of `T`.
+    pub const fn of<T: ToSchema>(bounds: &'static [Bound]) -> Self {
+        Self { name: T::name, schema: T::schema, bounds }
+    }
 }
 
 inventory::collect!(DeclaredBounds);
@@ -68,8 +74,9 @@ fn is_text(value: &Object) -> bool {
 }
 
 pub(crate) fn add_bounds(components: &mut Components) {
-    for DeclaredBounds { schema, bounds } in inventory::iter {
-        let parts = match components.schemas.get_mut(&*schema()) {
+    for DeclaredBounds { name, schema, bounds } in inventory::iter {
+        // Two services can use one name for different types.
+        let parts = match components.schemas.get_mut(&*name()).filter(|found| **found == schema()) {
             // The last part has the type's own fields, and the others are flattened.
             Some(RefOr::T(Schema::AllOf(all))) => all.items.last_mut(),
             whole => whole,

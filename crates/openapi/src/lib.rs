@@ -43,9 +43,7 @@ macro_rules! declare {
 #[macro_export]
 macro_rules! declare_bounds {
     ($ty:ty, $bounds:expr) => {
-        $crate::inventory::submit! {
-            $crate::DeclaredBounds { schema: <$ty as $crate::ToSchema>::name, bounds: &$bounds }
-        }
+        $crate::inventory::submit! { $crate::DeclaredBounds::of::<$ty>(const { &$bounds }) }
     };
 }
 
