@@ -118,7 +118,8 @@ pub struct Address {
     #[garde(custom(city_in(&self.country_code)), custom(no_link), length(chars, max = 100))]
     #[schema(examples("London"), max_length = 100)]
     pub city: String,
-    /// State or province: its ISO 3166-2 code without the country, such as `OR`, or its name. Never required.
+    /// State or province: its ISO 3166-2 code without the country, such as `OR`, or its name. The query `countries`
+    /// lists the codes. Never required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(no_link), length(chars, max = 100)))]
     #[schema(examples("LND"), max_length = 100)]

@@ -369,12 +369,12 @@ pub struct Tracking {
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("DHL"), min_length = 1, max_length = 100)]
     pub carrier: String,
-    /// The tracking number.
+    /// The carrier's tracking number.
     #[garde(custom(filled), length(chars, max = 100))]
     #[schema(examples("00340434161094042557"), min_length = 1, max_length = 100)]
     pub number: String,
-    /// The https URL of the carrier's tracking page. If staff gave none, a parcel of a known carrier has its usual
-    /// page.
+    /// The https URL of the carrier's tracking page. If staff gave none, GraphQL and emails show a known carrier's
+    /// usual page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(https_url), length(chars, max = 500)))]
     #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"), max_length = 500)]

@@ -35,7 +35,7 @@ const MIN_SECRET_BYTES: usize = 32;
 /// Maximum token length; no token that Prost issues is this long.
 const MAX_TOKEN_BYTES: usize = 4096;
 
-/// A user's role. Staff have the role `user`, and get their permissions from a staff role.
+/// A user's role. Staff have the role of a user, and get their permissions from a staff role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {

@@ -91,6 +91,7 @@ pub struct ShopChanges {
     /// Groups of words or phrases that find the same products, each separated by commas: `sofa, couch`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(line), custom(rules::synonyms))))]
+    #[schema(max_length = 200)]
     pub search_synonyms: Option<Vec<String>>,
     /// Whether the storefront offers the withdrawal form.
     #[garde(skip)]

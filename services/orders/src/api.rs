@@ -1,4 +1,4 @@
-//! Operations on an order as a whole. They may use every group, and no group uses them.
+//! Operations on an order or a customer as a whole. They may use every group, and no group uses them.
 
 mod batch;
 pub mod changes;

@@ -24,24 +24,21 @@ impl StaffQueries {
     #[graphql(complexity = "100 + 10 * child_complexity")]
     async fn staff_roles(&self, ctx: &Context<'_>) -> Result<Vec<StaffRole>> {
         let scope = Scope::of(ctx);
-        let roles = scope.clients.users.staff_roles(&scope.caller).await.map_err(fault)?;
-        Ok(roles.into_iter().collect())
+        scope.clients.users.staff_roles(&scope.caller).await.map_err(fault)
     }
 
     /// The first 1,000 admins and staff members by email address (SYSTEM_READ).
     #[graphql(complexity = "100 + 100 * child_complexity")]
     async fn staff_members(&self, ctx: &Context<'_>) -> Result<Vec<StaffMember>> {
         let scope = Scope::of(ctx);
-        let members = scope.clients.users.staff_members(&scope.caller).await.map_err(fault)?;
-        Ok(members.into_iter().collect())
+        scope.clients.users.staff_members(&scope.caller).await.map_err(fault)
     }
 
     /// The newest 1,000 invitations that can still be accepted (SYSTEM_READ).
     #[graphql(complexity = "100 + 100 * child_complexity")]
     async fn staff_invitations(&self, ctx: &Context<'_>) -> Result<Vec<StaffInvitation>> {
         let scope = Scope::of(ctx);
-        let invitations = scope.clients.users.staff_invitations(&scope.caller).await.map_err(fault)?;
-        Ok(invitations.into_iter().collect())
+        scope.clients.users.staff_invitations(&scope.caller).await.map_err(fault)
     }
 
     /// The staff invitation of a link; null if it is invalid, has expired or was used.

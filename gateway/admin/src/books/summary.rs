@@ -26,7 +26,6 @@ impl BookQueries {
         let scope = Scope::of(ctx);
         OrdersClient::SALES_SUMMARY.authorise(&scope.caller).map_err(fault)?;
         let period = SalesPeriod { from, to, until };
-        let summaries = scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)?;
-        Ok(summaries.into_iter().collect())
+        scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)
     }
 }

@@ -1,4 +1,4 @@
-//! GraphQL types and query of the tax report.
+//! The query of the tax report.
 
 use gateway_core::errors::fault;
 use gateway_shop::scope::Scope;

@@ -15,7 +15,7 @@ pub struct ProductImportLineList {
 
 impl From<Page<ImportLine>> for ProductImportLineList {
     fn from(page: Page<ImportLine>) -> Self {
-        ProductImportLineList { items: page.items.into_iter().collect(), next_cursor: page.next_cursor }
+        ProductImportLineList { items: page.items, next_cursor: page.next_cursor }
     }
 }
 

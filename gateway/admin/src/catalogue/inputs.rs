@@ -301,7 +301,7 @@ impl UpdateCategoryInput {
             slug: self.slug.into(),
             image_url: self.image_url.into(),
             description_html: self.description_html.into(),
-            sort: self.sort.map_value(CategorySort::from).into(),
+            sort: self.sort.into(),
             product_order: product_order(replaced_list(self.product_order))?,
             rules: self.rules.map_value(CategoryRulesInput::rules).into(),
         })

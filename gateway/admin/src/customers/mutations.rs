@@ -30,7 +30,6 @@ struct CustomerDetails {
 impl CustomerDetails {
     fn with_email(self, email: Option<String>) -> CustomerFields {
         let CustomerDetails { name, phone, note, tags, addresses, newsletter_consent } = self;
-        let addresses = addresses.map(|all| all.into_iter().collect());
         CustomerFields { email, name, phone, note, tags, addresses, newsletter_consent }
     }
 }

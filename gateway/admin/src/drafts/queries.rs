@@ -142,7 +142,7 @@ impl From<PricedOrder> for DraftOrderPrices {
             subtotal: breakdown.subtotal,
             requires_shipping: breakdown.lines.iter().any(|line| !line.needs_no_shipping),
             shipping_method: breakdown.shipping_method,
-            shipping_methods: shipping_methods.into_iter().collect(),
+            shipping_methods,
             shipping_total: breakdown.charges.shipping_total,
             tax_lines: events::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
             tax_total: breakdown.charges.tax_total,

@@ -54,7 +54,6 @@ impl GiftCardQueries {
         #[graphql(desc = "The last day, inclusive.")] to: Date,
     ) -> Result<Vec<GiftCardTotals>> {
         let (scope, period) = (Scope::of(ctx), GiftCardPeriod { from, to });
-        let totals = scope.clients.payments.gift_card_report(&scope.caller, period).await.map_err(fault)?;
-        Ok(totals.into_iter().collect())
+        scope.clients.payments.gift_card_report(&scope.caller, period).await.map_err(fault)
     }
 }

@@ -19,8 +19,7 @@ impl WebhookQueries {
     /// All webhooks, oldest first (SYSTEM_READ). A shop can have 20 by default.
     async fn webhooks(&self, ctx: &Context<'_>) -> Result<Vec<Webhook>> {
         let scope = Scope::of(ctx);
-        let webhooks = scope.clients.webhooks.webhooks(&scope.caller).await.map_err(fault)?;
-        Ok(webhooks)
+        scope.clients.webhooks.webhooks(&scope.caller).await.map_err(fault)
     }
 
     /// A webhook (SYSTEM_READ); null if there is none with this id.
@@ -38,8 +37,7 @@ impl WebhookQueries {
     /// The event types that a webhook can subscribe to (SYSTEM_READ).
     async fn webhook_event_types(&self, ctx: &Context<'_>) -> Result<Vec<WebhookEventType>> {
         let scope = Scope::of(ctx);
-        let types = scope.clients.webhooks.event_types(&scope.caller).await.map_err(fault)?;
-        Ok(types)
+        scope.clients.webhooks.event_types(&scope.caller).await.map_err(fault)
     }
 
     /// A webhook delivery (SYSTEM_READ); null if there is none with this id, or its webhook is deleted.

@@ -118,8 +118,7 @@ impl CustomerGroupQueries {
     async fn customer_groups(&self, ctx: &Context<'_>) -> Result<Vec<CustomerGroup>> {
         let scope = Scope::of(ctx);
         ProductsClient::CUSTOMER_GROUPS.authorise(&scope.caller).map_err(fault)?;
-        let groups = scope.clients.products.customer_groups(&scope.caller).await.map_err(fault)?;
-        Ok(groups)
+        scope.clients.products.customer_groups(&scope.caller).await.map_err(fault)
     }
 
     /// The members of a customer group (CUSTOMERS_READ).

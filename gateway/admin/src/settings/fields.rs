@@ -86,7 +86,7 @@ impl FieldQueries {
         if !scope.caller.is_staff() {
             scope.caller.require(Permission::SettingsRead).map_err(fault)?;
         }
-        let (shop, owner) = (scope.shop(), owner);
+        let shop = scope.shop();
         let fields = shop.fields.iter().filter(|field| owner.is_none_or(|owner| field.owner == owner));
         Ok(fields.map(|field| FieldDefinition::new(&shop, None, field)).collect())
     }

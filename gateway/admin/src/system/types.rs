@@ -1,4 +1,4 @@
-//! GraphQL types for dead letters, outboxes, queues and audit entries.
+//! GraphQL types for dead letters, outboxes and audit entries.
 
 use graphql::{ComplexObject, Context, SimpleObject};
 use operations::UnsentStatus;

@@ -1,4 +1,4 @@
-//! GraphQL types for postal addresses, and queries for each country's address rules.
+//! Queries for each country's address rules.
 
 use addresses::Field;
 use graphql::{Enum, Object, SimpleObject};

@@ -223,8 +223,7 @@ impl Order {
         if !self.order.edited {
             return Ok(Vec::new());
         }
-        let edits = Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(edits)
+        Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)
     }
 
     /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
@@ -240,8 +239,7 @@ impl Order {
         if !self.order.has_gift_cards() {
             return Some(Vec::new());
         }
-        let cards = or_null(ctx, Scope::of(ctx).loaders.gift_cards(&self.caller, self.order.id).await)?;
-        Some(cards)
+        or_null(ctx, Scope::of(ctx).loaders.gift_cards(&self.caller, self.order.id).await)
     }
 
     /// Whether `editOrder` can add and remove units. A return can be exchanged later, too.
@@ -276,8 +274,7 @@ impl Order {
         if self.is_in_checkout() {
             return Ok(Vec::new());
         }
-        let refunds = Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(refunds)
+        Scope::of(ctx).loaders.refunds(&self.caller, self.order.id).await.map_err(fault)
     }
 
     /// The order's returns, oldest first.
@@ -329,8 +326,7 @@ impl Order {
     #[graphql(complexity = "10 + child_complexity")]
     async fn timeline(&self, ctx: &Context<'_>) -> Result<Vec<TimelineEntry>> {
         let scope = Scope::of(ctx);
-        let timeline = scope.loaders.timeline(&self.caller, self.order.id).await.map_err(fault)?;
-        Ok(timeline)
+        scope.loaders.timeline(&self.caller, self.order.id).await.map_err(fault)
     }
 }
 

@@ -1,4 +1,4 @@
-//! GraphQL types for payments and refunds.
+//! The GraphQL type of a payment.
 
 use events::payment_method;
 use graphql::{ComplexObject, SimpleObject};

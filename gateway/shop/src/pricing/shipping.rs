@@ -17,7 +17,6 @@ impl ShippingQueries {
     #[graphql(complexity = "100 + 20 * child_complexity")]
     async fn shipping_methods(&self, ctx: &Context<'_>) -> Result<Vec<ShippingMethod>> {
         let scope = Scope::of(ctx);
-        let found = scope.clients.cart.shipping_methods(&scope.caller).await.map_err(fault)?;
-        Ok(found)
+        scope.clients.cart.shipping_methods(&scope.caller).await.map_err(fault)
     }
 }

@@ -1,4 +1,4 @@
-//! GraphQL types of the theme and the password page.
+//! The GraphQL type of the password page.
 
 use gateway_core::errors::or_null;
 use graphql::{Context, Object};

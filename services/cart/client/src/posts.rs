@@ -30,7 +30,7 @@ pub struct Post {
     pub summary: String,
     /// The URL of the main image.
     pub image_url: Option<String>,
-    /// The content as the merchant wrote it; empty unless the caller has SETTINGS_READ.
+    /// The content as the merchant wrote it; empty without SETTINGS_READ, and in REST without `with_content`.
     pub markdown: String,
     /// The content as sanitised HTML, whose headings start at h2. In REST it is empty without `with_content`.
     #[graphql(complexity = 200)]

@@ -21,7 +21,8 @@ pub const MAX_DAYS: i32 = 365;
 /// Maximum number of shipping classes with a price in one method.
 pub const MAX_CLASS_PRICES: usize = 100;
 
-/// The amounts that a cart's contents add to the price of a shipping method. Free shipping waives them too.
+/// The amounts that a cart's contents add to the price of a shipping method, in its currency. Free shipping waives them
+/// too.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default, deny_unknown_fields)]
 #[graphql(name = "ShippingSurcharges")]

@@ -19,7 +19,7 @@ pub const MAX_TAX_RATES: usize = 100_000;
 pub const TAX_RATE_UPLOAD: UploadRoute =
     UploadRoute { path: "/tax-rate-imports", limit_bytes: 16_000_000, timeout: Duration::from_secs(300) };
 
-/// The parts of a pickup address that decide its tax.
+/// The parts of an address that decide its tax.
 #[derive(
     Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
 )]
@@ -31,7 +31,7 @@ pub struct Place {
     #[garde(skip)]
     #[schema(value_type = String, pattern = r"^([A-Za-z]{2}|\*)$", example = "US")]
     pub country_code: Region,
-    /// State or province code, without the country.
+    /// State or province: its code without the country, or its name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     pub region_code: Option<String>,
@@ -225,6 +225,7 @@ pub struct CompareTaxes {
     pub to: Place,
     /// The tax classes to compare, each up to 100 characters. Empty means the standard class.
     #[garde(length(max = 100), inner(length(chars, max = 100)))]
+    #[schema(max_length = 100)]
     pub tax_classes: Vec<String>,
     /// The currency, which selects the shipping zones.
     #[garde(skip)]

@@ -41,7 +41,8 @@ pub struct CurrentOrder {
     pub tax_lines: Vec<TaxLine>,
     /// Subtotal + shipping - adjustment + added tax. It equals paid - refunded - pending refunds + due.
     pub total: Money,
-    /// Money received, including gift cards. Zero for an order that ended before it was confirmed; see its `payments`.
+    /// Money received, including gift cards. Zero for an order that ended before it was confirmed; its payments show
+    /// what was returned.
     pub paid: Money,
     /// Money paid back, including store credit. Amounts deducted from the balance due do not count.
     pub refunded: Money,

@@ -94,7 +94,7 @@ pub struct CustomerEventQuery {
     pub since: Option<DateTime<Utc>>,
 }
 
-/// A customer's newest order.
+/// A customer's newest paid or imported order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct LastOrder {
     /// The order's id.
@@ -206,7 +206,7 @@ pub struct FormSubmission {
     pub message: Option<String>,
 }
 
-/// An order that was placed as a guest with the caller's email address.
+/// An order that was placed as a guest with the caller's verified email address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[graphql(complex)]
 pub struct GuestOrder {
@@ -226,7 +226,7 @@ pub struct GuestOrder {
     pub current_total: Option<Money>,
     /// When it was placed.
     pub created_at: DateTime<Utc>,
-    /// The token of the order's link, which opens the whole order.
+    /// The token with which `linkedOrder` and `POST /orders/{id}/view` return the whole order.
     pub token: String,
 }
 

@@ -38,7 +38,7 @@ pub struct Download {
     pub name: String,
     /// The size in bytes.
     pub size_bytes: u32,
-    /// A signed path on this server. It needs no login, and opens only this file, for 90 days or until access ends.
+    /// A signed path on the gateway. It needs no login, and opens only this file, for 90 days or until access ends.
     pub url: String,
 }
 

@@ -94,7 +94,7 @@ pub struct Fulfillment {
 /// The units of one line item in a parcel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct FulfillmentItem {
-    /// The id of the `OrderItem`.
+    /// The id of the order's line item.
     pub item_id: OrderItemId,
     /// The product's name when it was ordered.
     pub name: String,

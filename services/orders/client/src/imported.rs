@@ -216,7 +216,7 @@ pub struct ImportedOrder {
     /// The software that it comes from.
     #[graphql(skip)]
     pub source: Source,
-    /// The id of the customer record (CUSTOMERS_READ); null for an anonymous or erased buyer.
+    /// The id of the customer record (CUSTOMERS_READ); null for an anonymous or erased buyer, and for shoppers.
     pub customer_id: Option<CustomerId>,
     /// The order, without the data that was erased.
     #[graphql(flatten)]

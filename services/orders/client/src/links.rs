@@ -141,7 +141,8 @@ pub struct LinkedOrder {
     #[serde(default)]
     #[graphql(skip)]
     pub invoices: Vec<crate::invoices::Invoice>,
-    /// The version of the terms that the shopper accepted, by which they can be read; null if the checkout named none.
+    /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with the query
+    /// `terms`, or at `/terms/{version}` of the cart service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<uuid::Uuid>,
     /// When the shopper gave up the right of withdrawal for the checkout's downloads; null without that consent.

@@ -340,7 +340,8 @@ pub struct Order {
     pub failure_code: Option<String>,
     /// Why the order failed, in words for the shopper.
     pub failure_reason: Option<String>,
-    /// The version of the terms that the shopper accepted, by which they can be read; null if the checkout named none.
+    /// The version of the terms that the shopper accepted; null if the checkout named none. Read it with the query
+    /// `terms`, or at `/terms/{version}` of the cart service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
     /// The shopper's note from the checkout; null if there is none, or once the order's address is erased.

@@ -151,7 +151,8 @@ pub fn state_from(status: &str, ending: Option<&str>, pending: &[String], asked:
             "CANCELLATION" => Ending::Cancellation,
             _ => return None,
         };
-        let pending: Vec<Compensation> = pending.iter().map(|name| Compensation::parse(name)).collect::<Option<_>>()?;
+        let pending: Vec<Compensation> =
+            pending.iter().map(|name| Compensation::from_name(name)).collect::<Option<_>>()?;
         let asked = u8::try_from(asked).ok()?;
         (!pending.is_empty()).then_some((ending, Compensating { pending, asked }))
     };

@@ -18,15 +18,6 @@ pub enum Compensation {
     Reopen,
 }
 
-impl Compensation {
-    /// Parses a stored name.
-    pub fn parse(name: &str) -> Option<Compensation> {
-        [Compensation::Refund, Compensation::Release, Compensation::Reopen]
-            .into_iter()
-            .find(|compensation| compensation.as_str() == name)
-    }
-}
-
 /// Progress of a saga's compensations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Compensating {

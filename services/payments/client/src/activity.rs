@@ -27,8 +27,7 @@ pub enum RefundOrigin {
 impl FromStr for RefundOrigin {
     type Err = UnknownStatus;
     fn from_str(text: &str) -> Result<Self, UnknownStatus> {
-        let all = [RefundOrigin::Shop, RefundOrigin::Provider, RefundOrigin::Dispute];
-        all.into_iter().find(|origin| origin.as_str() == text).ok_or_else(|| UnknownStatus(text.to_owned()))
+        Self::from_name(text).ok_or_else(|| UnknownStatus(text.to_owned()))
     }
 }
 

@@ -158,7 +158,7 @@ pub struct Payment {
     /// The payment method, e.g. hosted, paypal, gift_card or pm_card_visa.
     #[graphql(name = "method")]
     pub payment_method: String,
-    /// The provider's name, e.g. stripe, paypal, gift_card or manual. For a payment app it equals `method`.
+    /// The provider's name, e.g. stripe, paypal, gift_card or manual. For a payment app it equals the payment method.
     pub provider: String,
     /// True if no real money moved, as with a test key or the transfer of a test order; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -203,7 +203,8 @@ pub struct Payment {
     /// Whether the result of a delayed method, such as a SEPA debit, is awaited.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub processing: bool,
-    /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only APPROVE_AGAIN.
+    /// Notices about the payment's state at its provider; usually empty. Without ORDERS_READ, only the notice that the
+    /// shopper must approve again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notices: Vec<protection::PaymentNotice>,
     /// The provider's code for why the payment is held or was refused, e.g. ECHECK; null without ORDERS_READ.

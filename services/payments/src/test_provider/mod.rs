@@ -88,14 +88,6 @@ enum Status {
     Voided,
 }
 
-impl Status {
-    fn parse(text: &str) -> Option<Status> {
-        [Status::Captured, Status::Declined, Status::Faulty, Status::Voided]
-            .into_iter()
-            .find(|status| status.as_str() == text)
-    }
-}
-
 /// A ledger entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Entry {

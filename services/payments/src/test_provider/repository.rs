@@ -142,13 +142,13 @@ pub(crate) async fn pay_page(database: &Database, key: PaymentId) -> Result<(), 
 }
 
 fn page_status(row: &Row) -> Option<Status> {
-    row.get::<_, Option<&str>>("status").and_then(Status::parse)
+    row.get::<_, Option<&str>>("status").and_then(Status::from_name)
 }
 
 fn entry(row: &Row) -> Option<Entry> {
     Some(Entry {
         key: row.get("key"),
-        status: Status::parse(row.get("status"))?,
+        status: Status::from_name(row.get("status"))?,
         method: Method::of(row.get("payment_method")),
         calls: row.get("calls"),
     })

@@ -33,7 +33,7 @@ pub struct Category {
     // Empty in a response that a release without slugs stored.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub slug: String,
-    /// The category's own image: a path on this server, or an https URL.
+    /// The category's own image: a path on the gateway, or an https URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub image_url: Option<String>,
     /// The description as sanitised HTML; null if there is only plain text.
@@ -42,7 +42,7 @@ pub struct Category {
     /// The order of the category's products in a list without a sort order or search text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sort: Option<CategorySort>,
-    /// The ids of the product groups that come first if the sort is MANUAL.
+    /// The ids of the product groups that come first if the category is sorted manually.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub product_order: Vec<ProductGroupId>,
     /// Products that match these rules are in the category, besides those assigned by hand.

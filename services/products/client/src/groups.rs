@@ -122,7 +122,7 @@ pub struct ProductGroup {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[graphql(skip)]
     pub related_ids: Vec<ProductGroupId>,
-    /// The gallery: paths on this server, or https URLs.
+    /// The gallery: paths on the gateway, or https URLs.
     pub images: Vec<String>,
     /// The options with their values; empty for a simple product.
     #[graphql(skip)]

@@ -168,7 +168,7 @@ pub struct ImportOptions {
     /// Encoding of a CSV file, such as `windows-1250`. Detected by default.
     #[garde(length(chars, max = 40))]
     pub encoding: Option<String>,
-    /// The decimal separator that was chosen for the last preview; null if it is detected.
+    /// The decimal separator. Detected by default.
     #[garde(skip)]
     pub decimal_separator: Option<DecimalSeparator>,
     /// Whether the file's stock replaces that of existing variants, even if units have been sold since the last import.
@@ -230,7 +230,7 @@ pub struct Import {
     pub options: ImportOptions,
     /// The preview's totals and, once the import has started, the report's. Null until the file has been read.
     pub summary: Option<ImportSummary>,
-    /// Why the import FAILED.
+    /// Why the import failed.
     pub failure: Option<ImportFailure>,
     /// The headings that a heading of the file can be mapped to.
     pub standard_headings: Vec<String>,

@@ -31,14 +31,15 @@ pub struct Product {
     pub sku: String,
     /// The price per unit, after the price lists of the caller's country, currency and customer group.
     pub price: Money,
-    /// Units in stock that are not reserved; never negative. It limits sales only under the stock policy `TRACKED`.
+    /// Units in stock that are not reserved; never negative. It limits sales only if stock is tracked without
+    /// backorders.
     pub stock_quantity: i32,
     /// Whether at least one unit can be bought now.
     pub in_stock: bool,
     /// Main category, if any.
     #[graphql(skip)]
     pub category_id: Option<CategoryId>,
-    /// The main image: a path on this server, or an https URL.
+    /// The main image: a path on the gateway, or an https URL.
     pub image_url: Option<String>,
     /// All images of the product, starting with its main image.
     #[serde(default)]
@@ -308,7 +309,7 @@ pub struct StockHistory {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[graphql(name = "StockChange")]
 pub struct StockEntry {
-    /// The adjustment's id.
+    /// The adjustment's id. Ids sort chronologically.
     pub id: Uuid,
     /// Product id.
     #[graphql(skip)]

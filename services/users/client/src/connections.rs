@@ -77,7 +77,7 @@ pub struct ConnectionStatus {
     pub unreadable: bool,
     /// Whether the provider takes no new payments. Its key is deleted once its open payments and refunds have ended.
     pub disconnecting: bool,
-    /// When the connection was saved; null unless its source is CONSOLE.
+    /// When the connection was saved; null unless that was in the console.
     pub saved_at: Option<DateTime<Utc>>,
 }
 

@@ -218,7 +218,7 @@ pub struct User {
     pub email: String,
     /// The user's display name.
     pub username: String,
-    /// The user's role; USER for staff.
+    /// The user's role. Staff who are not admins have the role of a user.
     pub role: Role,
     /// Whether the user has proved the email address, by a verification or password reset link.
     pub email_verified: bool,

@@ -89,11 +89,6 @@ impl Redemption {
     pub fn is_live(self) -> bool {
         self != Redemption::Released
     }
-
-    /// Finds the state with this name.
-    pub fn named(name: &str) -> Option<Redemption> {
-        [Redemption::Held, Redemption::Confirmed, Redemption::Released].into_iter().find(|state| state.as_str() == name)
-    }
 }
 
 /// A customer whose uses are counted. Each guest is a new user, so the email address counts too.

@@ -60,7 +60,7 @@ impl TaxesApi for Pricing {
         let rate = model::checked(&input, &mut warnings).map_err(|error| Error::validation(vec![error]))?;
         let operation = Operation::new(CartClient::SET_TAX_RATE, caller, None, &input)?;
         let reason = format!("{} {}: {} %", rate.country_code.as_deref().unwrap_or("*"), rate.tax_class, rate.percent);
-        let (operator, replaced) = (caller.operator()?.because(Some(reason)), input.id);
+        let (operator, replaced) = (caller.operator()?.because(reason), input.id);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let tax_rate = save(tx, rate, replaced).await?;

@@ -268,7 +268,7 @@ pub async fn settle(
     let rows = tx.all(&locks).await?.pop().unwrap_or_default();
     let change = |row: &Row| {
         let order_id: OrderId = row.get("order_id");
-        let before = Redemption::named(row.get("state")).expect("a check constraint allows only valid states");
+        let before = Redemption::from_name(row.get("state")).expect("a check constraint allows only valid states");
         let confirmation = confirmed.iter().copied().find(|order| order.order_id == order_id);
         let events =
             [confirmation.map(|_| Settlement::Confirm), released.contains(&order_id).then_some(Settlement::Release)];
