@@ -28,14 +28,13 @@ use self::images::Images;
 use self::legal::LegalTexts;
 use crate::accounting::invoices;
 use crate::after_sale::downloads::Downloads;
-use crate::after_sale::links::{self};
-use crate::after_sale::{fulfillments, refunds, returns};
+use crate::after_sale::{fulfillments, links, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
 use crate::customers::Customers;
+use crate::record::model::REVIEW_INVITATION;
 use crate::record::occasions::ANNOUNCES;
-use crate::record::repository::reminder_queue::REVIEW_INVITATION;
 use crate::reminders::Reminders;
 use crate::{Orders, SERVICE, reviews};
 

@@ -140,6 +140,7 @@ export const consoleRoutes = [
   {
     name: 'console-orders',
     path: '/console/orders?payment=PAID',
+    needs: (page) => page.getByRole('checkbox', { name: 'Select all orders on this page' }),
     prepare: (page) => page.getByRole('checkbox', { name: 'Select all orders on this page' }).check(),
   },
   { name: 'console-order', ...opensOrder() },

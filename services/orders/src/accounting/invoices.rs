@@ -24,8 +24,8 @@ use service::{Caller, Error, Found, Page, PageQuery, Permission, async_methods};
 use shop_settings::Shop;
 
 use crate::after_sale::links::Links;
+use crate::record::invoicing::Reason;
 use crate::record::repository::invoice_queue;
-use crate::record::repository::invoice_queue::Reason;
 use crate::{Orders, checkout, record};
 
 pub use logos::LogoCopier;

@@ -12,9 +12,9 @@ use payments_client::Payment;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 
+use crate::record::invoicing::Reason;
 use crate::record::model::not_found;
 use crate::record::repository::invoice_queue;
-use crate::record::repository::invoice_queue::Reason;
 use crate::record::updates::{publish_update, record_audit_entry};
 use crate::{Orders, checkout, record};
 

@@ -24,8 +24,8 @@ use service::{Caller, Error, Permission, TokenKeys, async_methods};
 
 use super::sale::{PaymentView, Removal, Sale};
 use super::{addresses, apps, fulfillments, returns};
+use crate::record::invoicing::Reason;
 use crate::record::repository::invoice_queue;
-use crate::record::repository::invoice_queue::Reason;
 use crate::record::updates::record_audit_entry;
 use crate::{Orders, OrdersConfig, SERVICE, record};
 

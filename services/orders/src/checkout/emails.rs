@@ -9,8 +9,8 @@ use shop_settings::Shop;
 
 use super::model::{CART_CHANGED, Stored, ships_at_confirmation};
 use super::saga::{Command, Compensation, State};
+use crate::record::invoicing::Reason;
 use crate::record::occasions::{self, Occasion};
-use crate::record::repository::invoice_queue::Reason;
 
 pub const CONFIRMED: &str = "order_confirmed";
 pub const CANCELLED: &str = "order_cancelled";

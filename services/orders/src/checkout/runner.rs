@@ -21,7 +21,7 @@ use super::repository::{self, Locked, NewTimelineEntry};
 use super::saga::{self, Command, Compensation, Input, State, Transition};
 use super::{emails, placement};
 use crate::OrdersConfig;
-use crate::record::repository::invoice_queue::Reason;
+use crate::record::invoicing::Reason;
 use crate::record::repository::{invoice_queue, reminder_queue};
 
 /// Result of a step.

@@ -8,6 +8,9 @@ use service::{Caller, Error, Permission};
 use shop_settings::Shop;
 use uuid::Uuid;
 
+/// Template of the email that asks for a review.
+pub const REVIEW_INVITATION: &str = "review_invitation";
+
 /// UUID namespace for address fingerprints.
 const ADDRESSES: Uuid = Uuid::from_u128(0x8a6f_21d4_90b3_4c1e_a5d7_63f0_1be8_42c9);
 

@@ -9,7 +9,7 @@ use service::{Error, TokenKeys};
 use shop_settings::Shop;
 use uuid::Uuid;
 
-use crate::record::repository::reminder_queue::REVIEW_INVITATION;
+use crate::record::model::REVIEW_INVITATION;
 
 /// Template of the email that asks to confirm a stock request.
 pub const CONFIRMATION: &str = "stock_confirmation";

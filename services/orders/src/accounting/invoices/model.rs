@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use super::content;
 use crate::after_sale::sale::Refund;
-use crate::record::repository::invoice_queue::Reason;
+use crate::record::invoicing::Reason;
 
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("a valid date");
 const LAST_DAY: NaiveDate = NaiveDate::from_ymd_opt(9999, 12, 31).expect("a valid date");

@@ -13,7 +13,7 @@ use service::Error;
 
 use super::model::{Books, Draft, Reserved, Selection, Subject};
 use crate::after_sale::sale::repository::{refunds_of, shipping_parts};
-use crate::record::repository::invoice_queue::Reason;
+use crate::record::invoicing::Reason;
 use crate::record::repository::{by_id, money};
 
 macro_rules! columns {

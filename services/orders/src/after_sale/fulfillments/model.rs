@@ -11,9 +11,9 @@ use service::Error;
 use shop_settings::Shop;
 
 use crate::after_sale::sale::Sale;
+use crate::record::invoicing::Reason;
 use crate::record::model::check_address_kept;
 use crate::record::occasions;
-use crate::record::repository::invoice_queue::Reason;
 
 /// Ships units of a sale that has `earlier` fulfilments, and returns the new one. The last goods take along the units
 /// that need no shipping.

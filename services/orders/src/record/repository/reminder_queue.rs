@@ -3,9 +3,6 @@
 use database::{Error, Transaction};
 use events::{OrderId, UserId};
 
-/// Template of the email that asks for a review.
-pub const REVIEW_INVITATION: &str = "review_invitation";
-
 database::statements! {
     INVITE = "INSERT INTO reminders (id, kind, subject_id, user_id, language, ready_at, expires_at)
         SELECT gen_random_uuid(), 'review_invitation', id, user_id, (SELECT payload ->> 'language' FROM saga_states WHERE order_id = orders.id),
