@@ -112,19 +112,24 @@ async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
     let (shop, settings) = (shop_with_mail().await, CurrentShop::default());
     settings.set(shop_settings::Shop::default());
     let payments = FakePayments::of(&shop);
-    let server = deliver(&shop, payments.clone(), settings).await;
+    let server = deliver(&shop, crate::returns::keys(), payments.clone(), settings).await;
     (shop, payments, server)
 }
 
 /// Delivers emails to the returned server. The shop has no pages, and every request for products fails.
-pub async fn deliver(shop: &Shop, payments: Arc<FakePayments>, settings: CurrentShop) -> MailServer {
+pub async fn deliver(
+    shop: &Shop,
+    keys: service::TokenKeys,
+    payments: Arc<FakePayments>,
+    settings: CurrentShop,
+) -> MailServer {
     let server = MailServer::start().await;
     let variables = [("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")];
     let config = mail::MailConfig::from_env(&service::Env::map(variables), &[&orders::EMAIL_TEMPLATES]);
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
     let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
-    let (users, keys) = (crate::returns::users().await, crate::returns::keys());
+    let users = crate::returns::users().await;
     let downloads = Downloads::new(Links::new(shop.orders.clone(), users.clone(), keys.clone()), products.clone());
     let erasures = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
     let customers =

@@ -30,9 +30,9 @@ use crate::books::{around, file, summary};
 use crate::edits::{Catalogue, at_price};
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted};
+use crate::returns::EMAIL;
 use crate::support::{Checkout, SOON, Shop, eur, listen, refusal};
 
-const EMAIL: &str = "ada@reader.test";
 const JUNE: &str = "2031-06-01T12:00:00Z";
 
 struct Fixture {
@@ -437,7 +437,7 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     confirm(&f.shop, &it).await;
     f.issue_at(JUNE).await;
 
-    let mut server = crate::emails::deliver(&f.shop, FakePayments::of(&f.shop), f.settings.clone()).await;
+    let mut server = crate::emails::deliver(&f.shop, keys(), FakePayments::of(&f.shop), f.settings.clone()).await;
     let email = server.next_email().await;
     assert_eq!(email.subject, "Bestellung P-100001 bestätigt");
     assert_eq!(email.attachments, [("INV-2031-000001.pdf".to_owned(), "application/pdf".to_owned())]);

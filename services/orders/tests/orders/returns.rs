@@ -23,7 +23,7 @@ use users_client::{ByIds, User};
 use crate::support::{Checkout, Shop, eur, listen, refusal, with_key};
 
 /// The email address of every customer.
-const EMAIL: &str = "ada@example.com";
+pub const EMAIL: &str = "ada@example.com";
 
 pub fn keys() -> TokenKeys {
     TokenKeys::new(&"k".repeat(32), None).unwrap()
