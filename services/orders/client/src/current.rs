@@ -42,7 +42,7 @@ pub struct CurrentOrder {
     /// Subtotal + shipping - adjustment + added tax. It equals paid - refunded - pending refunds + due.
     pub total: Money,
     /// Money received, including gift cards. Zero for an order that ended before it was confirmed; its payments show
-    /// what was returned.
+    /// any charge and refund.
     pub paid: Money,
     /// Money paid back, including store credit. Amounts deducted from the balance due do not count.
     pub refunded: Money,
