@@ -14,6 +14,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 use users::backups::Recovery;
 
+pub use self::base::LastBase;
 use self::shipper::Shipper;
 use crate::{
     data_folder::DataFolder,
@@ -28,8 +29,14 @@ const FLUSH_LIMIT: Duration = Duration::from_secs(10);
 
 /// Backs up the shop until it is dropped, and reports to `recovery`. It blocks its thread at times. If `config` is not
 /// continuous, it lets PostgreSQL delete the WAL that was kept, and returns.
-pub async fn run(settings: &Settings, folder: &DataFolder, config: &BackupConfig, recovery: &Recovery) {
-    let Some(mut shipper) = Shipper::new(settings, folder, config) else {
+pub async fn run(
+    settings: &Settings,
+    folder: &DataFolder,
+    config: &BackupConfig,
+    recovery: &Recovery,
+    last_base: &LastBase,
+) {
+    let Some(mut shipper) = Shipper::new(settings, folder, config, last_base) else {
         recovery.set(None);
         let release = async || wal::release(&wire::connect(settings.owner_url()?).await?).await;
         while let Err(error) = release().await {
@@ -50,8 +57,8 @@ pub async fn run(settings: &Settings, folder: &DataFolder, config: &BackupConfig
 }
 
 /// Uploads the last WAL of a shop that has stopped serving. After a failure, the next start uploads it.
-pub async fn flush(settings: &Settings, folder: &DataFolder, config: &BackupConfig) {
-    let Some(mut shipper) = Shipper::new(settings, folder, config) else { return };
+pub async fn flush(settings: &Settings, folder: &DataFolder, config: &BackupConfig, last_base: &LastBase) {
+    let Some(mut shipper) = Shipper::new(settings, folder, config, last_base) else { return };
     match timeout(FLUSH_LIMIT, Box::pin(shipper.flush())).await {
         Ok(Ok(())) => {}
         Ok(Err(error)) => tracing::warn!(%error, "the last changes are not backed up"),

@@ -52,7 +52,8 @@ impl Scheduler {
             let fix = "Set it, or move BACKUP_TO to a process that runs `prost backup --schedule`";
             return Err(Error::failed("BACKUP_TO needs the owner's login in DATABASE_URL", fix));
         }
-        let shop = Arc::new(Shop { settings, folder, environment, stop: shutdown.child_token() });
+        let shop =
+            Arc::new(Shop { settings, folder, environment, last_base: Arc::default(), stop: shutdown.child_token() });
         let ended = vec![
             shop.spawn("backup", Shop::back_up_on_schedule)?,
             shop.spawn("backup-wal", Shop::back_up_continuously)?,
@@ -63,14 +64,14 @@ impl Scheduler {
     /// Interrupts a running backup, which is repeated within 15 minutes, and stores the last changes if backup is
     /// continuous. Call it after the services have drained.
     pub async fn stop(self) {
-        let Shop { settings, folder, environment, stop } = &*self.shop;
+        let Shop { settings, folder, environment, last_base, stop } = &*self.shop;
         stop.cancel();
         if timeout(STOP_LIMIT, join_all(self.ended.iter().map(CancellationToken::cancelled))).await.is_err() {
             tracing::warn!("a backup did not stop in time; the next one removes its temporary files");
         }
         let config = settings.with_saved_bucket(environment);
         if let Some(folder) = folder.as_ref().filter(|_| config.continuous) {
-            Box::pin(continuous::flush(settings, folder, &config)).await;
+            Box::pin(continuous::flush(settings, folder, &config, last_base)).await;
         }
     }
 }
@@ -80,6 +81,7 @@ struct Shop {
     settings: Arc<Settings>,
     folder: Option<DataFolder>,
     environment: BackupConfig,
+    last_base: continuous::LastBase,
     stop: CancellationToken,
 }
 
@@ -129,7 +131,7 @@ impl Shop {
         let (settings, Some(folder)) = (&*self.settings, &self.folder) else { return };
         loop {
             let work = async |config: BackupConfig| {
-                continuous::run(settings, folder, &config, &settings.recovery).await;
+                continuous::run(settings, folder, &config, &settings.recovery, &self.last_base).await;
             };
             self.until_changed(work).await;
         }

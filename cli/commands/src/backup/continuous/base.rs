@@ -3,7 +3,10 @@
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
+
+use tokio::sync::Mutex;
 
 use super::chain::Pieces;
 use super::index::Base;
@@ -12,6 +15,9 @@ use crate::backup::archive::{CHUNK, Writer};
 use crate::error::{Error, Result};
 use crate::wire;
 
+/// The next mark must wait this long after a base backup, whose time is rounded up.
+pub const ROUNDING: Duration = Duration::from_secs(1);
+
 /// Folders whose contents PostgreSQL's manual says to omit.
 const EMPTIED: [&str; 8] =
     ["pg_wal", "pg_replslot", "pg_dynshmem", "pg_notify", "pg_serial", "pg_snapshots", "pg_stat_tmp", "pg_subtrans"];
@@ -19,6 +25,10 @@ const EMPTIED: [&str; 8] =
 const OMITTED: [&str; 4] = ["postmaster.", ".s.PGSQL.", "pgsql_tmp", "pg_internal.init"];
 const STOP: &str =
     "SELECT labelfile, spcmapfile, date_trunc('second', clock_timestamp()) + interval '1s' FROM pg_backup_stop(false)";
+
+/// The last base backup that this process has stored, with the name of its chain. The upload at shutdown adds it to the
+/// index if no round has.
+pub type LastBase = Arc<Mutex<Option<(String, Base)>>>;
 
 /// Copies the cluster in `data`, which runs at `url`.
 pub async fn take(url: &str, data: &Path, pieces: &Pieces) -> Result<Base> {
@@ -41,8 +51,6 @@ pub async fn take(url: &str, data: &Path, pieces: &Pieces) -> Result<Base> {
         Ok(Base { first, from: stop.get(2) })
     };
     let base = pieces.store(fill).await?;
-    // The next mark must not precede `from`, which is rounded up.
-    tokio::time::sleep(Duration::from_secs(1)).await;
     tracing::info!(destination = %pieces.place, %base, "stored a base backup");
     Ok(base)
 }

@@ -13,6 +13,7 @@ use tokio_postgres::Client;
 use users::backups::RecoveryStatus;
 use users::lifecycle::backup_schedule::NEXT;
 
+use super::base::LastBase;
 use super::chain::{CONTEXT, Context, IMAGES, Pieces, wal_piece};
 use super::index::{Base, Index};
 use super::task::Task;
@@ -68,6 +69,7 @@ pub struct Shipper<'a> {
     folder: &'a DataFolder,
     config: &'a BackupConfig,
     destination: &'a Destination,
+    last_base: &'a LastBase,
     series: Option<String>,
     /// The index that this process last wrote.
     written: Index,
@@ -82,7 +84,12 @@ pub struct Shipper<'a> {
 
 impl<'a> Shipper<'a> {
     /// Returns `None` unless `config` is continuous.
-    pub fn new(settings: &'a Settings, folder: &'a DataFolder, config: &'a BackupConfig) -> Option<Shipper<'a>> {
+    pub fn new(
+        settings: &'a Settings,
+        folder: &'a DataFolder,
+        config: &'a BackupConfig,
+        last_base: &'a LastBase,
+    ) -> Option<Shipper<'a>> {
         let destination = config.destination.as_ref().filter(|_| config.continuous)?;
         let (series, written, work, window, failure) = Default::default();
         Some(Shipper {
@@ -90,6 +97,7 @@ impl<'a> Shipper<'a> {
             folder,
             config,
             destination,
+            last_base,
             series,
             written,
             work,
@@ -143,12 +151,19 @@ impl<'a> Shipper<'a> {
         self.renew_base(chain, now)
     }
 
-    /// Uploads the new images and WAL, if there is a chain to continue.
+    /// Uploads the new images and WAL, and lists a new base backup, if there is a chain to continue.
     pub async fn flush(&mut self) -> Result<()> {
         let Some((client, series)) = self.connect().await? else { return Ok(()) };
         let Some(mut chain) = self.resume(&client, &series).await? else { return Ok(()) };
         self.copy_images(&client, &chain).await?;
         self.upload(&client, &mut chain).await?;
+        let is_new = |(name, base): &(String, Base)| *name == chain.name.file && !chain.index.bases().contains(base);
+        let new_base = self.last_base.lock().await.take().filter(is_new);
+        if let Some((_, base)) = new_base {
+            tokio::time::sleep(base::ROUNDING).await;
+            (self.work.new_base, self.work.idle_after) = (Some(base), None);
+            self.upload(&client, &mut chain).await?;
+        }
         while !self.work.images.has_ended() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
@@ -298,7 +313,13 @@ impl<'a> Shipper<'a> {
         let is_due = newest.is_none_or(|base| (now - base.from).to_std().is_ok_and(|age| age >= self.config.every));
         let work = &mut self.work;
         if is_due && work.new_base.is_none() && work.base.is_ready() {
-            work.base.start(async move || base::take(&url, &data, &pieces).await)?;
+            let (last_base, chain) = (self.last_base.clone(), name.file.clone());
+            work.base.start(async move || {
+                let base = base::take(&url, &data, &pieces).await?;
+                *last_base.lock().await = Some((chain, base));
+                tokio::time::sleep(base::ROUNDING).await;
+                Ok(base)
+            })?;
         }
         work.pruned = work.pruning.take().or(work.pruned);
         if let Some(base) = newest.filter(|_| work.pruned != newest && work.pruning.is_ready()) {

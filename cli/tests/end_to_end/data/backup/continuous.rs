@@ -179,4 +179,17 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
     })
     .await;
     assert!(succeeded(&restore(&["--check"])).contains("orders: 2)"));
+
+    // A stop right after a chain's first base backup still lists it.
+    succeeded(&folder.prost(&["down"]));
+    fs::remove_dir_all(format!("{backups}/{}", chains()[0])).unwrap();
+    up(&[]);
+    eventually(SOON, || async {
+        let mut pieces = chains().into_iter().flat_map(|chain| files(&format!("{backups}/{chain}")));
+        pieces.find(|piece| piece.starts_with("base-")).ok_or("no base backup".to_owned())
+    })
+    .await;
+    succeeded(&folder.prost(&["down"]));
+    let restored = succeeded(&restore(&["--check"]));
+    assert!(restored.contains(".continuous") && restored.contains("orders: 2)"), "{restored}");
 }
