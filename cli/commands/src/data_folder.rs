@@ -113,8 +113,12 @@ impl DataFolder {
         !self.is_named && Env::process().get("DATABASE_URL").is_some()
     }
 
-    /// Formats a command for this shop, with `--data-dir` unless this is the default folder.
+    /// Formats a command for this shop, with `--data-dir` unless this is the default folder. The shop of the systemd
+    /// service gets systemd's commands.
     pub fn command(&self, command: &str) -> String {
+        if invocation::is_systemd_service(&self.path) {
+            return invocation::under_systemd(&self.invocation(), command);
+        }
         format!("{} {command}", self.invocation())
     }
 
@@ -126,7 +130,8 @@ impl DataFolder {
     fn invocation(&self) -> String {
         let program = invocation::program();
         match std::path::absolute(invocation::usual_data_dir()) {
-            Ok(usual) if usual == self.path => program.to_owned(),
+            // The unit's PROST_DATA_DIR does not apply to the reader of its log.
+            Ok(usual) if usual == self.path && !invocation::is_systemd_service(&self.path) => program.to_owned(),
             _ => format!("{program} --data-dir {}", in_shell(&self.path)),
         }
     }

@@ -181,18 +181,22 @@ fn open_files() -> Result<Finding> {
 
 /// Checks the shop in the data folder, or the default ports if none is running.
 async fn shop(folder: &DataFolder) -> Result<Finding> {
+    let (up, down) = (folder.command("up --detach"), folder.command("down"));
     if let Some(shop) = folder.running_shop()? {
         let found = format!("running at {} (process {})", shop.url(), shop.pid);
         return Ok(match up::readiness(&shop.url()).await? {
             Readiness::Ready => Finding::good("shop", found),
             Readiness::NotYet(why) => {
-                let log = format!("See its log: {}", folder.log().display());
+                let log = match crate::invocation::is_systemd_service(folder.path()) {
+                    true => "See its log: sudo journalctl --unit prost".to_owned(),
+                    false => format!("See its log: {}", folder.log().display()),
+                };
                 Finding::bad("shop", format!("{found}, but unhealthy: {why}"), log)
             }
             Readiness::Silent => Finding::bad(
                 "shop",
                 format!("{found}, but not responding"),
-                "Stop it with ./prost down, then start it with ./prost up --detach",
+                format!("Stop it with {down}, then start it with {up}"),
             ),
         });
     }
@@ -200,7 +204,7 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
         return Ok(Finding::bad(
             "shop",
             format!("did not shut down cleanly (process {})", crashed.pid),
-            "Restart it with ./prost up --detach, or clean up with ./prost down",
+            format!("Restart it with {up}, or clean up with {down}"),
         ));
     }
     let (first, last) = (DEFAULT_PORT, DEFAULT_PORT + up::SERVICE_PORTS - 1);

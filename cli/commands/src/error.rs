@@ -23,13 +23,22 @@ pub enum Error {
     #[error(transparent)]
     Shop(#[from] crate::wire::Error),
     /// An I/O error from the terminal, a file or a process.
-    #[error("{what}: {source}")]
+    #[error("{what}: {source}{}", advice(source))]
     System {
         /// The operation that failed.
         what: String,
         /// The underlying error.
         source: std::io::Error,
     },
+}
+
+fn advice(error: &std::io::Error) -> &'static str {
+    match error.kind() {
+        std::io::ErrorKind::ReadOnlyFilesystem => {
+            "\n  Choose a writable folder: /var/backups/prost with Compose, or /var/lib/prost/backups under systemd"
+        }
+        _ => "",
+    }
 }
 
 impl Error {
@@ -67,3 +76,17 @@ impl From<tokio_postgres::Error> for Error {
 
 /// Result type of the commands.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
+
+#[cfg(test)]
+mod tests {
+    use std::io::ErrorKind;
+
+    use super::*;
+
+    #[test]
+    fn the_error_for_a_read_only_folder_names_a_writable_one() {
+        let message = |kind: ErrorKind| Error::system("writing to .")(kind.into()).to_string();
+        assert!(message(ErrorKind::ReadOnlyFilesystem).contains("/var/backups/prost"));
+        assert!(!message(ErrorKind::NotFound).contains('\n'));
+    }
+}

@@ -1,5 +1,5 @@
-//! Differences between an installed binary and one that the `./prost` script runs: the command's name in messages, the
-//! version, and the default data folder.
+//! Differences between an installed binary, a systemd service and a binary that the `./prost` script runs: the commands
+//! in messages, the version, and the default data folder.
 
 use std::{
     path::{Path, PathBuf},
@@ -9,6 +9,9 @@ use std::{
 /// Set by the `./prost` script to the checkout's commit.
 pub const CHECKOUT: &str = "PROST_CHECKOUT";
 
+/// Where the manual installs the unit.
+const SYSTEMD_UNIT: &str = "/etc/systemd/system/prost.service";
+
 /// Whether the `./prost` script started this process.
 pub fn is_checkout() -> bool {
     std::env::var_os(CHECKOUT).is_some()
@@ -17,6 +20,26 @@ pub fn is_checkout() -> bool {
 /// Returns the command that the user types to run this program.
 pub fn program() -> &'static str {
     if is_checkout() { "./prost" } else { "prost" }
+}
+
+/// Whether the installed systemd unit runs the shop in `folder`. This also holds before the unit's first start.
+pub fn is_systemd_service(folder: &Path) -> bool {
+    std::fs::read_to_string(SYSTEMD_UNIT).is_ok_and(|unit| data_dir_of_unit(&unit) == Some(folder))
+}
+
+fn data_dir_of_unit(unit: &str) -> Option<&Path> {
+    unit.lines().find_map(|line| line.strip_prefix("Environment=PROST_DATA_DIR=")).map(Path::new)
+}
+
+/// Formats a command for the systemd service's shop. `invocation` is the program with its data folder.
+pub fn under_systemd(invocation: &str, command: &str) -> String {
+    match command {
+        "up" | "up --detach" => "sudo systemctl start prost".to_owned(),
+        "down" => "sudo systemctl stop prost".to_owned(),
+        _ => format!(
+            "sudo systemd-run --pty --uid=prost --property=EnvironmentFile=/etc/prost/prost.env {invocation} {command}"
+        ),
+    }
 }
 
 /// Replaces `./prost` in a message's commands with `invocation`. A command that names its data folder stays as it is.
@@ -70,6 +93,14 @@ mod tests {
         assert_eq!(adapt(message, "./prost"), message);
         let adapted = adapt("./prost down, or ./prost --data-dir B up", "prost --data-dir A");
         assert_eq!(adapted, format!("prost --data-dir A down, or {} --data-dir B up", program()));
+    }
+
+    #[test]
+    fn the_commands_for_the_shipped_unit_are_those_of_the_manual() {
+        let folder = data_dir_of_unit(include_str!("../../../deploy/systemd/prost.service")).unwrap();
+        let command = |command| under_systemd(&format!("prost --data-dir {}", folder.display()), command);
+        assert_eq!(["up", "down"].map(command), ["sudo systemctl start prost", "sudo systemctl stop prost"]);
+        assert!(include_str!("../../../docs/operators/deploy.md").contains(&command("status")));
     }
 
     #[test]

@@ -15,11 +15,13 @@ use std::time::Duration;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use servers::{Progress, Server};
+use service::Env;
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
 
 use self::choice::Choice;
 use self::keep::{Kept, Transactions};
+use self::secrets::signing_advice;
 use self::source::Opened;
 use crate::{
     backup::archive::Archive,
@@ -290,17 +292,14 @@ async fn restore_files(
     own_secret: Option<&str>,
     progress: &Progress,
 ) -> Result<String> {
-    let lost_links = "Otherwise the links in order emails stop working.";
+    let fingerprint = archive.jwt_secret_fingerprint();
     if folder.gives_way_to_environment() {
-        let secret = match archive.jwt_secret {
-            Some(_) => {
-                "the contents of jwt-secret in the backup, which is a ZIP file (after `age -d`, if it is encrypted)"
-            }
-            None => "its earlier value",
+        let source = match archive.jwt_secret {
+            Some(_) => "the contents of jwt-secret in the backup (a ZIP file, after `age -d` if it is encrypted)",
+            None => "the value that it had at the time of the backup",
         };
-        return Ok(format!(
-            "Before you start the services, set JWT_SECRET to {secret}, unless you have rotated it since.\n{lost_links}\n"
-        ));
+        let present = ["JWT_SECRET", "JWT_SECRET_PREVIOUS"].map(|name| Env::process().get(name));
+        return Ok(signing_advice(fingerprint.as_deref(), &present, &format!("set JWT_SECRET to {source}")));
     }
     // A crashed shop may have left its cache running.
     folder.redis().stop(progress).await?;
@@ -309,7 +308,8 @@ async fn restore_files(
     }
     let (file, start) = (folder.path().join("jwt-secret"), format!("Start it with {}\n", folder.command("up")));
     let Some(secret) = &archive.jwt_secret else {
-        return Ok(format!("Write the shop's JWT_SECRET to {}.\n{lost_links}\n{start}", file.display()));
+        let action = format!("write the shop's JWT_SECRET to {}", file.display());
+        return Ok(signing_advice(fingerprint.as_deref(), &[Some(folder.jwt_secret()?)], &action) + &start);
     };
     if own_secret.is_some_and(|own| own != secret.trim()) {
         return Ok(format!(

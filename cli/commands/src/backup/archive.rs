@@ -40,6 +40,9 @@ pub struct Manifest {
     pub without_demo: bool,
     /// Whether the file contains the secret that signs tokens and order links.
     pub has_jwt_secret: bool,
+    /// The [`fingerprint`] of that secret, if the file lacks it. Backups before 0.5.0 have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub jwt_secret_fingerprint: Option<String>,
     /// The schemas by service name, since schema names depend on the deployment.
     pub schemas: BTreeMap<String, Schema>,
     /// File names of the images that are left out, because their objects are lost.
@@ -95,6 +98,11 @@ impl Manifest {
     pub fn rows(&self) -> u64 {
         self.schemas.values().flat_map(|schema| &schema.tables).map(|table| table.rows).sum()
     }
+}
+
+/// Returns a hash by which a restore recognises the signing secret.
+pub fn fingerprint(jwt_secret: &str) -> String {
+    hex::encode(Sha256::digest(format!("prost backup\n{}", jwt_secret.trim())))
 }
 
 fn entry(service: &str, table: &str) -> String {
@@ -232,6 +240,11 @@ impl Archive {
         Ok(Archive { zip, manifest, jwt_secret, secrets_keys })
     }
 
+    /// Returns the [`fingerprint`] of the shop's signing secret, if the backup knows it.
+    pub fn jwt_secret_fingerprint(&self) -> Option<String> {
+        self.jwt_secret.as_deref().map(fingerprint).or_else(|| self.manifest.jwt_secret_fingerprint.clone())
+    }
+
     /// Returns a table's rows.
     pub fn rows(&mut self, service: &str, table: &str) -> io::Result<impl Read> {
         self.zip.by_name(&entry(service, table)).map_err(io::Error::other)
@@ -284,6 +297,7 @@ mod tests {
             used_broker: false,
             without_demo: true,
             has_jwt_secret: true,
+            jwt_secret_fingerprint: None,
             schemas: BTreeMap::from([("products".to_owned(), schema)]),
             lost_images: Vec::new(),
             continued_in: None,

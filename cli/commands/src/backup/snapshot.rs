@@ -14,7 +14,7 @@ use service::Env;
 use tokio_postgres::Client;
 use tokio_postgres::error::SqlState;
 
-use super::archive::{CHUNK, FORMAT, Manifest, Schema, Table, Writer};
+use super::archive::{CHUNK, FORMAT, Manifest, Schema, Table, Writer, fingerprint};
 use super::continuous::wal;
 use super::images::Row;
 use super::partial::Partial;
@@ -119,6 +119,10 @@ pub(super) async fn write(backup: &Backup<'_>, staging: &Path, progress: &Progre
             None => !settings.is_demo()?,
         },
         has_jwt_secret: jwt_secret.is_some(),
+        jwt_secret_fingerprint: match jwt_secret {
+            Some(_) => None,
+            None => Env::process().get("JWT_SECRET").as_deref().map(fingerprint),
+        },
         schemas,
         lost_images,
         continued_in: slot.map(|slot| slot.chain.file),

@@ -66,6 +66,7 @@ mod tests {
                 lost_images: Vec::new(),
                 continued_in: None,
                 has_jwt_secret: false,
+                jwt_secret_fingerprint: None,
                 schemas: ServiceName::ALL.into_iter().map(schema).collect(),
             };
             change(&mut manifest.schemas.get_mut("orders").unwrap().migrations);

@@ -1,6 +1,6 @@
 //! The shop's main process: starts the managed servers, migrates, seeds, serves, drains and stops.
 
-use std::{path::Path, sync::Arc, time::Duration};
+use std::{io::IsTerminal, path::Path, sync::Arc, time::Duration};
 
 use erased::Task;
 use gateway::WebFiles;
@@ -57,7 +57,10 @@ pub(super) async fn run(folder: DataFolder, options: &Options, web: WebFiles, pr
     let private = private_servers(&plan);
     let outcome = tokio::select! {
         outcome = open(&plan, &private, &signals, starting, audience, web, progress) => outcome,
-        () = signals.forced.cancelled() => Err(Error::failed("forced to stop before draining finished", "No acknowledged work is lost. Restart with ./prost up")),
+        () = signals.forced.cancelled() => Err(Error::failed(
+            "forced to stop before draining finished",
+            format!("No acknowledged work is lost. Restart with {}", plan.folder.command("up")),
+        )),
     };
     let stopped = stop_all(&private, progress).await;
     if plan.folder.announcement()?.is_none() {
@@ -174,7 +177,13 @@ fn announce(plan: &Plan, logins: &[DemoLogin], invitation: &str, audience: Audie
     if audience == Audience::Parent {
         return Ok(());
     }
-    terminal::print(&format!("\n{}{invitation}\nPress Ctrl-C to shut down gracefully.\n", text(Paint::for_stdout())))
+    let hint = on_terminal("\nPress Ctrl-C to shut down gracefully.\n");
+    terminal::print(&format!("\n{}{invitation}{hint}", text(Paint::for_stdout())))
+}
+
+/// Returns a hint about the keyboard, or nothing if the output goes to a log.
+fn on_terminal(hint: &str) -> &str {
+    if std::io::stderr().is_terminal() { hint } else { "" }
 }
 
 /// Sets up the servers, databases, secrets, tables and demo data.
@@ -272,7 +281,7 @@ async fn start_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<(
         .collect();
     for start in starts {
         start.await.map_err(|error| {
-            Error::failed(format!("a server's startup was aborted: {error}"), "Try again: ./prost up")
+            Error::failed(format!("a server's startup was aborted: {error}"), "Start the shop again")
         })??;
     }
     Ok(())
@@ -303,10 +312,8 @@ impl Signals {
         signals::listen(&kinds, move |nth| match nth {
             1 => {
                 stop.cancel();
-                terminal::print_stderr(&format!(
-                    "{}shutting down gracefully; press Ctrl-C again to force",
-                    terminal::MARK
-                ));
+                let hint = on_terminal("; press Ctrl-C again to force");
+                terminal::print_stderr(&format!("{}shutting down gracefully{hint}", terminal::MARK));
             }
             2 => {
                 forced.cancel();

@@ -12,6 +12,7 @@ use tokio_postgres::error::SqlState;
 
 use super::error::Error;
 use super::owner::{connect, ensure_database};
+use super::reachable::is_server_away;
 use super::settings::{Settings, same_database, same_server, schema, with_database_name};
 use crate::service_name::ServiceName;
 
@@ -102,8 +103,8 @@ async fn schema_at(settings: &Settings, service: ServiceName, url: &str) -> Resu
     }
     let client = match connect(owner.unwrap_or(url)).await {
         Ok(client) => client,
-        // A service on its own reports an unreachable database in its startup check.
-        Err(Error::Connect(_)) if owner.is_none() => return Ok(usual),
+        // A service on its own reports a refused login in its startup check. An outage is no reason to guess.
+        Err(Error::Connect(error)) if owner.is_none() && !is_server_away(&error) => return Ok(usual),
         Err(Error::Connect(error)) if database::is_missing_database(&error) => {
             return Ok(ANALYTICS_SCHEMA);
         }

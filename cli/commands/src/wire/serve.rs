@@ -29,6 +29,7 @@ use super::connections::{MailSource, follow_mail};
 use super::error::Error;
 use super::open::{catalogue, open_database, transport};
 use super::providers::providers;
+use super::reachable::until_reachable;
 use super::settings::{Messages, QUEUE_POOL, Settings};
 use super::{demo, images, problems, revocations, secrets, shop, switch, webhook_owners};
 use crate::open_files;
@@ -242,10 +243,17 @@ impl<'a> Process<'a> {
 
     /// Starts a service with the tasks that every service has, and returns its routes.
     async fn mount(&mut self, service: ServiceName) -> Result<Router, Error> {
-        let database = open_database(self.settings, service).await?.with_activity(self.activity.clone());
-        let transport = self.transport(service, Some(&database))?;
+        let open = async || {
+            let database = open_database(self.settings, service).await?.with_activity(self.activity.clone());
+            // A pool waits for a lost server only after its first connection.
+            drop(database.read().await.map_err(|error| Error::Startup { service, error: error.into() })?);
+            let transport = self.transport(service, Some(&database))?;
+            let forwarder = switch::prepare(self.settings, service, &database, &transport).await?;
+            Ok::<_, Error>((database, transport, forwarder))
+        };
+        let (database, transport, forwarder) = until_reachable(&self.shutdown, open).await?;
         let jobs = Jobs::new(service.as_str(), self.tasks.token()).following(Some(self.activity.clone()));
-        if let Some(forwarder) = switch::prepare(self.settings, service, &database, &transport).await? {
+        if let Some(forwarder) = forwarder {
             self.tasks.spawn("forwarding to RabbitMQ", switch::forward(service, forwarder, jobs.clone()));
         }
         transport.enable_direct_enqueue(&database);
@@ -362,7 +370,8 @@ impl<'a> Process<'a> {
             }
             ServiceName::Analytics => {
                 let sources = webhooks::Sources {
-                    shop: webhook_owners::shop_of_process(settings).await?,
+                    shop: until_reachable(&self.shutdown, async || webhook_owners::shop_of_process(settings).await)
+                        .await?,
                     orders: clients.of::<OrdersClient>(ServiceName::Orders),
                     products: clients.of::<ProductsClient>(ServiceName::Products),
                     users: clients.of::<UsersClient>(ServiceName::Users),

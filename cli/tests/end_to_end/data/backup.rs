@@ -160,7 +160,8 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     for expected in ["will be used again", "API key: Warehouse", "Mode: test", "P-200000, CN-2020-000007, TEST-INV-"] {
         assert!(printed.contains(expected), "{expected}: {printed}");
     }
-    assert!(printed.contains("can be spent again"), "{printed}");
+    assert!(printed.contains("can be spent again") && !printed.contains("Password page"), "{printed}");
+    assert!(printed.contains("The signing secret differs"), "{printed}");
     assert!(printed.contains(secrets::LOST), "{printed}");
     let status = format!("SELECT status FROM orders.orders WHERE id = '{before}'");
     assert_eq!(succeeded(&folder.prost(&["psql", "--", "-XAtc", &status])).trim(), "CONFIRMED");
@@ -196,6 +197,7 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     std::fs::remove_file(folder.file("data/jwt-secret")).expect("delete the secret");
     let printed = succeeded(&folder.prost(&["restore", &second, "--yes"]));
     assert!(printed.contains("Mode: live") && printed.contains("as they were in the backup: name"), "{printed}");
+    assert!(printed.contains("Password page: on"), "{printed}");
     assert!(printed.contains("or stay disabled: 1") && !printed.contains("password_page"), "{printed}");
     assert_eq!(std::fs::read_to_string(folder.file("data/jwt-secret")).expect("read").trim(), JWT_SECRET);
     let rotated = servers::new_secret();
@@ -246,6 +248,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
 
     let printed = succeeded(&restore(&shop, &[&file, "--yes"]));
     assert!(printed.contains("INV-2020 continues after number 9") && !printed.contains("may be undone"), "{printed}");
+    assert!(!printed.contains("signing secret"), "it is unchanged: {printed}");
     assert_eq!(oracle::count(&owner, LAST_ORDER_NUMBER).await, last_order);
     // The oracle allows no gap in a series.
     let kept = owner.execute("DELETE FROM orders.invoice_series WHERE series = 'INV-2020' AND last_sequence = 9", &[]);

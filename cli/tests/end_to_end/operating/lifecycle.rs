@@ -349,7 +349,7 @@ fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
     let mut foreground = shop
         .command(&["up", "--no-seed", "--port", &shop.port.to_string()])
         .env("SHOP_URL", "https://shop.test")
-        .stdout(Stdio::null())
+        .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
         .expect("start");
@@ -363,7 +363,9 @@ fn sigterm_drains_a_shop_in_the_foreground_and_stops_its_servers() {
     let database = shop.database_pid();
     let pid = Pid::from_raw(i32::try_from(foreground.id()).expect("a process id"));
     kill(pid, Signal::SIGTERM).expect("signal");
-    assert!(foreground.wait().expect("wait").success());
+    let output = foreground.wait_with_output().expect("wait");
+    let log = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success() && !log.contains("Ctrl-C"), "{log}");
     assert!(!servers::is_running(i32::try_from(database).expect("a process id")));
 }
 
