@@ -166,6 +166,8 @@ services:
     # Pinned to a minor version, because RabbitMQ's data cannot skip one in an upgrade. The tests run on 3.10.
     image: rabbitmq:4.2
     hostname: rabbitmq # the node's data is tied to its hostname
+    # Also applies to `exec`. If root ran a RabbitMQ command first, the broker could not read its .erlang.cookie.
+    user: rabbitmq
     networks: [inside]
     volumes:
       - rabbitmq:/var/lib/rabbitmq
@@ -177,9 +179,9 @@ services:
       definitions: {condition: service_completed_successfully}
     healthcheck:
       <<: *healthcheck
-      test: [CMD, rabbitmq-diagnostics, --quiet, check_port_connectivity]
-      interval: 10s
-      timeout: 10s
+      # rabbitmq-diagnostics would start an Erlang VM each time, which takes seconds of CPU.
+      test: [CMD, bash, -c, "</dev/tcp/127.0.0.1/5672"]
+      start_period: 120s
     deploy:
       resources:
         limits: {memory: 1G, pids: 1024}

@@ -172,6 +172,23 @@ fn default_pools_leave_room_for_a_second_replica() {
 }
 
 #[test]
+fn the_replicas_that_compose_offers_fit_its_connections() {
+    let number_after = |text: &str, start: &str| -> usize {
+        text.split_once(start).unwrap().1.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap()
+    };
+    // PostgreSQL reserves 3, and the backup and admin containers need 5.
+    let slots = number_after(include_str!("../../../../../deploy/compose.yaml"), "max_connections=") - 3;
+    let example = include_str!("../../../../../deploy/.env.example");
+    let smaller = number_after(example, "with DATABASE_POOL_MAX=").to_string();
+    for (pool, offer) in [("", "# at most "), (smaller.as_str(), "and at most ")] {
+        let settings = only(&[ORDERS, BROKER, ("DATABASE_POOL_MAX", pool)]).unwrap();
+        let with_analytics = number_after(example, offer) + 1;
+        let needed = with_analytics * settings.most_connections(&[ServiceName::Orders], slots).unwrap() + 5;
+        assert!(needed <= slots, "{with_analytics} processes need {needed} of {slots} connections");
+    }
+}
+
+#[test]
 fn a_services_own_variable_overrides_the_shared_one() {
     let settings = settings(&[("DATABASE_POOL_MAX", "9"), ("CART_DATABASE_POOL_MAX", "3"), ("PORT", "9000")]).unwrap();
     assert_eq!(settings.pool_limits(ServiceName::Cart).unwrap().max, 3);

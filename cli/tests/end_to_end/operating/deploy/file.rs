@@ -1,6 +1,7 @@
 //! Static checks of `deploy/compose.yaml`, without a container engine.
 
 use std::collections::BTreeSet;
+use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
 
 use super::compose::{self, containers, fresh_env, project, start_order};
@@ -42,6 +43,34 @@ fn rabbitmq_throttles_before_it_reaches_its_memory_limit() {
     let watermark = number("vm_memory_high_watermark.absolute", "MiB") << 20;
     assert!(watermark <= limit / 10 * 7, "{watermark} of {limit} bytes");
     assert!(number("raft.wal_max_size_bytes", "") * 4 <= watermark, "the log needs several times its size in memory");
+}
+
+#[test]
+fn rabbitmq_runs_no_command_as_root_and_no_erlang_vm_as_its_health_check() {
+    let rabbit = &project()["services"]["rabbitmq"];
+    assert_eq!(rabbit["user"], "rabbitmq");
+    assert_eq!(rabbit["healthcheck"]["test"], serde_json::json!(["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/5672"]));
+}
+
+#[test]
+fn generated_secrets_are_readable_only_by_their_owner() {
+    let folder = tempfile();
+    for (script, file) in [("make-env", ".env"), ("helm/examples/make-secret", "prost.env")] {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", r#"umask 022 && sh "$0" > "$1""#]).arg(compose::folder().join(script)).arg(folder.join(file));
+        assert!(shell.status().expect("run a shell").success(), "{script}");
+        assert_eq!(folder.join(file).metadata().expect("a file").permissions().mode() & 0o777, 0o600, "{script}");
+    }
+    std::fs::remove_dir_all(&folder).expect("clean up");
+}
+
+#[test]
+fn the_manual_writes_a_backup_to_a_volume() {
+    let page = include_str!("../../../../../docs/operators/backup.md");
+    let file = page.lines().find_map(|line| line.split_once(" run --rm migrate backup ")).expect("the command").1;
+    let project = project();
+    let mut volumes = project["services"]["migrate"]["volumes"].as_array().expect("volumes").iter();
+    assert!(volumes.any(|volume| file.starts_with(volume["target"].as_str().expect("a path"))), "{file}");
 }
 
 #[test]
