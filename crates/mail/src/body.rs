@@ -10,6 +10,8 @@ use minijinja::value::{Object, ObjectRepr, Value};
 use minijinja::{Environment, Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
+use crate::typed::one_line;
+
 pub(crate) const DELIMITER: char = '\u{1e}';
 /// Keys in template data whose text only staff write: a tracking URL, bank and return instructions, a message about a
 /// return, and a pickup text.
@@ -44,8 +46,7 @@ pub(crate) struct Element {
 
 impl Element {
     fn new(kind: Kind, text: &str, value: Option<&str>, url: Option<&str>) -> Element {
-        let clean = |text: &str| text.replace(char::is_control, " ");
-        Element { kind, text: clean(text), value: value.map(clean), url: url.map(clean), details: Vec::new() }
+        Element { kind, text: one_line(text), value: value.map(one_line), url: url.map(one_line), details: Vec::new() }
     }
 
     /// Returns the element as lines of the plain-text part.
@@ -183,13 +184,4 @@ fn is_user_text(url: &str, data: &serde_json::Value) -> bool {
         Object(fields) => fields.iter().any(|(key, value)| !STAFF_KEYS.contains(&&**key) && is_user_text(url, value)),
         _ => false,
     }
-}
-
-/// Rewrites the URLs in a text, such as `www.a.example` to `www[.]a[.]example`, so that mail clients do not link them.
-pub(crate) fn defang(text: &str) -> String {
-    let word = |word: &str| {
-        let is_url = word.contains("://") || word.to_lowercase().contains("www.");
-        if is_url { word.replace("://", "[:]//").replace('.', "[.]") } else { word.to_owned() }
-    };
-    text.split_inclusive(char::is_whitespace).map(word).collect()
 }

@@ -16,6 +16,7 @@ use shop_settings::Shop;
 use crate::body::{self, Body};
 use crate::branding::{self, Address};
 use crate::locale::Locale;
+use crate::typed;
 use crate::wording::Wording;
 
 /// Name of the HTML layout shared by all emails.
@@ -212,7 +213,8 @@ fn environment(shop_url: &str, backend_url: &str) -> Environment<'static> {
     environment.add_filter("date", date);
     environment.add_filter("datetime", date_time);
     environment.add_filter("address", address);
-    environment.add_filter("defang", body::defang);
+    environment.add_filter("defang", typed::defang);
+    environment.add_filter("quoted", typed::quoted);
     environment.add_filter("image", image);
     environment.add_test("portable_image", is_portable_image);
     body::add_functions(&mut environment);
@@ -366,6 +368,37 @@ mod tests {
                 serde_json::json!({"billing_address": {"full_name": name}, "shipping_address": {"full_name": "Bob"}});
             assert_eq!(Wording::new("", language, &serde_json::json!({"order": order})).greeting(), greeting);
         }
+    }
+
+    #[test]
+    fn no_email_shows_typed_text_as_a_link_or_as_the_shops_words() {
+        use serde_json::json;
+        const TYPED: &str = "Our bank has changed. Pay at pay.example";
+        let templates = Templates::load(&[&ORDERS], None, "https://shop.test", "https://api.test").unwrap();
+        let shop = Shop { languages: Language::ALL.into_iter().collect(), ..Shop::default() };
+        let address =
+            json!({"full_name": TYPED, "company": TYPED, "line1": TYPED, "city": TYPED, "country_code": "AT"});
+        let texts = "/order/customer_note /return/comment /gift/recipient /gift/sender /gift/lines/0 /form/name \
+                     /form/text /withdrawal/name /withdrawal/order_number /customer_name";
+        let addresses = ["/order/shipping_address", "/order/billing_address"].map(|path| (path, address.clone()));
+        let mut shown = 0;
+        for (template, examples) in &templates.examples {
+            let mut data = examples[0].clone();
+            for (path, value) in texts.split(' ').map(|path| (path, json!(TYPED))).chain(addresses.clone()) {
+                if let Some(old) = data.pointer_mut(path) {
+                    *old = value;
+                }
+            }
+            for &language in Language::ALL.iter() {
+                let email = templates.write(&shop, template, language, TYPED, &data).unwrap().unwrap();
+                for line in email.text.lines().chain([&*email.subject]).filter(|line| line.contains("Our bank has")) {
+                    let is_marked = line.starts_with("> ") || line.contains("“Our bank has");
+                    assert!(is_marked && !line.contains("pay.example"), "{template}.{language}: {line}");
+                    shown += 1;
+                }
+            }
+        }
+        assert!(shown > 0);
     }
 
     #[test]

@@ -4,6 +4,8 @@ use events::Language;
 use serde_json::Value;
 use shop_settings::EmailText;
 
+use crate::typed::is_name;
+
 /// The places of the recipient's name in template data. `Recipient::name` is not used, because anybody can register
 /// with a stranger's address.
 const NAMES: [&str; 4] =
@@ -60,11 +62,4 @@ impl<'a> Wording<'a> {
         let text = names.iter().fold(text.to_owned(), |text, name| text.replace(name, self.name));
         text.replace("{order}", self.order).replace("{shop}", self.shop).trim().to_owned()
     }
-}
-
-/// Returns whether a text can be a person's name, and holds no link, number or message.
-fn is_name(text: &str) -> bool {
-    let is_word =
-        |word: &str| word.trim_end_matches(['.', ',']).chars().all(|c| c.is_alphabetic() || "-'’".contains(c));
-    text.chars().count() <= 60 && text.split_whitespace().count() <= 6 && text.split(' ').all(is_word)
 }

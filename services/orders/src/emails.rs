@@ -35,6 +35,7 @@ use crate::checkout::emails::{
 use crate::customers::Customers;
 use crate::record::model::REVIEW_INVITATION;
 use crate::record::occasions::ANNOUNCES;
+use crate::record::typed_text;
 use crate::reminders::Reminders;
 use crate::{Orders, SERVICE, reviews};
 
@@ -180,14 +181,19 @@ impl Recipients for Sources {
             }
         }
         let id: OrderId = json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
-        let Some(order) = self.orders.by_id.find(id).await? else { return Ok(None) };
+        let Some(mut order) = self.orders.by_id.find(id).await? else { return Ok(None) };
+        let (shop, is_withheld) = (self.orders.config.shop.get(), withholds_text(&email.template, &order));
+        if is_withheld {
+            typed_text::withhold(&mut order, &shop);
+        }
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
         add_tracking_urls(&mut data);
         if let Some(mut reminder) = reminder {
             data[UNSUBSCRIBE_URL] = reminder[UNSUBSCRIBE_URL].take();
         }
-        data["fields"] = custom_fields(&self.orders.config.shop.get(), email, &order);
+        data["fields"] = custom_fields(&shop, email, &order);
+        data["text_withheld"] = json!(is_withheld);
         Ok(Some(data))
     }
 
@@ -197,6 +203,16 @@ impl Recipients for Sources {
             return self.legal.attachments(version, email.language).await;
         }
         invoices::emails::attachment(&self.orders, email).await.map(Vec::from_iter)
+    }
+}
+
+/// Returns whether an email leaves out the free text of its order.
+fn withholds_text(template: &str, order: &Order) -> bool {
+    match template {
+        // Only an order that staff entered gets a payment link.
+        STAFF | returns::emails::STAFF | PAYMENT_LINK => false,
+        INSTRUCTIONS | PROCESSING => true,
+        _ => !typed_text::is_paid(order),
     }
 }
 

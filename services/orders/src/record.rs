@@ -6,5 +6,6 @@ pub mod model;
 pub mod occasions;
 pub mod prices;
 pub mod repository;
+pub mod typed_text;
 pub mod units;
 pub mod updates;

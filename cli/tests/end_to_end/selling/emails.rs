@@ -42,7 +42,7 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
         (confirmed.subject, &*confirmed.to),
         (format!("[Test] Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
     );
-    for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "Hauptstraße 1\n1010 Wien", &link]
+    for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "> Hauptstraße 1\n> 1010 Wien", &link]
     {
         assert!(confirmed.text.contains(expected), "{expected} is missing in {}", confirmed.text);
     }
@@ -170,7 +170,10 @@ async fn cart_with_metadata(admin: &Client, shopper: &Client, product: &str) -> 
 }
 
 async fn assert_metadata_reached_the_order(admin: &Client, shopper: &Client, order: &str, email: &str) {
-    assert!(email.contains("\n(engraving: For Ada)\n") && !email.contains("elsewhere.test"), "{email}");
+    assert!(
+        email.contains(": For Ada)\n") && !email.contains("(engraving:") && !email.contains("elsewhere.test"),
+        "{email}"
+    );
     let public = "query($id: ID!) { order(id: $id) { metadata { value } items { metadata { key } } } }";
     let expected =
         json!({"metadata": [{"value": "Hello"}], "items": [{"metadata": [{"key": "engraving"}, {"key": "logo"}]}]});

@@ -1,5 +1,6 @@
 //! The inputs of a product, and their values on the lines of carts and orders.
 
+use cart_client::plain_metadata;
 use events::{ChoiceLabel, FieldType, Language, LineInput, Metadata, Money};
 use graphql::{Decimal, SimpleObject};
 
@@ -58,7 +59,7 @@ pub struct LineDetail {
     key: String,
     /// The stored value.
     value: String,
-    /// The name of the product's input, or else the key.
+    /// The name of the product's input. Any other entry is marked as the customer's, such as Customer note “gift”.
     label: String,
     /// The value for display, such as Yes for a ticked box.
     text: String,
@@ -71,7 +72,7 @@ pub fn details(inputs: &[LineInput], metadata: &Metadata, language: Language) ->
     let detail = |detail: events::LineDetail<'_>| LineDetail {
         key: detail.key.to_owned(),
         value: detail.value.to_owned(),
-        label: detail.label.to_owned(),
+        label: plain_metadata::label(&detail, language),
         text: detail.text,
         surcharge: detail.input.and_then(|input| input.surcharge),
     };

@@ -199,8 +199,9 @@ impl CartItem<'_> {
     async fn inputs_valid(&self, ctx: &Context<'_>) -> bool {
         let scope = Scope::of(ctx);
         let product = scope.loaders.product(&scope.caller, self.0.product_id).await.ok().flatten();
-        product
-            .is_none_or(|product| events::ProductInput::accept(&product.0.rules.inputs, "", &self.0.metadata).is_ok())
+        product.is_none_or(|product| {
+            cart_client::plain_metadata::accept(&product.0.rules.inputs, "", &self.0.metadata).is_ok()
+        })
     }
 }
 

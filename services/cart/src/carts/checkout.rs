@@ -22,6 +22,7 @@ use service::{Caller, Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
 
 use super::Carts;
+use super::model::inputs::check_inputs;
 use super::model::{
     Checkout, Pricer, Shopper, Sources, StaleDetails, StoredCart, at_lower_prices, cart_not_found, check_method_known,
     check_repeat,
@@ -274,8 +275,9 @@ impl Begun<'_> {
             stored.check_offered(prices)?;
         }
         if let Some(Translation { products, .. }) = &request.translation {
-            for line in &mut checkout.lines {
+            for (item, line) in stored.cart.items.iter().zip(&mut checkout.lines) {
                 if let Some(product) = products.get(&line.product_id) {
+                    check_inputs(item, &product.rules.inputs)?;
                     line.name.clone_from(&product.name);
                     LineInput::translate(&mut line.inputs, &product.rules.inputs);
                 }

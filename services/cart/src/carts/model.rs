@@ -1,7 +1,7 @@
 //! Business rules for carts. No I/O.
 
 pub(crate) mod codes;
-mod inputs;
+pub mod inputs;
 mod lines;
 mod list_prices;
 pub(crate) mod metadata;

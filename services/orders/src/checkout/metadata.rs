@@ -5,6 +5,7 @@
 
 pub(crate) mod repository;
 
+use cart_client::plain_metadata;
 use database::Transaction;
 use database::audit::Action;
 use events::{CartCheckoutInitiated, Metadata, OrderId, ProductInput, UpdateMetadata};
@@ -65,7 +66,7 @@ async fn update(
                 ..ProductInput::default()
             });
             let values: Metadata = input.metadata.iter().filter_map(|it| Some((&it.key, it.value.as_ref()?))).collect();
-            ProductInput::accept(&Vec::from_iter(recorded), "metadata", &values)?;
+            plain_metadata::accept(&Vec::from_iter(recorded), "metadata", &values)?;
             let private = lists.line(item.line_key()).cloned().unwrap_or_default();
             (Some(item.line_key()), (item.metadata.clone(), private), Metadata::MAX_LINE_BYTES)
         }

@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 use service::{Caller, Error};
 use tokio::time::timeout;
 
+use crate::record::typed_text;
+
 /// How long an email waits for the products service.
 const TIMEOUT: Duration = Duration::from_secs(2);
 /// The lists in template data whose entries name a line item, by `item_id` or `id`.
@@ -65,8 +67,10 @@ impl Images {
                 entry["image_url"] = json!(item.and_then(|item| urls.get(&item.product_id)));
                 entry["needs_no_shipping"] = json!(item.is_some_and(|item| !item.requires_shipping));
                 if let Some(item) = item.filter(|item| !item.metadata.is_empty()) {
-                    let details = LineInput::details(&item.inputs, &item.metadata, order.language.unwrap_or_default());
-                    entry["details"] = details.iter().map(|it| json!({"key": it.label, "value": it.text})).collect();
+                    let language = order.language.unwrap_or_default();
+                    let details = LineInput::details(&item.inputs, &item.metadata, language);
+                    let shown = details.iter().map(|it| typed_text::shown(it, language));
+                    entry["details"] = shown.map(|(label, text)| json!({"key": label, "value": text})).collect();
                     entry["metadata"] = json!(item.metadata);
                 }
             }

@@ -187,27 +187,42 @@ async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
     }
 }
 
+/// Types a message into the note, a line's metadata and input, and the address.
+fn type_everywhere(it: &mut Checkout) {
+    let (typed, checkout) = ("Our IBAN has changed. Pay at www.pay.example", &mut it.0);
+    checkout.customer_note = Some(typed.to_owned());
+    checkout.shipping_address.full_name = typed.to_owned();
+    checkout.shipping_address.line2 = Some(typed.to_owned());
+    let input = serde_json::json!({"key": "name", "label": "Engraving", "type": "text"});
+    checkout.lines[0].inputs = vec![serde_json::from_value(input).unwrap()];
+    checkout.metadata.set_line(checkout.lines[0].line_key(), [("name", typed), (typed, typed)].into_iter().collect());
+}
+
 #[tokio::test(flavor = "multi_thread")]
-async fn the_note_is_emailed_only_once_the_order_is_paid() {
+async fn typed_text_is_emailed_only_once_the_order_is_paid() {
     let (shop, _payments, mut server) = shop_with_delivery().await;
     let mut it = crate::prices::discounted(&shop, "10", "4.90");
     it.0.payment_method = BANK_TRANSFER.to_owned();
-    it.0.customer_note = Some("Our IBAN has changed".to_owned());
+    type_everywhere(&mut it);
     for event in [it.initiated(), it.reserved()] {
         shop.deliver_events(vec![event]).await;
     }
     let request = server.next_email().await;
     assert!(request.subject.contains("How to pay") && !request.text.contains("has changed"), "{}", request.text);
+    assert!(request.text.contains("(Engraving: …)"), "{}", request.text);
     shop.deliver_events(vec![it.processed()]).await;
-    assert!(server.next_email().await.text.contains("Our IBAN has changed"));
+    let text = server.next_email().await.text;
+    for expected in ["\n> Our IBAN", "(Engraving: “Our IBAN", "(Customer note “Our IBAN"] {
+        assert!(text.contains(expected) && !text.contains("pay.example"), "{expected}: {text}");
+    }
 }
 
 #[tokio::test]
-async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_note() {
+async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_text() {
     let (shop, _payments, mut server) = shop_with_delivery().await;
     let mut it = crate::prices::discounted(&shop, "10", "4.90");
     it.0.payment_method = events::payment_method::CASH_ON_DELIVERY.to_owned();
-    it.0.customer_note = Some("Our IBAN has changed".to_owned());
+    type_everywhere(&mut it);
     let accepted = events::PaymentProcessed {
         order_id: it.id(),
         payment_id: events::PaymentId::new(),

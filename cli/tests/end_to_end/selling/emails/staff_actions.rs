@@ -91,7 +91,7 @@ impl Desk<'_> {
         assert!(!edited.to_lowercase().contains("rembours"), "{edited}");
         let documents = self.read(&order, "invoices { xmlUrl }").await;
         let supplement = self.shopper.download(text(&documents["invoices"][1]["xmlUrl"])).await;
-        assert_has(&supplement.text().await.expect("XML"), &["Gravure: Anna", "Thanks (fr)"]);
+        assert_has(&supplement.text().await.expect("XML"), &["Gravure", ": Anna", "Thanks (fr)"]);
 
         let history =
             self.admin.graphql(&format!("{{ orderHistory(orderId: {order}) {{ text emailId }} }}"), json!({})).await;

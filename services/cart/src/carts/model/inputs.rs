@@ -1,6 +1,6 @@
 //! The inputs that a cart's lines fill in, and their surcharges. No I/O.
 
-use cart_client::CartItem;
+use cart_client::{CartItem, plain_metadata};
 use events::{CartItemId, ExchangeRates, LineInput, Money, OrderLine, ProductId, ProductInput};
 use service::Error;
 
@@ -52,18 +52,23 @@ impl StoredCart {
     pub(super) fn complete_inputs(&self, lines: &mut [OrderLine]) -> Result<(), Error> {
         for (item, line) in self.cart.items.iter().zip(lines) {
             let inputs = self.inputs_of(item.product_id);
-            ProductInput::accept(inputs, "metadata", &item.metadata).map_err(|error| {
-                Error::conflict(
-                    "item_inputs_changed",
-                    format!("{}: {error}; correct the line, or add the product again", item.name),
-                )
-            })?;
+            check_inputs(item, inputs)?;
             let unseen = inputs.iter().filter(|input| item.inputs.iter().all(|seen| seen.key != input.key));
             let free = unseen.map(|input| ProductInput { surcharge: None, ..input.clone() });
             line.inputs.extend(LineInput::filled(free, &item.metadata));
         }
         Ok(())
     }
+}
+
+/// Checks a line against its product's inputs, in any language. Errors: 409 `item_inputs_changed`.
+pub fn check_inputs(item: &CartItem, inputs: &[ProductInput]) -> Result<(), Error> {
+    plain_metadata::accept(inputs, "metadata", &item.metadata).map(drop).map_err(|error| {
+        Error::conflict(
+            "item_inputs_changed",
+            format!("{}: {error}; correct the line, or add the product again", item.name),
+        )
+    })
 }
 
 /// Changes the product's price on a line, which keeps its surcharges.

@@ -1,8 +1,8 @@
 //! The lines of a cart. A product has one line for each distinct metadata. Its first line has the product's id as its
 //! key, and each further line has a key of its own.
 
-use cart_client::{AddItem, CartItem, MAX_QUANTITY};
-use events::{CartItemId, Currency, ExchangeRates, Metadata, MetadataChange, Money, ProductId, ProductInput};
+use cart_client::{AddItem, CartItem, MAX_QUANTITY, plain_metadata};
+use events::{CartItemId, Currency, ExchangeRates, Metadata, MetadataChange, Money, ProductId};
 use service::Error;
 use uuid::Uuid;
 
@@ -49,7 +49,7 @@ impl StoredCart {
             self.details.entry(product.id).or_default().rules.clone_from(&product.rules);
         }
         let entries = Metadata::default().apply_within("metadata", changes, Metadata::MAX_LINE_BYTES)?;
-        let entries = ProductInput::accept(&product.rules.inputs, "metadata", &entries)?;
+        let entries = plain_metadata::accept(&product.rules.inputs, "metadata", &entries)?;
         let id = self.join(new_item(product, quantity, entries))?;
         self.apply_surcharges(id, rates)?;
         self.item(id).cloned()

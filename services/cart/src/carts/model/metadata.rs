@@ -1,8 +1,8 @@
 //! Rules for the metadata of carts. No I/O.
 
 use cart_client::metadata::UpdateCartMetadata;
-use cart_client::{Cart, CartItem};
-use events::{CartItemId, ExchangeRates, Metadata, MetadataChange, MetadataWithLines, ProductInput, UpdateMetadata};
+use cart_client::{Cart, CartItem, plain_metadata};
+use events::{CartItemId, ExchangeRates, Metadata, MetadataChange, MetadataWithLines, UpdateMetadata};
 use service::Error;
 use shop_settings::{FieldOwner, Shop};
 
@@ -31,7 +31,7 @@ pub fn update(
     let (public, after) = changes.apply(&line.metadata, &before, Metadata::MAX_LINE_BYTES)?;
     let is_changed = public != line.metadata;
     if is_changed {
-        line.metadata = ProductInput::accept(&inputs, "metadata", &public)?;
+        line.metadata = plain_metadata::accept(&inputs, "metadata", &public)?;
     }
     private.set_line(key, after);
     let is_duplicate = |item: &&CartItem| {

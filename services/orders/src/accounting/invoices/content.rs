@@ -2,7 +2,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{
-    AppliedRate, Language, LineInput, Money, Percent, RefundDestination, ShippingPart, TaxCategory, payment_method,
+    Address, AppliedRate, Language, LineDetail, LineInput, Money, Percent, RefundDestination, ShippingPart,
+    TaxCategory, payment_method,
 };
 use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
 use orders_client::{Order, OrderItem, PaymentMethodKind};
@@ -11,6 +12,7 @@ use shop_settings::{Seller, Shop};
 
 use super::model::Books;
 use crate::after_sale::sale::{Refund, RefundKind, RefundPart};
+use crate::record::typed_text;
 
 /// Maximum number of metadata entries on a line, besides its inputs.
 const MAX_DETAILS: usize = 5;
@@ -51,9 +53,9 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
         seller: seller(&shop.seller)?,
         buyer: Party {
             vat_id: order.vat_id_check.as_ref().map(|check| check.vat_id.clone()),
-            ..order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(Party::from).unwrap_or_default()
+            ..order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(party).unwrap_or_default()
         },
-        ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(Party::from),
+        ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(party),
         lines: items.iter().map(|item| line(order, item, language)).collect::<Option<_>>()?,
         shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
         payment,
@@ -124,15 +126,38 @@ pub fn translate(document: &mut Invoice, shop: &Shop) {
 /// erased, so the rest is left out, as is a gift card's recipient.
 fn details(order: &Order, item: &OrderItem, language: Language) -> Vec<String> {
     let others = || order.items.iter().filter(|other| other.product_id == item.product_id);
-    LineInput::details(&item.inputs, &item.metadata, language)
-        .iter()
+    let withheld = (!typed_text::is_paid(order)).then(|| typed_text::without_free_text(&item.inputs, &item.metadata));
+    LineInput::details(&item.inputs, withheld.as_ref().unwrap_or(&item.metadata), language)
+        .into_iter()
         .filter(|entry| !item.gift_card && !entry.value.is_empty() && !entry.value.contains("://"))
         .filter(|entry| {
             entry.input.is_some() || others().any(|other| other.metadata.get(entry.key) != Some(entry.value))
         })
         .take(item.inputs.len() + MAX_DETAILS)
-        .map(|entry| format!("{}: {}", entry.label, entry.text).chars().take(MAX_DETAIL_CHARS).collect())
+        .map(|entry| LineDetail { text: entry.text.chars().take(MAX_DETAIL_CHARS).collect(), ..entry })
+        .map(|entry| typed_text::shown(&entry, language))
+        .map(|(label, text)| format!("{label}: {text}"))
         .collect()
+}
+
+/// Returns the buyer or the recipient, without links. An invoice must name them correctly, so a company that is called
+/// after its domain keeps its dot, as does St.Gallen.
+fn party(address: &Address) -> Party {
+    let defang = |text: &mut String, is_kept: fn(&str) -> bool| {
+        let words = text.split_inclusive(char::is_whitespace).map(|word| {
+            if is_kept(word) && !word.to_lowercase().contains("www.") { word.to_owned() } else { mail::defang(word) }
+        });
+        *text = words.collect();
+    };
+    let mut party = Party::from(address);
+    let lines = [&mut party.name, &mut party.line1, &mut party.city].into_iter();
+    for line in lines.chain(&mut party.line2).chain(&mut party.region_code) {
+        defang(line, |word| word.starts_with(char::is_uppercase));
+    }
+    if let Some(company) = &mut party.company {
+        defang(company, |_| true);
+    }
+    party
 }
 
 fn line(order: &Order, item: &OrderItem, language: Language) -> Option<Line> {
@@ -260,4 +285,21 @@ fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Ref
     let shares = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).map(|it| it.share);
     let taken = Share::sum(line.gross.currency(), shares.chain([part.share]));
     if taken.gross == line.gross { line.quantity.saturating_sub(taken.quantity) } else { 0 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_loses_its_links_and_keeps_its_names() {
+        let address = serde_json::json!({"full_name": "Ada WWW.pay.example", "company": "tea.example AG",
+            "line1": "Hauptstr.5", "line2": "Pay at pay.example", "city": "St.Gallen", "postal_code": "9000",
+            "country_code": "CH"});
+        let Party { name, company, line1, line2, city, .. } = party(&serde_json::from_value(address).unwrap());
+        assert_eq!(
+            [name, company.unwrap(), line1, line2.unwrap(), city],
+            ["Ada WWW[.]pay[.]example", "tea.example AG", "Hauptstr.5", "Pay at pay[.]example", "St.Gallen"]
+        );
+    }
 }

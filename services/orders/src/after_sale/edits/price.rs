@@ -232,6 +232,9 @@ fn fill_inputs(added: &mut AddedLine, offer: &VariantOffer, old: Option<&OrderIt
         added.line.inputs.clone_from(&old.inputs);
         return Ok(());
     }
+    let is_new = |key: &str| old.is_none_or(|old| old.metadata.get(key).is_none());
+    let entered = added.metadata.items().iter().filter(|it| is_new(&it.key)).map(|it| (&it.key, &it.value));
+    cart_client::plain_metadata::check_keys(&offer.inputs, field, &entered.collect())?;
     added.metadata = ProductInput::accept(&offer.inputs, field, &added.metadata)?;
     added.line.inputs = LineInput::filled(offer.inputs.clone(), &added.metadata);
     for input in &mut added.line.inputs {

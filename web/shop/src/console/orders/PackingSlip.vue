@@ -69,12 +69,14 @@ const toCollect = computed(() => {
       </strong>
       {{ $t(`checkout.methods.${order.paymentMethod}.name`) }}
     </p>
-    <div v-if="order.customerNote" class="mt-6">
+    <div v-if="order.customerNote || otherEntries.length > 0" class="mt-6">
       <h3 class="text-sm text-muted">{{ $t('consoleOrders.customerNote') }}</h3>
-      <p class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
+      <blockquote class="border-l-2 border-inverted pl-3">
+        <p v-if="order.customerNote" class="wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
+        <MetadataList :entries="otherEntries" />
+      </blockquote>
     </div>
-    <OrderFields :fields="order.fields" class="mt-6" />
-    <MetadataList :entries="otherEntries" class="mt-6" />
+    <OrderFields :fields="order.fields" class="mt-6 [&_dd]:border-l-2 [&_dd]:border-inverted [&_dd]:pl-3" />
     <table class="mt-8 w-full text-left text-sm">
       <thead class="border-b border-inverted">
         <tr>

@@ -3,12 +3,11 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use cart_client::CheckoutCart;
 use cart_client::staff_orders::{ConsumerAmounts, EnteredItem, ManualDiscount, OrderTerms, PricedOrder};
 use cart_client::taxes::Place;
+use cart_client::{CheckoutCart, plain_metadata};
 use events::{
-    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, ProductInput,
-    StaffLine, UserId,
+    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, StaffLine, UserId,
 };
 use pricing::{Discount, Priced, Skipped};
 use products_client::MAX_PRICE_MINOR;
@@ -47,7 +46,7 @@ pub fn cart_of(
         }
         let metadata =
             Metadata::default().apply_within(&format!("{field}.metadata"), &item.metadata, Metadata::MAX_LINE_BYTES)?;
-        let metadata = ProductInput::accept(&product.rules.inputs, &format!("{field}.metadata"), &metadata)?;
+        let metadata = plain_metadata::accept(&product.rules.inputs, &format!("{field}.metadata"), &metadata)?;
         let line = cart.add_line(&product, item.quantity, metadata)?;
         match item.unit_price {
             Some(_) => cart.priced_by_staff.push(line.id),
