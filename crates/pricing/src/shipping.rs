@@ -36,6 +36,8 @@ pub enum Unavailable {
     BelowSubtotal(Money),
     /// The subtotal is more than this.
     AboveSubtotal(Money),
+    /// The cart has none of the method's shipping classes. Lines have no class, so the caller checks this.
+    ShippingClass,
 }
 
 /// How a shipping zone taxes shipping.

@@ -93,6 +93,9 @@ pub struct ShippingSurchargesInput {
     /// Whether only the most expensive class in the cart is charged.
     #[graphql(default = false)]
     highest_class_only: bool,
+    /// Whether the method is available only to carts that have one of `classes`. Without any, no cart can use it.
+    #[graphql(default = false)]
+    listed_classes_only: bool,
 }
 
 /// The price of shipping products of one class.
@@ -254,6 +257,7 @@ fn surcharges(input: Option<&ShippingSurchargesInput>) -> Result<Option<Surcharg
         item_price: money(input.item_price.as_ref(), "surcharges")?,
         classes: input.classes.iter().map(class).collect::<Result<_, service::Error>>()?,
         highest_class_only: input.highest_class_only,
+        listed_classes_only: input.listed_classes_only,
     }))
 }
 

@@ -57,7 +57,8 @@ impl Estimates {
         for amount in limits.into_iter().flatten().chain(prices).filter(|it| it.currency() != currency) {
             *amount = self.rates.convert(*amount, currency)?;
         }
-        let price = terms.price_for(&[(variant.shipping_class.as_deref(), 1)]).ok()?;
+        let lines = [(variant.shipping_class.as_deref(), 1)];
+        let price = terms.price_for(&lines).ok().filter(|_| terms.allows_classes(&lines))?;
         (terms.price, terms.surcharges) =
             (with_local_tax(price, 1, Percent::ZERO, tax.shipping_percent.as_slice()), None);
         if terms.free_from.is_some_and(|from| goods.minor() >= from.minor()) {

@@ -143,6 +143,8 @@ pub enum ShippingLimit {
     MinSubtotal,
     /// The subtotal after discounts is too high.
     MaxSubtotal,
+    /// The cart has none of the shipping classes that the method is limited to.
+    ShippingClass,
 }
 
 /// A shipping method with its price for one cart.

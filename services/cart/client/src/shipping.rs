@@ -34,6 +34,9 @@ pub struct Surcharges {
     pub classes: Vec<ClassPrice>,
     /// Whether only the most expensive class in the cart is charged.
     pub highest_class_only: bool,
+    /// Whether the method is available only to carts that have one of `classes`. Without any, no cart can use it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub listed_classes_only: bool,
 }
 
 /// The price of shipping products of one class.
@@ -48,6 +51,14 @@ pub struct ClassPrice {
     pub price: Money,
     /// The price of each unit of this class.
     pub item_price: Option<Money>,
+}
+
+impl ClassPrice {
+    /// Returns the number of units of this class.
+    fn units(&self, lines: &[(Option<&str>, u32)]) -> u32 {
+        let key = self.shipping_class.as_deref().map(tax_class_key);
+        lines.iter().filter(|(own, _)| own.map(tax_class_key) == key).map(|(_, units)| units).sum()
+    }
 }
 
 impl Surcharges {
@@ -93,6 +104,12 @@ pub struct ShippingTerms {
 }
 
 impl ShippingTerms {
+    /// Returns whether the method's shipping classes allow the shipped lines, each given as its class and quantity.
+    pub fn allows_classes(&self, lines: &[(Option<&str>, u32)]) -> bool {
+        let limit = self.surcharges.as_ref().filter(|it| it.listed_classes_only);
+        limit.is_none_or(|it| it.classes.iter().any(|class| class.units(lines) > 0))
+    }
+
     /// Returns the price with its surcharges for the shipped lines, each given as its shipping class and quantity.
     pub fn price_for(&self, lines: &[(Option<&str>, u32)]) -> Result<Money, MoneyError> {
         let Some(surcharges) = &self.surcharges else { return Ok(self.price) };
@@ -100,9 +117,7 @@ impl ShippingTerms {
             |price: Money, each: Option<Money>, units| each.map_or(Ok(price), |it| it.times(units)?.plus(price));
         let mut classes = Vec::new();
         for class in &surcharges.classes {
-            let key = class.shipping_class.as_deref().map(tax_class_key);
-            let units: u32 =
-                lines.iter().filter(|(own, _)| own.map(tax_class_key) == key).map(|(_, units)| units).sum();
+            let units = class.units(lines);
             if units > 0 {
                 classes.push(with_units(class.price, class.item_price, units)?);
             }

@@ -5,7 +5,7 @@ use events::{
     AppliedRate, CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS,
     tax_class_key,
 };
-use pricing::{Basket, Discount, Line, Priced, Skipped, gross_prices, reverse_charge};
+use pricing::{Basket, Discount, Line, Priced, Skipped, Unavailable, gross_prices, reverse_charge};
 use service::Error;
 
 use super::{StoredCart, too_expensive};
@@ -101,6 +101,10 @@ impl StoredCart {
             let lines: Vec<OrderLine> = self.cart.items.iter().zip(&lines).map(priced_line).collect();
             priced.breakdown = reverse_charge::apply(&lines, priced.breakdown, &kinds).map_err(too_expensive)?;
         }
+        let is_limited = self.shipping_price.is_none() && self.requires_shipping();
+        if is_limited && method.is_some_and(|it| !it.terms.allows_classes(&self.shipped_classes())) {
+            priced.unavailable = Some(Unavailable::ShippingClass);
+        }
         priced.breakdown.lines.truncate(self.cart.items.len());
         priced.skipped.extend(elsewhere.iter().map(|discount| (discount.id, Skipped::OtherCountry)));
         Ok(priced)
@@ -118,12 +122,17 @@ impl StoredCart {
         if let Some(by_staff) = by_staff {
             return Ok(Some(pricing::ShippingMethod { details: own.details, ..by_staff }));
         }
+        let price = method.terms.price_for(&self.shipped_classes());
+        Ok(Some(pricing::ShippingMethod { price: price.map_err(too_expensive)?, excludes_tax, ..own }))
+    }
+
+    /// Returns the shipping class and quantity of each shipped line.
+    fn shipped_classes(&self) -> Vec<(Option<&str>, u32)> {
         let units = |item: &CartItem| {
             let details = self.details.get(&item.product_id).filter(|details| details.is_shipped())?;
             Some((details.shipping_class.as_deref(), item.quantity.unsigned_abs()))
         };
-        let price = method.terms.price_for(&Vec::from_iter(self.cart.items.iter().filter_map(units)));
-        Ok(Some(pricing::ShippingMethod { price: price.map_err(too_expensive)?, excludes_tax, ..own }))
+        self.cart.items.iter().filter_map(units).collect()
     }
 
     /// Finds the method, the zone and the tax. `None` if the cart needs no zone: the shop has none, and so ships everywhere

@@ -107,6 +107,25 @@ fn a_zone_charges_shipping_and_tax() {
 }
 
 #[test]
+fn a_method_for_listed_classes_refuses_other_carts() {
+    let shipping = |details: ProductDetails| {
+        let mut zone = zone(Region::GB, Percent::ZERO, true);
+        let surcharges = serde_json::json!({"listed_classes_only": true,
+            "classes": [{"shipping_class": "Bulky", "price": {"amount": "49.00", "currency": "EUR"}}]});
+        zone.methods[0].terms.surcharges = Some(serde_json::from_value(surcharges).unwrap());
+        let checkout = snapshot(&with_details(cart_of(&[(1, 100, 1)]), details), &[zone]);
+        checkout.map_or_else(|error| error.code.to_string(), |it| it.due().shipping_total.amount())
+    };
+    let class = |name: &str| ProductDetails { shipping_class: Some(name.to_owned()), ..ProductDetails::default() };
+    let download = ProductDetails { needs_no_shipping: true, ..ProductDetails::default() };
+    let refused = "shipping_method_unavailable";
+    assert_eq!(
+        [class("bulky"), class("small"), ProductDetails::default(), download].map(shipping),
+        ["53.90", refused, refused, "0.00"]
+    );
+}
+
+#[test]
 fn a_stored_uk_zone_serves_gb() {
     assert!(due(zone(Region::UK, Percent::ZERO, true), 100).is_ok());
     let elsewhere = due(zone(Region::Country(*b"IE"), Percent::ZERO, true), 100);
@@ -346,6 +365,25 @@ fn britain() -> Zone {
 
 fn ordered(cart: &StoredCart, zone: Zone) -> Result<CartCheckoutInitiated, Error> {
     snapshot(cart, &[zone])
+}
+
+#[test]
+fn a_key_that_reads_like_an_input_is_refused() {
+    use events::{MetadataChange, ProductInput};
+    let mut mug = product(1, 1_200);
+    let surcharge = Money::from_minor(300, Currency::EUR).ok();
+    let input = ProductInput { key: "text_1".into(), label: "Engraving".into(), surcharge, ..Default::default() };
+    let mut older = cart_of(&[]);
+    older.add(&mug, 1, &[MetadataChange::set("Engraving", "Anna")]).unwrap();
+    mug.rules.inputs = vec![input];
+    let add = |key: &str| cart_of(&[]).add(&mug, 1, &[MetadataChange::set(key, "Anna")]);
+    for key in ["Engraving", "engraving", " ENGRAVING: ", "En\u{200b}gravíng", "Ｅngraving", "Text 1"] {
+        assert_eq!(add(key).unwrap_err().fields[0].field, "metadata", "{key}");
+    }
+    assert_eq!(["text_1", "gift_note"].map(|key| add(key).unwrap().unit_price.minor()), [1_500, 1_200]);
+
+    let older = with_details(older, ProductDetails { rules: mug.rules.clone(), ..ProductDetails::default() });
+    assert_eq!(ordered(&older, britain()).unwrap_err().code, "item_inputs_changed");
 }
 
 #[test]

@@ -118,6 +118,7 @@ pub fn shipping_options(
             Unavailable::AboveWeight(_) => ShippingLimit::MaxWeight,
             Unavailable::BelowSubtotal(_) => ShippingLimit::MinSubtotal,
             Unavailable::AboveSubtotal(_) => ShippingLimit::MaxSubtotal,
+            Unavailable::ShippingClass => ShippingLimit::ShippingClass,
         });
         Ok(ShippingOption {
             // Another zone's default is not that of this address.

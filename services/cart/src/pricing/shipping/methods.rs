@@ -98,11 +98,10 @@ fn tidy(text: Option<String>) -> Option<String> {
     text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
 }
 
-/// Checks surcharges, and trims their classes. `None` if they have no amount.
+/// Checks surcharges, and trims their classes. `None` if they have no amount and no limit.
 fn checked_surcharges(surcharges: Option<Surcharges>, currency: Currency) -> Result<Option<Surcharges>, Error> {
-    let Some(mut surcharges) = surcharges.filter(|it| it.item_price.is_some() || !it.classes.is_empty()) else {
-        return Ok(None);
-    };
+    let has_effect = |it: &Surcharges| it.item_price.is_some() || !it.classes.is_empty() || it.listed_classes_only;
+    let Some(mut surcharges) = surcharges.filter(has_effect) else { return Ok(None) };
     let invalid = |code, message: String| Err(Error::invalid("surcharges", code, message));
     if surcharges.classes.len() > MAX_CLASS_PRICES {
         return invalid("too_many", format!("can have at most {MAX_CLASS_PRICES} shipping classes"));

@@ -43,6 +43,8 @@ const terms = computed(() => {
       (one) =>
         `${one.shippingClass ?? t('consoleDestinations.surcharges.noClass')}: + ${money(one.price)}${one.itemPrice ? ` + ${each(one.itemPrice)}` : ''}`,
     ),
+    surcharges?.listedClassesOnly &&
+      t(`consoleDestinations.surcharges.${surcharges.classes.length > 0 ? 'limited' : 'notOffered'}`),
     freeFrom &&
       (surcharges || !isZero(price.amount)) &&
       t('consoleDestinations.terms.freeFrom', { amount: money(freeFrom) }),

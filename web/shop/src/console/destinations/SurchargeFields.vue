@@ -63,5 +63,6 @@ const form = defineModel<SurchargeForm>({ required: true })
       v-model="form.highestClassOnly"
       :label="$t('consoleDestinations.surcharges.highestOnly')"
     />
+    <UCheckbox v-model="form.listedClassesOnly" :label="$t('consoleDestinations.surcharges.listedOnly')" />
   </div>
 </template>

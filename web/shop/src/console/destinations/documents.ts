@@ -36,6 +36,7 @@ export const DestinationTableQuery = graphql(
           itemPrice { ...MoneyFields }
           classes { shippingClass price { ...MoneyFields } itemPrice { ...MoneyFields } }
           highestClassOnly
+          listedClassesOnly
         }
         freeFrom { ...MoneyFields }
         minSubtotal { ...MoneyFields }

@@ -33,7 +33,7 @@ describe('a shipping method', () => {
   })
 
   it('keeps its surcharges, drops an empty row and refuses a wrong amount', () => {
-    const surcharges = { itemPrice: euros('2.00'), classes: [{ shippingClass: null, price: euros('10.00'), itemPrice: null }], highestClassOnly: true }
+    const surcharges = { itemPrice: euros('2.00'), classes: [{ shippingClass: null, price: euros('10.00'), itemPrice: null }], highestClassOnly: true, listedClassesOnly: true }
     const typed = surchargeFormOf(surcharges, 'de')
     typed.classes.push({ shippingClass: '', price: '', itemPrice: '' })
     expect([surchargesOf(typed, 'EUR'), surchargeProblemsOf(typed, 'EUR')]).toEqual([surcharges, []])

@@ -10,7 +10,8 @@ export function surchargeFormOf(surcharges: Method['surcharges'] | undefined, lo
     price: typedIn(locale, price.amount),
     itemPrice: typedIn(locale, itemPrice?.amount),
   }))
-  return { itemPrice: typedIn(locale, surcharges?.itemPrice?.amount), classes, highestClassOnly: surcharges?.highestClassOnly ?? false }
+  const { highestClassOnly = false, listedClassesOnly = false } = surcharges ?? {}
+  return { itemPrice: typedIn(locale, surcharges?.itemPrice?.amount), classes, highestClassOnly, listedClassesOnly }
 }
 
 export type SurchargeForm = ReturnType<typeof surchargeFormOf>
@@ -30,5 +31,5 @@ export function surchargesOf(form: SurchargeForm, currencyCode: string) {
     price: readMoney(price, currencyCode) ?? { amount: '0', currencyCode },
     itemPrice: readMoney(itemPrice, currencyCode),
   }))
-  return { itemPrice: readMoney(form.itemPrice, currencyCode), classes, highestClassOnly: form.highestClassOnly }
+  return { ...form, itemPrice: readMoney(form.itemPrice, currencyCode), classes }
 }
