@@ -32,13 +32,18 @@ pub fn text(report: &MoveReport) -> String {
 /// The orders that would cost something else, by cause. Empty without imported orders.
 pub fn proof(proof: &MoveProof) -> String {
     let difference = |it: &MoveDifference| {
-        let name = |code| format!(" to {}", addresses::country(code).map_or(code, |country| country.name));
+        let region = it.region_name.as_deref().map(|name| format!("{name}, ")).unwrap_or_default();
+        let name = |code| format!(" to {region}{}", addresses::country(code).map_or(code, |country| country.name));
         let country = it.country_code.as_deref().map(name).unwrap_or_default();
         let amounts = it
             .would_be
             .map(|now| format!("was {}, and would be {}", it.was.amount(), now.amount()))
             .unwrap_or_default();
+        let offer =
+            it.would_be.map(|now| format!("would be offered delivery for {}", now.amount())).unwrap_or_default();
         let cause = match it.cause {
+            DifferenceCause::CheaperMethod => format!("paid {} for shipping, and {offer}", it.was.amount()),
+            DifferenceCause::Pickup => format!("collected, and {offer}"),
             DifferenceCause::NotServed => "no zone or shipping method serves them".to_owned(),
             DifferenceCause::Shipping => format!("shipping {amounts}"),
             DifferenceCause::Tax => format!("tax {amounts}"),

@@ -1,6 +1,6 @@
 //! Trial prices: what the shop's zones and tax rates would charge for orders of another shop.
 
-use events::{AppliedRate, Money};
+use events::{AppliedRate, Money, ShippingMethodId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -74,6 +74,12 @@ pub struct TrialLine {
 pub struct TrialPrice {
     /// The method's name.
     pub method: Option<String>,
+    /// The method's id; absent if the order needs no method.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub method_id: Option<ShippingMethodId>,
+    /// Whether the shopper would collect the order.
+    #[serde(default)]
+    pub pickup: bool,
     /// Shipping, with its tax.
     pub shipping: Money,
     /// The tax on shipping.

@@ -112,6 +112,13 @@ async fn a_woocommerce_shop_charges_the_same_and_the_proof_names_a_changed_rate(
     let text = run(json!({"shipping/zones/2/locations": [{"code": "AS", "type": "continent"}]})).await;
     assert!(text.contains("WooCommerce did not send all of their settings"), "{text}");
     assert_eq!(charge(&shopper, "TEA", "AT").await, "37.60");
+
+    let staff = json!({"countryCode": "DE", "name": "Staff", "price": {"amount": "0", "currencyCode": "EUR"}});
+    admin.mutate("CreateShippingMethod", "", staff).await;
+    let difference = json!({"cause": "CHEAPER_METHOD", "countryCode": "DE", "setting": "Staff", "orderCount": 1,
+        "was": {"amount": "5.00"}, "wouldBe": {"amount": "0.00"}});
+    let (found, _) = proof(&admin).await;
+    assert!(found["differences"].as_array().expect("a list").contains(&difference), "{found}");
 }
 
 #[tokio::test]

@@ -1,6 +1,7 @@
 //! The implementation of [`TrialsApi`]. Each order is priced as a cart that is never stored.
 
 use apps::Capability;
+use cart_client::shipping::ShippingMethod;
 use cart_client::trials::{PriceTrials, Trial, TrialPrice, TrialPrices, TrialsApi};
 use events::{CartId, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, PriceBreakdown, ProductId};
 use pricing::{Discount, Selection};
@@ -56,13 +57,14 @@ fn prices(trial: &Trial, sources: Sources<'_>) -> Option<Vec<TrialPrice>> {
         amounts.filter(|(amount, _)| amount.currency() == currency && amount.minor() > 0).map(discount).collect();
     let pricer = Pricer::new(&cart, sources, &Vec::from_iter(&discounts)).billed_to(trial.billing.clone());
     let offered = pricer.tariff(AppTerms::NONE).methods(trial.place.country_code);
-    let mut methods: Vec<_> = offered.iter().map(|method| (Some(method.id), method.terms.name.clone())).collect();
+    let mut methods: Vec<_> = offered.iter().map(|method| Some(&**method)).collect();
     if methods.is_empty() || !cart.requires_shipping() {
-        methods = vec![(None, None)];
+        methods = vec![None];
     }
-    let priced = |(id, name)| {
+    let priced = |method: Option<&ShippingMethod>| {
+        let id = method.map(|it| it.id);
         let priced = pricer.price(AppTerms::NONE, &trial.place, id).ok().filter(|it| it.unavailable.is_none())?;
-        summary(priced.breakdown, name)
+        summary(priced.breakdown, method)
     };
     Some(methods.into_iter().filter_map(priced).collect())
 }
@@ -85,10 +87,12 @@ fn discount((amount, product): (Money, Option<ProductId>)) -> Discount {
     }
 }
 
-fn summary(price: PriceBreakdown, method: Option<String>) -> Option<TrialPrice> {
+fn summary(price: PriceBreakdown, method: Option<&ShippingMethod>) -> Option<TrialPrice> {
     let (currency, parts) = (price.total.currency(), &price.shipping_parts);
     Some(TrialPrice {
-        method,
+        method: method.and_then(|it| it.terms.name.clone()),
+        method_id: method.map(|it| it.id),
+        pickup: method.is_some_and(|it| it.terms.pickup),
         shipping: Money::sum(currency, parts.iter().map(|part| part.gross)).ok()?,
         shipping_tax: Money::sum(currency, parts.iter().map(|part| part.tax)).ok()?,
         tax: price.charges.tax_total.plus(price.charges.included_tax).ok()?,

@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 /// The result of pricing the latest imported orders again, at their own unit prices.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MoveProof {
-    /// The number of orders that were priced. Cancelled ones and those without an address are not.
+    /// The number of orders that were priced. Cancelled ones and those without an address are not, nor
+    /// are those whose amounts do not add up.
     pub order_count: u32,
-    /// The number of orders that would cost the same.
+    /// The number of orders that would cost the same, and would be offered no new cheaper delivery.
     pub same_count: u32,
     /// The other orders by cause and country, the largest group first and rounding last.
     pub differences: Vec<MoveDifference>,
@@ -31,6 +32,9 @@ pub struct MoveDifference {
     pub cause: DifferenceCause,
     /// The country of the orders; null for rounding.
     pub country_code: Option<String>,
+    /// The name of the state or province, if all the orders went to one in the United States or Canada.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub region_name: Option<String>,
     /// The shop's shipping method or tax rates that differ, such as `VAT 20 %`.
     pub setting: Option<String>,
     /// The number of orders.
@@ -58,4 +62,8 @@ pub enum DifferenceCause {
     Total,
     /// The total differs by at most one minor unit per item.
     Rounding,
+    /// Checkout would also offer a free or cheaper delivery, which the old shop is not known to have offered.
+    CheaperMethod,
+    /// The order was collected, and checkout would deliver it for no more.
+    Pickup,
 }

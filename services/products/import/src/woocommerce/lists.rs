@@ -10,9 +10,12 @@ use super::json;
 pub const SEO_TITLE_KEYS: [&str; 2] = ["_yoast_wpseo_title", "rank_math_title"];
 pub const SEO_DESCRIPTION_KEYS: [&str; 2] = ["_yoast_wpseo_metadesc", "rank_math_description"];
 
+/// The metadata of a shipping line that describes a pickup location.
+const PICKUP_KEYS: [&str; 2] = ["pickup_address", "pickup_details"];
+
 /// The settings that are kept, without `woocommerce_`.
 const SETTINGS: &str = "currency,weight_unit,enable_reviews,calc_taxes,prices_include_tax,tax_display_shop,tax_based_on,shipping_tax_class,\
-    store_address,store_address_2,store_city,store_postcode,default_country,allowed_countries,all_except_countries,\
+    tax_display_cart,store_address,store_address_2,store_city,store_postcode,default_country,allowed_countries,all_except_countries,\
     specific_allowed_countries,ship_to_countries,specific_ship_to_countries,email_from_address,shop_page_id,cart_page_id,\
     checkout_page_id,myaccount_page_id,terms_page_id";
 
@@ -22,7 +25,7 @@ pub const OFFLINE_PAYMENTS: [&str; 3] = ["bacs", "cheque", "cod"];
 /// The fields that are kept inside addresses, order lines, images, attributes and metadata.
 const NESTED_FIELDS: &str = "id,name,slug,visible,first_name,last_name,company,address_1,address_2,city,state,postcode,country,email,\
     phone,sku,quantity,subtotal,subtotal_tax,total,total_tax,method_title,code,src,alt,option,options,variation,key,value,\
-    meta_data,display_key,display_value,\
+    meta_data,display_key,display_value,free_shipping,\
     rendered,protected,author,wp:featuredmedia,source_url,product_id,variation_id,tax_class,tax_status,method_id";
 
 /// A route that returns a list.
@@ -46,6 +49,8 @@ pub enum List {
     ZoneMethods(u64),
     /// The countries of the continent with this code.
     Continent([char; 2]),
+    /// The shipping lines of one page of orders, newest first.
+    LatestOrders,
     Categories,
     /// The variations of the product with this id.
     Variations(u64),
@@ -71,6 +76,7 @@ impl List {
         let main = Records(kind);
         match kind {
             RecordKind::Settings => vec![
+                LatestOrders,
                 TaxRates,
                 TaxClasses,
                 Zones,
@@ -84,7 +90,7 @@ impl List {
             ],
             RecordKind::Products => vec![main, Categories, TaxSettings, ProductSettings, GeneralSettings],
             RecordKind::Discounts => vec![main, Categories, Zones, TaxSettings, GeneralSettings],
-            RecordKind::Orders => vec![TaxSettings, GeneralSettings, main],
+            RecordKind::Orders => vec![Zones, TaxSettings, GeneralSettings, main],
             RecordKind::Content => vec![main, Posts, Navigation, Site, ProductSettings, AdvancedSettings],
             _ => vec![main],
         }
@@ -165,6 +171,7 @@ impl List {
             List::ZoneLocations(zone) => &format!("shipping/zones/{zone}/locations"),
             List::ZoneMethods(zone) => &format!("shipping/zones/{zone}/methods"),
             List::Continent([first, second]) => &format!("data/continents/{first}{second}"),
+            List::LatestOrders => "orders",
             List::Categories => "products/categories",
             List::Variations(product) => &format!("products/{product}/variations"),
             List::Records(RecordKind::Reviews) => "products/reviews",
@@ -175,14 +182,15 @@ impl List {
 
     /// The query parameters other than those of paging.
     pub fn parameters(self) -> Vec<(&'static str, &'static str)> {
-        let mut parameters = vec![("_fields", self.fields()), ("orderby", "id"), ("order", "asc")];
+        let order = if self == List::LatestOrders { "desc" } else { "asc" };
+        let mut parameters = vec![("_fields", self.fields()), ("orderby", "id"), ("order", order)];
         match self {
             // The stored values, as in the CSV export, and not what themes and plugins make of them.
             List::Records(RecordKind::Products) | List::Variations(_) => parameters.push(("context", "edit")),
             // Subscribers, wholesale buyers and staff place orders too.
             List::Records(RecordKind::Customers) => parameters.push(("role", "all")),
             // A net amount and its tax, each rounded to cents, need not add up to the gross amount.
-            List::Records(RecordKind::Orders) => parameters.push(("dp", "4")),
+            List::Records(RecordKind::Orders) | List::LatestOrders => parameters.push(("dp", "4")),
             // The default leaves out scheduled coupons and drafts.
             List::Records(RecordKind::Discounts) => parameters.push(("status", "any")),
             // WordPress embeds only what `_links` names.
@@ -213,6 +221,7 @@ impl List {
             List::Records(RecordKind::Reviews) => {
                 "id,date_created_gmt,product_id,product_permalink,status,reviewer,reviewer_email,review,rating"
             }
+            List::LatestOrders => "id,date_created_gmt,total_tax,shipping_lines",
             List::Categories => "id,name,slug,parent,description,image",
             List::Records(RecordKind::Products) | List::Variations(_) => {
                 "id,name,slug,permalink,type,status,catalog_visibility,post_password,sold_individually,description,short_description,sku,\
@@ -258,6 +267,11 @@ impl List {
             for metadata in lines.filter_map(|line| line.get_mut("meta_data")) {
                 *metadata =
                     json::list(metadata).filter(|entry| !json::raw(&entry["key"]).starts_with('_')).cloned().collect();
+            }
+            let lines = record.get_mut("shipping_lines").and_then(Value::as_array_mut).into_iter().flatten();
+            for metadata in lines.filter_map(|line| line.get_mut("meta_data")) {
+                let is_kept = |entry: &&Value| PICKUP_KEYS.iter().any(|&key| entry["key"] == key);
+                *metadata = json::list(metadata).filter(is_kept).cloned().collect();
             }
             keep(record, self.fields());
             if let Some(record) = record.as_object_mut() {

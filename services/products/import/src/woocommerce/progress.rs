@@ -86,6 +86,7 @@ impl Cursor {
     fn advance(&mut self, request: PageRequest, page: &mut Page) -> bool {
         let start = (request.number - 1) * request.size;
         match (&mut self.position, page.pages) {
+            _ if self.list == List::LatestOrders => false,
             (Position::Forward { .. }, Some(0 | 1)) => false,
             (Position::Forward { .. }, Some(pages)) => {
                 let has_own_size = page.total.is_none_or(|total| total.div_ceil(request.size) != pages);

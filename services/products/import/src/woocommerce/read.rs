@@ -122,6 +122,7 @@ fn records(file: File, kind: Kind, notices: Vec<String>, convert: Convert, fetch
     let count = ids.len() + withdrawn.len();
     let repeated = if kind == Kind::Orders { HashSet::new() } else { repeated(&file, kind) };
     let prices = super::taxes::Prices::of(&file);
+    let old_zones = if kind == Kind::Orders { super::sales::old_zones(&file, &prices) } else { Vec::new() };
     let read_entry = move |index: usize| {
         let Some(&id) = ids.get(index) else {
             let label = withdrawn[index - ids.len()].clone();
@@ -148,7 +149,7 @@ fn records(file: File, kind: Kind, notices: Vec<String>, convert: Convert, fetch
             Err(LeftOut::Refused(reason)) => left_out(Severity::Refused, IssueCode::InvalidValue, reason),
         };
         let sale = match &record {
-            Some(Record::Order(order)) => super::sales::read(&value, order, &prices),
+            Some(Record::Order(order)) => super::sales::read(&value, order, &prices, &old_zones),
             _ => None,
         };
         Entry { line, label, record, issues, total: orders::total(&value).ok(), sale }

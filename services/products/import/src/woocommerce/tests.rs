@@ -1,5 +1,6 @@
 //! The mapping of fetched records.
 
+use cart_client::shipping::ShippingTerms;
 use catalogue_files::{Contents, Entry, ReadOptions, Record, Severity, StockPolicy};
 use events::{DiscountTarget, Money, ProductGroupId};
 use orders_client::imported::ImportedPayment;
@@ -8,7 +9,8 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::lists::List;
-use super::{Targets, file, open};
+use super::{Targets, file, open, read_settings};
+use crate::settings::model::Settings;
 
 const SHIRT: ProductGroupId = ProductGroupId(Uuid::from_u128(12));
 
@@ -158,4 +160,153 @@ fn only_a_complete_read_withdraws_a_coupon() {
         let contents = open(text.into_bytes(), &options, Targets { fetched, ..Targets::default() });
         assert!(matches!(contents, Ok(Contents::Records(file)) if file.count == count), "{total}");
     }
+}
+
+fn method(title: &str, kind: &str, settings: &Value) -> Value {
+    let settings = settings.as_object().unwrap().iter().map(|(name, value)| (name.clone(), json!({"value": value})));
+    json!({"title": title, "method_id": kind, "enabled": true, "settings": Value::from_iter(settings)})
+}
+
+/// The lines of a German shop with gross prices and one zone. `changes` replace its settings.
+fn shop(location: &Value, methods: Vec<Value>, changes: &[(&str, &str)]) -> String {
+    let settings =
+        [("currency", "EUR"), ("default_country", "DE"), ("calc_taxes", "yes"), ("prices_include_tax", "yes")];
+    let settings =
+        settings.iter().chain(changes).map(|(id, it)| json!({"id": format!("woocommerce_{id}"), "value": it}));
+    let lists = [
+        (List::GeneralSettings, Vec::from_iter(settings)),
+        (List::TaxRates, vec![json!({"id": 1, "country": "DE", "rate": "19"})]),
+        (List::ShippingClasses, vec![json!({"id": 7, "slug": "bulky"}), json!({"id": 8, "slug": "letter"})]),
+        (List::Zones, vec![json!({"id": 1, "name": "Home"})]),
+        (List::ZoneLocations(1), vec![location.clone()]),
+        (List::ZoneMethods(1), methods),
+    ];
+    lists.into_iter().map(|(list, records)| file::lines(list, records)).collect()
+}
+
+fn germany(methods: Vec<Value>) -> String {
+    shop(&json!({"type": "country", "code": "DE"}), methods, &[])
+}
+
+fn settings(lines: &str) -> Settings {
+    read_settings(format!("{}{lines}{}", file::FIRST_LINE, json!({"kind": RecordKind::Settings})).into_bytes()).unwrap()
+}
+
+/// The methods that each zone offers to one unit of a shipping class.
+fn offered(settings: &Settings, class: Option<&str>) -> String {
+    let lines = [(class, 1)];
+    let shown = |it: &ShippingTerms| {
+        let (name, kind) = (it.name.as_deref().unwrap_or("Shipping"), if it.pickup { " collected" } else { "" });
+        let from = it.min_subtotal.map(|minimum| format!(" from {}", minimum.amount())).unwrap_or_default();
+        format!("{name}{kind} {}{from}", it.price_for(&lines).unwrap().amount())
+    };
+    let zones = settings.tariff.as_ref().unwrap().zones.iter().map(|zone| {
+        let methods = zone.methods.iter().filter(|it| it.allows_classes(&lines)).map(shown);
+        format!("{}: {}", zone.name, Vec::from_iter(methods).join(", "))
+    });
+    Vec::from_iter(zones).join("; ")
+}
+
+fn lists(settings: &Settings, label: &str) -> bool {
+    settings.left_out.iter().any(|(listed, _)| listed == label)
+}
+
+#[test]
+fn a_blank_cost_is_not_offered_and_a_cost_of_zero_is() {
+    let read = settings(&germany(vec![
+        method(
+            "Freight",
+            "flat_rate",
+            &json!({"cost": "", "class_cost_7": "49", "class_cost_8": "", "no_class_cost": ""}),
+        ),
+        method("Parcel", "flat_rate", &json!({"cost": "5"})),
+        method("Letter", "flat_rate", &json!({"cost": "", "class_cost_8": "0"})),
+        method("Unfinished", "flat_rate", &json!({"cost": ""})),
+        method("Members", "free_shipping", &json!({"requires": "membership"})),
+    ]));
+    assert_eq!(
+        [None, Some("bulky"), Some("letter")].map(|class| offered(&read, class)),
+        ["Home: Parcel 5.00", "Home: Parcel 5.00, Freight 49.00", "Home: Parcel 5.00, Letter 0.00"]
+    );
+    assert!(lists(&read, "Shipping method Unfinished in Home") && lists(&read, "Shipping method Members in Home"));
+}
+
+#[test]
+fn pickup_locations_come_from_the_latest_orders() {
+    let order = |id: u32, month: u32, title: &str, total: &str| {
+        let metadata = json!([{"key": "pickup_address", "value": "Market 1"}, {"key": "Items", "value": "Tea"}]);
+        json!({"id": id, "date_created_gmt": format!("2024-0{month}-01T10:00:00"), "shipping_lines":
+            [{"method_id": "pickup_location", "method_title": title, "total": total, "meta_data": metadata}]})
+    };
+    let orders = vec![order(3, 6, "Market", "0.0000"), order(2, 5, "Market", "2.0000"), order(1, 1, "Fair", "0.0000")];
+    let orders = file::lines(List::LatestOrders, orders);
+
+    let read = settings(&(germany(Vec::new()) + &orders));
+    assert_eq!(offered(&read, None), "All countries: Market collected 2.00");
+    assert_eq!(read.tariff.as_ref().unwrap().zones[0].methods[0].description.as_deref(), Some("Market 1"));
+    assert!(read.notices.iter().any(|notice| notice.contains("2 of the latest 3 orders")));
+    assert!(lists(&read, "Pickup location Fair"));
+
+    let parcel = vec![method("Parcel", "flat_rate", &json!({"cost": "5"}))];
+    assert_eq!(offered(&settings(&(germany(parcel) + &orders)), None), "Home: Parcel 5.00, Market collected 2.00");
+}
+
+#[test]
+fn a_shop_whose_methods_cannot_move_delivers_nothing() {
+    let place = |kind: &str, code: &str| json!({"type": kind, "code": code});
+    let free = || vec![method("Local", "free_shipping", &json!({"requires": ""}))];
+    for (lines, zone, label) in [
+        (germany(Vec::new()), "All countries", "Rest of the world"),
+        (germany(vec![method("Courier", "table_rate", &json!({}))]), "Home", "Home"),
+        (shop(&place("postcode", "10115"), free(), &[]), "All countries", "Rest of the world"),
+        (shop(&place("state", "US:CA"), free(), &[]), "Home", "Home"),
+    ] {
+        let read = settings(&lines);
+        assert_eq!(offered(&read, None), format!("{zone}: "));
+        assert!(lists(&read, &format!("Delivery in {label}")), "{:?}", read.left_out);
+    }
+    let turned_off = settings(&shop(&place("country", "DE"), Vec::new(), &[("ship_to_countries", "disabled")]));
+    assert_eq!(offered(&turned_off, None), "All countries: Shipping 0.00");
+}
+
+#[test]
+fn a_minimum_that_counts_differently_is_listed_and_never_easier_to_reach() {
+    for (ignores, display, minimum, is_listed) in
+        [("no", "incl", "24.00", false), ("yes", "incl", "24.00", true), ("no", "excl", "28.56", true)]
+    {
+        let terms = json!({"requires": "min_amount", "min_amount": "24", "ignore_discounts": ignores});
+        let (location, free) = (json!({"type": "country", "code": "DE"}), method("Free", "free_shipping", &terms));
+        let read = settings(&shop(&location, vec![free], &[("tax_display_cart", display)]));
+        assert_eq!(offered(&read, None), format!("Home: Free 0.00 from {minimum}"));
+        assert_eq!(lists(&read, "The minimum of Free in Home"), is_listed);
+    }
+}
+
+#[test]
+fn a_sale_says_how_it_was_shipped_and_what_the_old_shop_offered() {
+    let zone = germany(vec![
+        method("Parcel", "flat_rate", &json!({"cost": "3 + [qty]"})),
+        method("Free", "free_shipping", &json!({"requires": "min_amount", "min_amount": "50"})),
+    ]);
+    let order = |id: u32, kind: &str, [goods, total]: [u32; 2], coupons: Value| {
+        json!({"id": id, "status": "completed", "currency": "EUR", "date_created_gmt": "2024-05-01T10:00:00",
+            "total": total, "shipping": {"city": "Bonn", "country": "DE"}, "coupon_lines": coupons,
+            "line_items": [{"name": "Tea", "quantity": 2, "subtotal": goods, "total": goods}],
+            "shipping_lines": [{"method_id": kind, "method_title": "Method"}]})
+    };
+    let orders = vec![
+        order(1, "pickup_location", [20, 20], json!([])),
+        order(2, "free_shipping", [60, 60], json!([{"code": "ten", "free_shipping": false}])),
+        order(3, "free_shipping", [20, 20], json!([{"code": "ship", "free_shipping": true}])),
+        order(4, "flat_rate", [20, 15], json!([])),
+    ];
+    let Contents::Records(file) = read(Orders, orders, &zone) else { panic!("products") };
+    let facts = |index| {
+        let sale = file.entry(index).sale?;
+        Some((sale.pickup, sale.waives_shipping, sale.cheapest_delivery?.minor()))
+    };
+    assert_eq!(
+        [0, 1, 2, 3].map(facts),
+        [Some((true, false, 500)), Some((false, false, 0)), Some((false, true, 500)), None]
+    );
 }

@@ -3,10 +3,12 @@
 
 mod formula;
 mod methods;
+mod pickups;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use cart_client::shipping::{ShippingTerms, Surcharges};
 use cart_client::{Rate, Region, ShippingTax};
 use events::{Currency, Money, Percent};
 use rust_decimal::Decimal;
@@ -16,9 +18,10 @@ use super::file::File;
 use super::json;
 use super::lists::List;
 use super::taxes::Prices;
-use crate::settings::model::{Settings, Zone, plain_method, zone_rate};
+use crate::settings::model::{REST_OF_WORLD, Settings, Zone, plain_method, zone_rate};
 
 /// One of WooCommerce's zones.
+#[derive(Default)]
 struct Area {
     name: String,
     /// The countries in which it applies.
@@ -27,6 +30,8 @@ struct Area {
     is_rest: bool,
     /// Whether it names states or postal codes.
     has_parts: bool,
+    /// Whether it stands for a country of which it serves only a few states.
+    is_widened: bool,
     /// The enabled methods, in their order.
     methods: Vec<Value>,
 }
@@ -70,18 +75,14 @@ pub fn free_shipping(file: &File) -> Option<FreeShipping> {
 /// Reads the zones, and names what Prost cannot express.
 pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Settings) -> Vec<Zone> {
     let (mut zones, mut all) = (Vec::new(), areas(file));
-    // A shop that ships nothing still needs a zone for its tax.
-    let ships = all.iter().any(|area| !area.methods.is_empty());
+    // Without any zone, Prost would ship everywhere for free and without tax.
+    let ships = all.iter().any(|area| !area.methods.is_empty() && !area.countries.is_empty());
     if !ships {
-        all = vec![Area {
-            name: "All countries".to_owned(),
-            countries: served(file),
-            is_rest: true,
-            has_parts: false,
-            methods: Vec::new(),
-        }];
+        all.iter_mut().for_each(|area| area.countries.clear());
+        all.push(Area { name: "All countries".to_owned(), countries: served(file), is_rest: true, ..Area::default() });
     }
     let (home, mut covered) = (file.setting("default_country").split(':').next().unwrap_or_default(), 0);
+    add_pickups(&mut all, home, pickups::read(file, wanted));
     let at_home = all.iter().find(|area| area.countries.contains(home)).map(|area| area.name.clone());
     let home_rates = at_home.map_or("no zone, so add one".to_owned(), |name| format!("the zone {name}"));
     for area in all {
@@ -90,15 +91,17 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
                 format!("Prost's zones consist of whole countries. Every address in {home} gets {home_rates}.");
             wanted.leave_out(format!("The states and postal codes of the zone {}", area.name), reason);
         }
-        if area.countries.is_empty() {
+        if area.countries.is_empty() || (ships && area.methods.is_empty()) {
             continue;
         }
-        let (mut methods, is_taxed) = methods::read(file, &area.name, &area.methods, currency, wanted);
-        methods.extend((!ships).then(|| plain_method(None, Money::zero(currency))));
-        let Some(default) = methods.first() else {
-            wanted.unreadable_zones.extend((!area.methods.is_empty()).then_some(area.name));
-            continue;
-        };
+        covered += area.countries.len();
+        let is_world = area.is_rest && covered == addresses::countries().len();
+        let (mut methods, is_taxed) = methods::read(file, &area, currency, prices, wanted);
+        if methods.is_empty() {
+            let name = if is_world { REST_OF_WORLD } else { area.name.as_str() };
+            wanted.unreadable_zones.extend((!area.methods.is_empty()).then(|| name.to_owned()));
+            methods.push(placeholder(file, name, currency, wanted));
+        }
         let class = file.setting("shipping_tax_class");
         let has_class = is_taxed && class != "inherit" && file.setting("calc_taxes") == "yes";
         let rate = Rate {
@@ -107,10 +110,8 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
             shipping_tax_class: Some(if has_class { events::tax_class_key(class) } else { String::new() }),
             tax_percent: Percent::ZERO,
             tax_included: prices.include_tax,
-            ..zone_rate(default, file.setting("default_country"), area.countries.iter().filter(|_| !area.is_rest))
+            ..zone_rate(&methods[0], file.setting("default_country"), area.countries.iter().filter(|_| !area.is_rest))
         };
-        covered += area.countries.len();
-        let is_world = area.is_rest && covered == addresses::countries().len();
         let countries = if is_world {
             vec![Region::Elsewhere]
         } else {
@@ -119,6 +120,37 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
         zones.push(Zone { name: area.name, countries, rate, methods });
     }
     zones
+}
+
+/// Adds pickups to the seller's own zone, from which Prost offers them to all countries.
+fn add_pickups(all: &mut Vec<Area>, home: &str, methods: Vec<Value>) {
+    let country = addresses::country(home);
+    let is_host = |area: &Area| area.countries.iter().any(|code| code == home || country.is_none());
+    if let Some(area) = all.iter_mut().find(|area| is_host(area)) {
+        area.methods.extend(methods);
+    } else if let Some(country) = country.filter(|_| !methods.is_empty()) {
+        all.push(Area {
+            name: country.name.to_owned(),
+            countries: [home.to_owned()].into(),
+            methods,
+            ..Area::default()
+        });
+    }
+}
+
+/// The default method of a zone that has no other. No cart can use it, unless the old shop has turned shipping off.
+fn placeholder(file: &File, zone: &str, currency: Currency, wanted: &mut Settings) -> ShippingTerms {
+    let free = plain_method(None, Money::zero(currency));
+    if file.setting("ship_to_countries") == "disabled" {
+        wanted.notices.push(format!("Shipping is turned off in WooCommerce, so the zone {zone} charges none."));
+        return free;
+    }
+    wanted.leave_out(
+        format!("Delivery in {zone}"),
+        "WooCommerce has no method there that can move. To deliver, give the zone's method a price, and clear its \
+         limit to shipping classes.",
+    );
+    ShippingTerms { surcharges: Some(Surcharges { listed_classes_only: true, ..Surcharges::default() }), ..free }
 }
 
 /// The countries that the shop sells and ships to.
@@ -163,12 +195,16 @@ fn areas(file: &File) -> Vec<Area> {
         left.retain(|code| !countries.contains(code));
         states.push((areas.len(), if has_codes || methods.is_empty() { Vec::new() } else { own_states.clone() }));
         let name = json::text(&zone["name"]).filter(|_| id > 0).unwrap_or_else(|| "Other countries".to_owned());
-        areas.push(Area { name, countries, is_rest, has_parts: has_codes || !own_states.is_empty(), methods });
+        let has_parts = has_codes || !own_states.is_empty();
+        areas.push(Area { name, countries, is_rest, has_parts, is_widened: false, methods });
     }
     // A country that is served only in a few states goes to the largest of their zones.
     states.sort_by_key(|(_, states)| Reverse(states.len()));
     for (at, states) in states {
-        areas[at].countries.extend(states.iter().filter_map(|state| left.take(state.split(':').next()?)));
+        for country in states.iter().filter_map(|state| left.take(state.split(':').next()?)) {
+            areas[at].countries.insert(country);
+            areas[at].is_widened = true;
+        }
     }
     areas
 }

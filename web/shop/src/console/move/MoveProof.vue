@@ -61,8 +61,8 @@ async function propose() {
     </div>
     <ul v-if="proof.differences.length > 0" class="divide-y divide-(--ui-border-muted) border-y border-default">
       <li
-        v-for="{ cause, countryCode, setting, orderCount, orderNumber, was, wouldBe } in proof.differences"
-        :key="`${cause} ${countryCode} ${setting}`"
+        v-for="{ cause, countryCode, regionName, setting, orderCount, orderNumber, was, wouldBe } in proof.differences"
+        :key="`${cause} ${countryCode} ${regionName} ${setting}`"
         class="flex gap-4 py-2.5"
       >
         <div class="min-w-0 grow wrap-anywhere">
@@ -70,7 +70,7 @@ async function propose() {
             {{
               $t(
                 `consoleMove.proof.${countryCode ? 'orders' : 'rounded'}`,
-                { n: number(orderCount), country: nameOf(countryCode) },
+                { n: number(orderCount), country: [regionName, nameOf(countryCode)].filter(Boolean).join(', ') },
                 orderCount,
               )
             }}:

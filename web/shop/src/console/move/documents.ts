@@ -52,6 +52,7 @@ export const MoveProofQuery = graphql(`
       differences {
         cause
         countryCode
+        regionName
         setting
         orderCount
         orderNumber

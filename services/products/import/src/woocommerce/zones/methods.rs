@@ -4,46 +4,80 @@ use cart_client::shipping::{ClassPrice, ShippingTerms, Surcharges};
 use events::{Currency, Money};
 use serde_json::Value;
 
-use super::formula;
+use super::{Area, formula};
 use crate::settings::model::{Settings, plain_method};
 use crate::woocommerce::file::File;
 use crate::woocommerce::json;
 use crate::woocommerce::lists::List;
+use crate::woocommerce::taxes::Prices;
 
 /// Returns the methods, the one that suits every cart first, and whether their prices are taxed.
-pub fn read(
+pub(super) fn read(
     file: &File,
-    zone: &str,
-    methods: &[Value],
+    area: &Area,
     currency: Currency,
+    prices: &Prices,
     wanted: &mut Settings,
 ) -> (Vec<ShippingTerms>, bool) {
-    let (mut all, mut taxed) = (Vec::new(), Vec::new());
-    for method in methods {
+    let (zone, mut all, mut taxed) = (&area.name, Vec::new(), Vec::new());
+    let is_free = |terms: &ShippingTerms| terms.price.is_zero() && terms.surcharges.is_none();
+    for method in &area.methods {
         let name = json::text(&method["title"]).unwrap_or_else(|| json::raw(&method["method_id"]));
+        let label = format!("Shipping method {name} in {zone}");
         match terms(file, method, &name, currency) {
-            Ok(Some(terms)) => {
-                let is_free = terms.price.is_zero() && terms.surcharges.is_none();
-                taxed.extend((!is_free).then(|| method["settings"]["tax_status"] != "none"));
+            Ok(Some(terms)) if area.is_widened && is_free(&terms) && !terms.pickup => {
+                wanted.leave_out(label, "It is free in a few states, and Prost would offer it to the whole country.")
+            }
+            Ok(Some(mut terms)) => {
+                if let Some(difference) = adapt_minimum(file, method, prices, &mut terms) {
+                    wanted.leave_out(format!("The minimum of {name} in {zone}"), difference);
+                }
+                taxed.extend((!is_free(&terms)).then(|| method["settings"]["tax_status"] != "none"));
                 all.push(terms);
             }
             Ok(None) => {}
-            Err(reason) => wanted.leave_out(format!("Shipping method {name} in {zone}"), reason),
+            Err(reason) => wanted.leave_out(label, reason),
         }
     }
     if taxed.contains(&true) && taxed.contains(&false) {
         wanted.leave_out(format!("Untaxed shipping in {zone}"), "Prost taxes all shipping methods of a zone alike.");
     }
-    let default = all.iter().position(|terms| !terms.pickup && terms.min_subtotal.is_none()).unwrap_or(0);
+    let suits_all = |terms: &ShippingTerms| !terms.pickup && terms.min_subtotal.is_none() && terms.allows_classes(&[]);
+    let default = all.iter().position(suits_all).unwrap_or(0);
     if default > 0 {
         all[..=default].rotate_right(1);
     }
     (all, taxed.is_empty() || taxed.contains(&true))
 }
 
+/// WooCommerce compares a minimum with the subtotal that its cart displays, and Prost with that of the stored prices,
+/// after discounts. Raises the minimum if it would be easier to reach, and returns how the two shops still differ.
+fn adapt_minimum(file: &File, method: &Value, prices: &Prices, terms: &mut ShippingTerms) -> Option<String> {
+    let (minimum, mut differences) = (terms.min_subtotal.as_mut()?, Vec::new());
+    if json::flag(&method["settings"]["ignore_discounts"]) {
+        differences.push(format!(
+            "WooCommerce compares {minimum} with the subtotal before coupons, and Prost after discounts. A code can \
+             now cost a shopper the free shipping."
+        ));
+    }
+    match file.setting("tax_display_cart") {
+        "excl" if prices.include_tax => {
+            let net = *minimum;
+            *minimum = json::money(prices.as_stored(net.decimal(), ""), net.currency()).unwrap_or(net);
+            differences.push(format!("It is {net} without tax, and arrives as {minimum} with your standard rate."));
+        }
+        "incl" if !prices.include_tax && file.setting("calc_taxes") == "yes" => {
+            differences.push(format!("WooCommerce counts tax towards {minimum}, and Prost does not."));
+        }
+        _ => {}
+    }
+    (!differences.is_empty()).then(|| differences.join(" "))
+}
+
 /// `None` for free shipping that needs a coupon, which arrives with the discounts. Errors: why it is left out.
 fn terms(file: &File, method: &Value, name: &str, currency: Currency) -> Result<Option<ShippingTerms>, String> {
     let settings = &method["settings"];
+    let is_blank = |name: &str| json::raw(&settings[name]).is_empty();
     let cost = |name: &str| -> Result<(Money, Option<Money>), String> {
         let written = json::raw(&settings[name]);
         let (base, per_item) = formula::parse(&written).ok_or_else(|| {
@@ -54,28 +88,33 @@ fn terms(file: &File, method: &Value, name: &str, currency: Currency) -> Result<
     let named = |price| plain_method(Some(name), price);
     Ok(Some(match (json::raw(&method["method_id"]).as_str(), json::raw(&settings["requires"]).as_str()) {
         ("free_shipping", "coupon" | "both") => return Ok(None),
-        ("free_shipping", requires) => {
-            let minimum = Some(cost("min_amount")?.0).filter(|minimum| !requires.is_empty() && !minimum.is_zero());
+        ("free_shipping", "") => named(Money::zero(currency)),
+        ("free_shipping", "min_amount" | "either") => {
+            let minimum = Some(cost("min_amount")?.0).filter(|minimum| !minimum.is_zero());
             ShippingTerms { min_subtotal: minimum, ..named(Money::zero(currency)) }
         }
-        ("local_pickup", _) => ShippingTerms { pickup: true, ..named(cost("cost")?.0) },
+        ("local_pickup", _) => {
+            ShippingTerms { pickup: true, description: json::text(&method["location"]), ..named(cost("cost")?.0) }
+        }
         ("flat_rate", _) => {
             let slug = |class: Value| (format!("class_cost_{}", json::raw(&class["id"])), json::text(&class["slug"]));
             let mut costs: Vec<_> = file.list(List::ShippingClasses).map(slug).collect();
             // WooCommerce ignores this cost until a class exists.
             costs.extend((!costs.is_empty()).then(|| ("no_class_cost".to_owned(), None)));
-            let mut classes = Vec::new();
-            for (setting, shipping_class) in costs {
+            // WooCommerce offers a flat rate only if one of the costs that apply to the cart is filled in, even with 0.
+            let (listed_classes_only, mut classes) = (is_blank("cost"), Vec::new());
+            for (setting, shipping_class) in costs.into_iter().filter(|(setting, _)| !is_blank(setting)) {
                 let (price, item_price) = cost(&setting)?;
-                classes.extend((!price.is_zero() || item_price.is_some()).then_some(ClassPrice {
-                    shipping_class,
-                    price,
-                    item_price,
-                }));
+                if listed_classes_only || !price.is_zero() || item_price.is_some() {
+                    classes.push(ClassPrice { shipping_class, price, item_price });
+                }
+            }
+            if listed_classes_only && classes.is_empty() {
+                return Err("It has no cost, so WooCommerce does not offer it.".to_owned());
             }
             let (price, item_price) = cost("cost")?;
             let highest_class_only = settings["type"] == "order" && !classes.is_empty();
-            let surcharges = Surcharges { item_price, classes, highest_class_only };
+            let surcharges = Surcharges { item_price, classes, highest_class_only, listed_classes_only };
             ShippingTerms { surcharges: Some(surcharges).filter(|it| *it != Surcharges::default()), ..named(price) }
         }
         _ => return Err("A plugin calculates it. Add a method or an app for it.".to_owned()),
