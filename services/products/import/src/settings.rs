@@ -6,17 +6,17 @@ pub mod proposal;
 mod tax_rates;
 mod zones;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use cart_client::CartClient;
 use catalogue_files::{ErrorCode, ReadError};
 use products_client::imports::{FieldChange, ImportSummary, RecordKind};
 use serde_json::Value;
-use service::imports::Outcome;
+use service::imports::{Effect, Outcome};
 use service::{Caller, Error};
 use shop_settings::{SettingsApi, Shop};
 
-use self::model::Settings;
+use self::model::{Settings, Tariff};
 use crate::batch::{Context, Stop};
 use crate::model::failure;
 use crate::model::report::Report;
@@ -34,8 +34,9 @@ struct Run<'a> {
     pass: Pass,
     /// The start of this source's keys in `last`.
     prefix: String,
-    /// Whether a zone or rate that the source no longer has is removed.
-    follows_removals: bool,
+    /// A proposal is saved whole or not at all, and leaves the places that it does not name as they are.
+    is_proposal: bool,
+    evidence: BTreeMap<String, String>,
     last: HashMap<String, Last>,
     report: Report,
 }
@@ -65,7 +66,8 @@ pub async fn run(imports: &Imports, job: &Job) -> Result<(), Stop> {
         caller,
         pass: context.pass,
         prefix,
-        follows_removals: wanted.site.is_some(),
+        is_proposal: wanted.site.is_none(),
+        evidence: wanted.evidence,
         last,
         report,
     };
@@ -73,8 +75,7 @@ pub async fn run(imports: &Imports, job: &Job) -> Result<(), Stop> {
         Box::pin(run.value(label, value)).await?;
     }
     if let Some(tariff) = wanted.tariff {
-        let own_zones = Box::pin(run.zones(tariff.currency, tariff.zones, &wanted.unreadable_zones)).await?;
-        Box::pin(run.tax_rates(tariff.rates, &own_zones)).await?;
+        Box::pin(run.tariff(tariff, &wanted.unreadable_zones)).await?;
     }
     for (label, reason) in wanted.left_out {
         run.report.setting(&label, Outcome::skipped(reason), None);
@@ -93,7 +94,7 @@ impl Run<'_> {
         let decision = decide(in_source, last, is_set.then_some(Fingerprint::of(&current)?));
         let (mut outcome, mut saved) = (decision.outcome(), Some(current.clone()));
         if decision.saves() {
-            outcome.effect = service::imports::Effect::Changed;
+            outcome.effect = Effect::Changed;
             let changes =
                 json::from_value(wanted.clone()).map_err(|error| Error::invalid(label, "invalid", error.to_string()));
             let result = match changes.and_then(|changes| service::validate(&changes).map(|()| changes)) {
@@ -115,6 +116,39 @@ impl Run<'_> {
         }
         self.report.setting(label, outcome, change(shown(&current), shown(wanted)));
         Ok(())
+    }
+
+    /// Saves zones, and then their rates. That takes many requests, so a failure is compensated.
+    async fn tariff(&mut self, tariff: Tariff, unreadable_zones: &[String]) -> Result<(), Stop> {
+        let Tariff { currency, zones: mut wanted, rates } = tariff;
+        zones::give_names(&mut wanted);
+        let names = Vec::from_iter(wanted.iter().map(|zone| zone.name.clone()));
+        let before = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
+        let result = match Box::pin(self.zones(currency, &before, wanted, unreadable_zones)).await {
+            Ok(own_zones) => Box::pin(self.tax_rates(rates, &own_zones)).await,
+            Err(failure) => Err(failure),
+        };
+        if result.is_err()
+            && self.pass == Pass::Import
+            && let Err(error) = Box::pin(self.restore_zones(currency, &before, &names)).await
+        {
+            tracing::error!(?error, "the zones of a failed import could not be restored");
+        }
+        result
+    }
+
+    /// Errors: if this part of a proposal was refused.
+    fn check_whole(&self, label: &str, outcome: &Outcome) -> Result<(), Stop> {
+        if self.is_proposal && outcome.effect == Effect::Refused {
+            return Err(Stop::Rejected(failure::refused_proposal(label, &outcome.messages.join(" "))));
+        }
+        Ok(())
+    }
+
+    /// Reports a zone or rate with its evidence.
+    fn report_with_evidence(&mut self, label: &str, mut outcome: Outcome, from: String, to: String) {
+        outcome.messages.extend(self.evidence.remove(label));
+        self.report.setting(label, outcome, change(from, to));
     }
 
     async fn remember(&self, values: Vec<(String, Last)>) -> Result<(), Error> {

@@ -166,6 +166,7 @@ async fn zones_and_rates_are_proposed_from_shopify_orders() {
         ("20.00", "4.90", "3.98", "24.90", ",DE"),
         ("45.00", "4.90", "7.97", "49.90", ",DE"),
         ("52.00", "0", "8.30", "52.00", ",DE"),
+        ("80.00", "0", "12.77", "80.00", ",DE"),
         ("100.00", "15.00", "7.25", "122.25", "CA,US"),
         ("40.00", "15.00", "2.90", "57.90", "CA,US"),
         ("40.00", "15.00", "0", "55.00", "OR,US"),
@@ -182,11 +183,28 @@ async fn zones_and_rates_are_proposed_from_shopify_orders() {
     assert_eq!((&before["sameCount"], warns), (&json!(0), true), "{before}");
 
     let preview = shop.run(&["import", "--propose-zones", "--dry-run"]);
-    for expected in ["Standard 4.90 EUR, free over 50.00 EUR", "19 %", "7.25 %, not on shipping"] {
+    for expected in ["Standard 4.90 EUR, free over 50.00 EUR", "19 %", "7.25 %, not on shipping", "4 of 4 orders"] {
         assert!(preview.contains(expected), "{expected} is not in {preview}");
     }
     assert_eq!(proof(&admin).await.0, before);
     shop.run(&["import", "--propose-zones", "--yes"]);
-    assert_eq!(proof(&admin).await, (json!({"orderCount": 6, "sameCount": 6, "differences": []}), false));
+    assert_eq!(proof(&admin).await, (json!({"orderCount": 7, "sameCount": 7, "differences": []}), false));
     assert!(shop.run(&["import", "--propose-zones", "--yes"]).contains("0 settings created, 0 changed"));
+
+    // A new price and a new country are saved before cart refuses the rates, which exceed 100 %.
+    let mut file =
+        "Name,Financial Status,Shipping,Taxes,Total,Shipping Method,Created at,Lineitem quantity,Lineitem name,\
+        Lineitem price,Shipping Province,Shipping Country,Tax 1 Name,Tax 2 Name\n\
+        #10,paid,20,48,88,Standard,2024-05-02,1,Cap,20,BC,CA,One 60%,Other 60%\n"
+            .to_owned();
+    file.extend((11..14).map(|number| format!("#{number},paid,5.90,4.14,25.90,Standard,2024-05-02,1,Cap,20,,DE,,\n")));
+    assert_eq!(import(&shop, &file, &["--yes"]).0, Some(0));
+    let zones = async || admin.graphql("{ destinations { countryCode shipping { amount } } }", json!({})).await;
+    let saved = zones().await;
+    let output = shop.command(&["import", "--propose-zones", "--yes"]).output().expect("run prost");
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert!(text.contains("No zone or rate was saved"), "{text}");
+    assert_eq!(zones().await, saved);
+    let preview = shop.run(&["import", "--propose-zones", "--dry-run"]);
+    assert!(preview.contains("CA: Standard 20.00 EUR") && preview.contains("DE: Standard 5.90 EUR"), "{preview}");
 }

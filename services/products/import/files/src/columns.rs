@@ -146,6 +146,9 @@ pub(crate) enum Column {
     Subtotal,
     ShippingPrice,
     Taxes,
+    /// One of the order's taxes, with its rate: `GST 5%`.
+    TaxName(u16),
+    TaxValue(u16),
     Duties,
     Total,
     Refunded,
@@ -240,7 +243,7 @@ impl Column {
             Tag(number) | CategoryName(number) | Image(number) | OptionName(number) | OptionValue(number) => {
                 Some(number)
             }
-            Column::OptionLink(number) => Some(number),
+            Column::OptionLink(number) | Column::TaxName(number) | Column::TaxValue(number) => Some(number),
             Column::OptionVisible(number) | Column::DownloadName(number) => Some(number),
             Column::AddressLine(_, number) | Column::StockAt(number) => Some(number),
             _ => None,

@@ -27,7 +27,7 @@ pub use model::{
 };
 pub use model::{Origin, SourceRow};
 pub use options::ReadOptions;
-pub use records::sale::{PastSale, PastSaleLine};
+pub use records::sale::{PastSale, PastSaleLine, PastTax};
 pub use records::translations::{TranslatedObject, TranslatedText};
 pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
 pub use values::text::is_number_like;

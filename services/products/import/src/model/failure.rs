@@ -18,6 +18,11 @@ pub fn aborted() -> ImportFailure {
     failure("ABORTED", message.to_owned())
 }
 
+/// The failure of a proposal of which one part is refused.
+pub fn refused_proposal(label: &str, reason: &str) -> ImportFailure {
+    failure("ABORTED", format!("{label}: {reason} No zone or rate was saved."))
+}
+
 /// The failure of a preview whose caller may not import the file's kind.
 pub fn forbidden(kind: RecordKind) -> ImportFailure {
     let needed = job::permission(kind, Access::Write)

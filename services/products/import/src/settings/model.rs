@@ -1,11 +1,16 @@
 //! The settings that another shop has, in Prost's terms.
 
+use std::collections::BTreeMap;
+
 use cart_client::shipping::ShippingTerms;
 use cart_client::taxes::SetTaxRate;
 use cart_client::{Rate, Region};
 use events::{Currency, Money, Percent, TaxCategory};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+
+/// The name of the zone for all other countries.
+pub const REST_OF_WORLD: &str = "Rest of the world";
 
 /// The settings that an import wants to save.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -23,6 +28,9 @@ pub struct Settings {
     /// The labels of settings that cannot move, each with the reason.
     pub left_out: Vec<(String, String)>,
     pub notices: Vec<String>,
+    /// The orders that support a proposed zone or rate, by its label.
+    #[serde(default)]
+    pub evidence: BTreeMap<String, String>,
 }
 
 impl Settings {
@@ -59,10 +67,22 @@ pub struct Zone {
     pub methods: Vec<ShippingTerms>,
 }
 
+impl Zone {
+    pub fn label(&self) -> String {
+        format!("Zone {}", self.name)
+    }
+}
+
+/// A name as cart stores it: one trimmed line. Zones and methods are found again by their names.
+pub fn stored_name(name: &str, max_chars: usize) -> String {
+    let line: String = name.trim().chars().take(max_chars).map(|c| if c.is_control() { ' ' } else { c }).collect();
+    line.trim().to_owned()
+}
+
 /// A method that has only a name and a price.
 pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
     ShippingTerms {
-        name: name.map(|name| name.chars().take(cart_client::shipping::MAX_NAME_CHARS).collect()),
+        name: name.map(|name| stored_name(name, cart_client::shipping::MAX_NAME_CHARS)),
         pickup: false,
         pickup_place: None,
         description: None,

@@ -1,139 +1,143 @@
-//! Proposes zones and tax rates from a shop's orders, because Shopify exports neither.
+//! Proposes zones and tax rates from a shop's orders, because Shopify exports neither. No I/O.
+//!
+//! Nothing is given away on a guess. Free or cheaper shipping and a missing tax need orders that show them, and are
+//! otherwise listed for the merchant.
+
+mod methods;
+mod taxes;
+#[cfg(test)]
+mod tests;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use cart_client::shipping::ShippingTerms;
-use cart_client::taxes::SetTaxRate;
-use cart_client::{Rate, ShippingTax};
-use catalogue_files::PastSale;
-use events::{Money, Percent, ZERO_TAX_CLASS};
-use rust_decimal::{Decimal, RoundingStrategy};
+use cart_client::taxes::Place;
+use cart_client::{Rate, Region, ShippingTax};
+use catalogue_files::{PastSale, PastSaleLine};
+use events::Money;
+use rust_decimal::Decimal;
+use shop_settings::Seller;
 
-use super::model::{Settings, Tariff, TaxRule, Zone, plain_method, zone_rate};
+use self::methods::Shipments;
+use super::model::{Settings, Tariff, Zone, plain_method, zone_rate};
 
-/// The countries in which tax depends on the state or province.
-const REGIONAL: [&str; 2] = ["US", "CA"];
-const MAX_METHODS: usize = 5;
+/// The number of orders that show a present price or rate.
+const LATEST: usize = 50;
 
-/// Proposes the terms that explain most of these sales, which come newest first. `home` is the seller's country.
-pub fn propose(sales: &[PastSale], home: &str) -> Settings {
+/// Proposes the terms that these sales show. They come newest first.
+pub fn propose(mut sales: Vec<PastSale>, seller: &Seller) -> Settings {
     let mut wanted = Settings { format: "Shopify".to_owned(), ..Settings::default() };
-    let Some(currency) = commonest(sales.iter().map(|sale| sale.total.currency())) else {
+    let seller_country = seller.country_code.as_deref().unwrap_or_default();
+    let home = seller_country.parse().ok().or_else(|| commonest(sales.iter().map(|sale| sale.place.country_code)));
+    let (Some(currency), Some(home)) = (commonest(sales.iter().map(|sale| sale.total.currency())), home) else {
         wanted.notices.push("There are no imported orders with an address to propose zones from.".to_owned());
         return wanted;
     };
-    let sales = Vec::from_iter(sales.iter().filter(|sale| sale.total.currency() == currency));
-    let includes_tax =
-        |sales: &[&PastSale]| commonest(sales.iter().filter(|it| !it.tax.is_zero()).map(|it| it.tax_included));
-    let (mut zones, mut rates) = (Vec::<Zone>::new(), Vec::new());
-    for (country, orders) in grouped(&sales, |sale| sale.place.country_code.to_string()) {
-        let region = |sale: &PastSale| sale.place.region_code.clone().filter(|_| REGIONAL.contains(&country.as_str()));
-        for (region_code, orders) in grouped(&orders, region) {
-            let Some((percent, taxes_shipping)) =
-                tax(&orders).filter(|_| region_code.is_some() || !REGIONAL.contains(&country.as_str()))
-            else {
-                continue;
-            };
-            let rate = SetTaxRate {
-                country_code: Some(country.clone()),
-                region_code,
-                taxes_shipping: Some(taxes_shipping),
-                ..SetTaxRate::new(percent)
-            };
-            rates.push(TaxRule { rate, is_compound: false });
-        }
-        let mut methods = methods(&orders);
-        methods.extend(methods.is_empty().then(|| plain_method(None, Money::zero(currency))));
-        let rate = Rate {
-            tax_included: includes_tax(&orders).or(includes_tax(&sales)).unwrap_or(false),
-            shipping_tax: Some(ShippingTax::HighestRate),
-            ..zone_rate(&methods[0], home, [&country].into_iter())
-        };
-        let name = addresses::country(&country).map_or(country.as_str(), |it| it.name);
-        match zones.iter_mut().find(|zone| zone.methods == methods && zone.rate == rate) {
-            Some(zone) => {
-                zone.name = format!("{}, {name}", zone.name);
-                zone.countries.push(orders[0].place.country_code);
-            }
-            None => {
-                zones.push(Zone { name: name.to_owned(), countries: vec![orders[0].place.country_code], rate, methods })
-            }
-        }
+    sales.retain(|sale| sale.total.currency() == currency);
+    // A pickup is a sale at the shop, wherever the buyer lives.
+    for sale in sales.iter_mut().filter(|sale| methods::is_pickup(sale)) {
+        let region_code = seller.region_code.clone();
+        (sale.pickup, sale.place) = (true, Place { country_code: home, region_code, postal_code: None, city: None });
     }
+    let sales = Vec::from_iter(&sales);
     wanted.notices.push(format!(
-        "These zones and rates explain most of the latest {} orders. The shop will ship only to their countries, so add any others.",
-        sales.len()
+        "These zones and rates come from the latest {}. The shop will ship only to their countries, so add any others.",
+        orders(sales.len())
     ));
+    let zones = zones(&sales, home, seller_country, &mut wanted);
+    if zones.is_empty() {
+        let notice =
+            "The orders show no zone. A shop without zones ships everywhere for free and without tax, so add one.";
+        wanted.notices.push(notice.to_owned());
+    }
+    let rates = taxes::rates(&sales, &mut wanted);
     Settings { tariff: Some(Tariff { currency, zones, rates }), ..wanted }
 }
 
-/// The rate that gives the tax of most orders, and whether it applies to shipping. `None` if most are untaxed.
-fn tax(orders: &[&PastSale]) -> Option<(Percent, bool)> {
-    let fraction = |sale: &PastSale, taxes_shipping: bool| {
-        let untaxed = sum(sale, |line| line.tax_class.as_deref() == Some(ZERO_TAX_CLASS));
-        let share = (sum(sale, |_| true) - untaxed).checked_div(sum(sale, |_| true)).unwrap_or_default();
-        let base = goods(sale) * share + if taxes_shipping { sale.shipping.decimal() } else { Decimal::ZERO };
-        (base - if sale.tax_included { sale.tax.decimal() } else { Decimal::ZERO }) / Decimal::ONE_HUNDRED
-    };
-    let explains = |sale: &PastSale, (percent, taxes_shipping): (Decimal, bool)| {
-        (fraction(sale, taxes_shipping) * percent - sale.tax.decimal()).abs()
-            <= Decimal::new(1, sale.tax.currency().digits())
-    };
-    let mut candidates = Vec::new();
-    for (sale, taxes_shipping) in orders.iter().take(50).flat_map(|sale| [(sale, true), (sale, false)]) {
-        let exact = sale.tax.decimal().checked_div(fraction(sale, taxes_shipping));
-        candidates.extend(
-            exact
-                .into_iter()
-                .flat_map(|exact| (0..=3).map(move |digits| (exact.round_dp(digits).normalize(), taxes_shipping))),
-        );
-    }
-    let rank = |&candidate: &(Decimal, bool)| {
-        (Reverse(orders.iter().filter(|sale| explains(sale, candidate)).count()), candidate.0.scale())
-    };
-    let (percent, taxes_shipping) = candidates.into_iter().min_by_key(rank)?;
-    Percent::from_decimal(percent).filter(|percent| *percent != Percent::ZERO).map(|percent| (percent, taxes_shipping))
-}
-
-/// The most used methods, each at its usual price. Orders that it shipped for free show its threshold.
-fn methods(orders: &[&PastSale]) -> Vec<ShippingTerms> {
-    let shipped = Vec::from_iter(orders.iter().copied().filter(|sale| !sale.waives_shipping));
-    let mut by_name =
-        Vec::from_iter(grouped(&shipped, |sale| sale.method.clone().unwrap_or_else(|| "Shipping".to_owned())));
-    by_name.sort_by_key(|(_, orders)| Reverse(orders.len()));
-    let method = |(name, used): (String, Vec<&PastSale>)| {
-        let (free, paid): (Vec<&PastSale>, Vec<_>) = used.iter().partition(|sale| sale.shipping.is_zero());
-        let price = commonest(paid.iter().map(|sale| sale.shipping)).unwrap_or(used[0].shipping);
-        let rivals = if paid.is_empty() {
-            Vec::from_iter(shipped.iter().copied().filter(|it| !it.shipping.is_zero()))
-        } else {
-            paid
+/// A country shares the zone of one with more orders, if its own orders confirm all terms of that zone.
+fn zones(sales: &[&PastSale], home: Region, seller_country: &str, wanted: &mut Settings) -> Vec<Zone> {
+    let includes_tax =
+        |sales: &[&PastSale]| commonest(sales.iter().filter(|it| !it.tax.is_zero()).map(|it| it.tax_included));
+    let shop_includes_tax = includes_tax(sales).unwrap_or(false);
+    let ships_nothing = sales.iter().all(|sale| sale.shipping.is_zero() && !needs_shipping(sale));
+    let shipments = Shipments::new(sales, home);
+    let pickups = shipments.pickups(wanted);
+    let mut countries = Vec::from_iter(grouped(sales, |sale| sale.place.country_code.to_string()));
+    countries.sort_by_key(|(_, orders)| Reverse(orders.len()));
+    let mut zones = Vec::<Zone>::new();
+    for (code, sales) in countries {
+        let country = sales[0].place.country_code;
+        let mut listed = Settings::default();
+        let mut methods = shipments.deliveries(country, &mut listed);
+        methods.extend(ships_nothing.then(|| plain_method(None, Money::zero(sales[0].total.currency()))));
+        let Some(default) = methods.first().or(pickups.first().filter(|_| country == home)) else {
+            let reason = "No order shows what shipping there costs. Add a zone if you ship there.";
+            wanted.left_out.append(&mut listed.left_out);
+            wanted.leave_out(format!("Shipping to {}", country_name(country)), reason);
+            continue;
         };
-        let threshold = free.iter().map(|sale| goods(sale)).min().and_then(|lowest| {
-            let below = rivals.iter().map(|sale| goods(sale)).filter(|&goods| goods < lowest).max()?;
-            let round = [100, 50, 25, 10, 5, 1].map(Decimal::from).map(|step| (lowest / step).floor() * step);
-            let amount = round.into_iter().find(|&amount| amount > below).unwrap_or(lowest);
-            Money::from_decimal(
-                amount.round_dp_with_strategy(price.currency().digits(), RoundingStrategy::ToZero),
-                price.currency(),
-            )
-            .ok()
-        });
-        let (min_subtotal, free_from) = if price.is_zero() { (threshold, None) } else { (None, threshold) };
-        ShippingTerms { min_subtotal, free_from, ..plain_method(Some(&name), price) }
-    };
-    let mut methods = Vec::from_iter(by_name.into_iter().take(MAX_METHODS).map(method));
-    methods.sort_by_key(|method| method.min_subtotal.is_some());
-    methods
+        let tax_included = includes_tax(&sales).unwrap_or(shop_includes_tax);
+        let rate = |default: &ShippingTerms| Rate {
+            tax_included,
+            shipping_tax: Some(ShippingTax::HighestRate),
+            ..zone_rate(default, seller_country, [&code].into_iter())
+        };
+        let suits = |zone: &&mut Zone| {
+            zone.methods.first().is_some_and(|default| zone.rate == rate(default))
+                && (zone.methods == methods || shipments.confirm(country, &zone.methods, &methods))
+        };
+        match zones.iter_mut().find(suits) {
+            Some(zone) => {
+                zone.countries.push(country);
+                listed.left_out.retain(|(label, _)| !methods::is_offered(label, country, &zone.methods));
+            }
+            None => zones.push(Zone { name: String::new(), countries: vec![country], rate: rate(default), methods }),
+        }
+        wanted.left_out.append(&mut listed.left_out);
+    }
+    for zone in &mut zones {
+        zone.countries.sort_by_key(Region::to_string);
+        zone.name = zone_name(&zone.countries);
+        // Cart offers a pickup at home to the shoppers of all countries.
+        zone.methods.extend(pickups.iter().filter(|_| zone.countries.contains(&home)).cloned());
+        let evidence = if ships_nothing { "No order needed shipping.".to_owned() } else { shipments.evidence(zone) };
+        wanted.evidence.insert(zone.label(), evidence);
+    }
+    zones
 }
 
-fn sum(sale: &PastSale, counts: impl Fn(&catalogue_files::PastSaleLine) -> bool) -> Decimal {
-    sale.lines
-        .iter()
-        .filter(|line| counts(line))
-        .map(|line| line.unit_price.decimal() * Decimal::from(line.quantity))
-        .sum()
+fn zone_name(countries: &[Region]) -> String {
+    let names = Vec::from_iter(countries.iter().copied().map(country_name));
+    match names.as_slice() {
+        [first, others @ ..] if others.len() > 2 || names.concat().len() > 80 => {
+            format!("{first} and {} more", others.len())
+        }
+        _ => names.join(", "),
+    }
+}
+
+fn country_name(country: Region) -> String {
+    let code = country.to_string();
+    addresses::country(&code).map_or(code, |it| it.name.to_owned())
+}
+
+fn orders(count: usize) -> String {
+    format!("{count} order{}", if count == 1 { "" } else { "s" })
+}
+
+/// Such as `48 of 52 orders`.
+fn share(count: usize, all: usize) -> String {
+    format!("{count} of {}", orders(all))
+}
+
+fn needs_shipping(sale: &PastSale) -> bool {
+    sale.lines.iter().any(|line| line.requires_shipping)
+}
+
+fn sum(sale: &PastSale, counts: impl Fn(&PastSaleLine) -> bool) -> Decimal {
+    let lines = sale.lines.iter().filter(|line| counts(line));
+    lines.map(|line| line.unit_price.decimal() * Decimal::from(line.quantity)).sum()
 }
 
 /// The subtotal after discounts.
@@ -141,9 +145,19 @@ fn goods(sale: &PastSale) -> Decimal {
     sum(sale, |_| true) - sale.discount.decimal()
 }
 
-fn grouped<'a, K: Ord>(sales: &[&'a PastSale], key: impl Fn(&PastSale) -> K) -> BTreeMap<K, Vec<&'a PastSale>> {
-    let mut groups = BTreeMap::<K, Vec<&PastSale>>::new();
-    sales.iter().for_each(|sale| groups.entry(key(sale)).or_default().push(sale));
+/// The latest orders, back to the last change of a price or rate. A fall needs more orders to show than a rise.
+fn present<T>(orders: &[T], amount: impl Fn(&T) -> Decimal) -> &[T] {
+    let orders = &orders[..orders.len().min(LATEST)];
+    let Some(now) = orders.first().map(&amount) else { return orders };
+    let (since, earlier) = orders.split_at(orders.iter().take_while(|it| amount(it) == now).count());
+    let is_new = earlier.iter().filter(|it| amount(it) == now).count() * 10 <= earlier.len();
+    let needed = if earlier.first().is_some_and(|it| amount(it) < now) { 3 } else { 10 };
+    if is_new && since.len() >= needed { since } else { orders }
+}
+
+fn grouped<'a, T, K: Ord>(items: &[&'a T], key: impl Fn(&T) -> K) -> BTreeMap<K, Vec<&'a T>> {
+    let mut groups = BTreeMap::<K, Vec<&T>>::new();
+    items.iter().for_each(|item| groups.entry(key(item)).or_default().push(item));
     groups
 }
 

@@ -48,9 +48,15 @@ impl Run<'_> {
                 (false, _) => self.report.general_notice(format!("{label} is listed twice. The first one applies.")),
             }
         }
+        // A proposal is saved before anything is removed, because it can still be refused as a whole.
+        if self.pass == Pass::Import && self.is_proposal {
+            self.save_rates(&mut planned).await?;
+        }
+        let places: HashSet<&str> = seen.iter().map(|label| without_priority(label)).collect();
         for (label, rate) in stored.iter().filter(|(label, _)| !seen.contains(*label)) {
             let (key, in_shop) = (self.rate_key(label)?, Fingerprint::of(&stored_charge(rate))?);
-            if self.follows_removals && self.last.get(&key).is_some_and(|last| last.in_shop == in_shop) {
+            let is_gone = !self.is_proposal || places.contains(without_priority(label));
+            if is_gone && self.last.get(&key).is_some_and(|last| last.in_shop == in_shop) {
                 if self.pass == Pass::Import {
                     self.owners.cart.remove_tax_rate(&self.caller, rate.id).await.map_err(stop(CartClient::SERVICE))?;
                     remembered::forget(&self.imports.database, vec![key]).await?;
@@ -60,12 +66,12 @@ impl Run<'_> {
                 self.report.setting(label, outcome, change(shown(&stored_charge(rate)), String::new()));
             }
         }
-        if self.pass == Pass::Import {
+        if self.pass == Pass::Import && !self.is_proposal {
             self.save_rates(&mut planned).await?;
         }
         for (label, rule, outcome) in planned {
             let before = stored.get(&label).map(|rate| shown(&stored_charge(rate))).unwrap_or_default();
-            self.report.setting(&label, outcome, change(before, shown(&charge(&rule.rate))));
+            self.report_with_evidence(&label, outcome, before, shown(&charge(&rule.rate)));
         }
         Ok(())
     }
@@ -81,7 +87,9 @@ impl Run<'_> {
             let result =
                 self.owners.cart.import_tax_rates(&self.caller, file.into(), TaxImportOptions::default()).await;
             let mut outcome = Outcome::new(Effect::Unchanged);
-            match (refusing(result, &mut outcome)?, part) {
+            let saved = refusing(result, &mut outcome)?;
+            self.check_whole("A tax rate", &outcome)?;
+            match (saved, part) {
                 (Some(_), _) => {}
                 (None, [only]) => only.2 = outcome,
                 (None, part) => {
@@ -135,7 +143,7 @@ impl Run<'_> {
 }
 
 /// Names a rate's place, class and priority, alike in any spelling.
-fn label(rate: &SetTaxRate) -> String {
+pub(super) fn label(rate: &SetTaxRate) -> String {
     let country = rate.country_code.as_deref().and_then(addresses::country);
     let region = rate.region_code.as_deref().map(|text| {
         let text = country.and_then(|it| text.strip_prefix(it.code)?.strip_prefix('-')).unwrap_or(text);

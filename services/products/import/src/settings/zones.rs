@@ -10,17 +10,18 @@ use service::Error;
 use service::imports::{Effect, Outcome};
 use uuid::Uuid;
 
-use super::model::Zone;
+use super::model::{REST_OF_WORLD, Zone, stored_name};
 use super::{Run, change, refusing};
 use crate::batch::Stop;
 use crate::owners::stop;
 use crate::remembered::{self, Decision, Fingerprint, Last, decide};
 use crate::repository::snapshot::Pass;
 
-const REST: &str = "Rest of the world";
+/// Leaves room for the number of a name that repeats.
+const NAME_CHARS: usize = 90;
 
 /// A zone of the shop.
-struct Stored {
+pub(super) struct Stored {
     /// `None` for a country by itself, and for the rest of the world.
     id: Option<Uuid>,
     zone: Zone,
@@ -33,36 +34,30 @@ impl Run<'_> {
     pub(super) async fn zones(
         &mut self,
         currency: Currency,
-        mut wanted: Vec<Zone>,
+        stored: &BTreeMap<String, Stored>,
+        wanted: Vec<Zone>,
         unreadable: &[String],
     ) -> Result<Vec<Zone>, Stop> {
-        let stored = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
-        let (prefix, mut names) = (format!("{}zone ", self.prefix), HashSet::new());
-        let key = |name: &str| format!("{prefix}{name}");
-        for zone in &mut wanted {
-            let name = if zone.countries == [Region::Elsewhere] { REST } else { &zone.name };
-            zone.name = name.chars().take(90).collect();
-            while !names.insert(zone.name.clone()) {
-                zone.name += " 2";
-            }
-        }
-        // Marks a zone while it is being saved, which takes several requests.
-        let pending = Fingerprint::of(&())?;
-        let (imported, own): (Vec<&Stored>, Vec<_>) = stored.values().partition(|it| {
-            self.last.get(&key(&it.zone.name)).is_some_and(|last| [it.fingerprint, pending].contains(&last.in_shop))
-        });
+        let (prefix, pending) = (self.prefix.clone(), pending()?);
+        let key = |name: &str| zone_key(&prefix, name);
+        let names: HashSet<String> = wanted.iter().map(|zone| zone.name.clone()).collect();
+        let (imported, own): (Vec<&Stored>, Vec<_>) =
+            stored.values().partition(|it| self.last_import(it, pending).is_some());
         let is_gone = |it: &&Stored| !names.contains(&it.zone.name) && !unreadable.contains(&it.zone.name);
-        for gone in Vec::from_iter(imported.into_iter().filter(|it| self.follows_removals && is_gone(it))) {
+        for gone in Vec::from_iter(imported.into_iter().filter(|it| !self.is_proposal && is_gone(it))) {
             if self.pass == Pass::Import {
                 self.remove_zone(gone).await.map_err(stop(CartClient::SERVICE))?;
                 remembered::forget(&self.imports.database, vec![key(&gone.zone.name)]).await?;
             }
             let outcome =
                 Outcome::new(Effect::Changed).with_message("The old shop no longer has it, so it is removed.");
-            self.report.setting(&format!("Zone {}", gone.zone.name), outcome, change(shown(&gone.zone), String::new()));
+            self.report.setting(&gone.zone.label(), outcome, change(shown(&gone.zone), String::new()));
         }
         for mut zone in wanted {
-            let (label, current) = (format!("Zone {}", zone.name), stored.get(&zone.name));
+            let (label, current) = (zone.label(), stored.get(&zone.name));
+            if current.is_some() && unreadable.contains(&zone.name) {
+                continue;
+            }
             let overlaps = |it: &&&Stored| it.zone.countries.iter().any(|country| zone.countries.contains(country));
             for other in own.iter().filter(overlaps).filter(|it| it.zone.rate.tax_included != zone.rate.tax_included) {
                 let verb = if zone.rate.tax_included { "include" } else { "exclude" };
@@ -92,9 +87,14 @@ impl Run<'_> {
             if self.pass == Pass::Import && decision.is_remembered() {
                 if decision != Decision::Adopt {
                     self.remember(vec![(key(&zone.name), Last { in_source: pending, in_shop: pending })]).await?;
-                    refusing(self.save_zone(currency, &zone).await, &mut outcome)?;
+                    let before = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
+                    if refusing(self.save_zone(currency, &zone).await, &mut outcome)?.is_none() {
+                        self.check_whole(&label, &outcome)?;
+                        let restore = self.restore_zones(currency, &before, std::slice::from_ref(&zone.name));
+                        Box::pin(restore).await.map_err(stop(CartClient::SERVICE))?;
+                    }
                 }
-                // A zone that was refused in part is still the import's, and the next one tries again.
+                // The next import tries a refused zone again.
                 let in_source = if outcome.effect == Effect::Refused { pending } else { in_source };
                 match self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?.get(&zone.name) {
                     Some(now) => {
@@ -103,17 +103,55 @@ impl Run<'_> {
                     None => remembered::forget(&self.imports.database, vec![key(&zone.name)]).await?,
                 }
             }
-            self.report.setting(
-                &label,
-                outcome,
-                change(current.map(|it| shown(&it.zone)).unwrap_or_default(), shown(&zone)),
-            );
+            let before = current.map(|it| shown(&it.zone)).unwrap_or_default();
+            self.report_with_evidence(&label, outcome, before, shown(&zone));
         }
         Ok(own.into_iter().map(|it| it.zone.clone()).collect())
     }
 
+    /// The import that saved a zone; `None` if the merchant has created or changed it.
+    fn last_import(&self, stored: &Stored, pending: Fingerprint) -> Option<Last> {
+        let last = self.last.get(&zone_key(&self.prefix, &stored.zone.name)).copied();
+        last.filter(|last| [stored.fingerprint, pending].contains(&last.in_shop))
+    }
+
+    /// Removes the zones with these `names` that are new, and gives the imported ones the terms that they had `before`.
+    pub(super) async fn restore_zones(
+        &self,
+        currency: Currency,
+        before: &BTreeMap<String, Stored>,
+        names: &[String],
+    ) -> Result<(), Error> {
+        let (now, pending) = (self.stored_zones(currency).await?, pending()?);
+        for name in names {
+            let key = zone_key(&self.prefix, name);
+            // A zone that the merchant has deleted was not saved, and stays remembered.
+            if !before.contains_key(name) && self.last.get(&key).is_none_or(|last| last.in_shop == pending) {
+                if let Some(new) = now.get(name) {
+                    self.remove_zone(new).await?;
+                }
+                remembered::forget(&self.imports.database, vec![key]).await?;
+            }
+        }
+        for (name, old) in before {
+            let Some(last) = self.last_import(old, pending) else { continue };
+            let mut in_shop = old.fingerprint;
+            if now.get(name).is_none_or(|it| it.fingerprint != in_shop) {
+                // A request that omits these would keep the new values.
+                let mut zone = old.zone.clone();
+                zone.rate.shipping_tax.get_or_insert_default();
+                zone.rate.shipping_excludes_tax.get_or_insert_default();
+                zone.rate.shipping_tax_class.get_or_insert_default();
+                self.save_zone(currency, &zone).await?;
+                in_shop = self.stored_zones(currency).await?.get(name).map_or(in_shop, |it| it.fingerprint);
+            }
+            self.remember(vec![(zone_key(&self.prefix, name), Last { in_shop, ..last })]).await?;
+        }
+        Ok(())
+    }
+
     /// The shop's zones in a currency, by name.
-    async fn stored_zones(&self, currency: Currency) -> Result<BTreeMap<String, Stored>, Error> {
+    pub(super) async fn stored_zones(&self, currency: Currency) -> Result<BTreeMap<String, Stored>, Error> {
         let (cart, mut zones) = (&self.owners.cart, Vec::<(Option<Uuid>, Zone)>::new());
         let (destinations, all_methods) =
             (cart.destinations(&self.caller).await?, cart.shipping_methods(&self.caller).await?);
@@ -192,6 +230,30 @@ impl Run<'_> {
     }
 }
 
+/// Gives each zone a name of its own, as cart will store it.
+pub(super) fn give_names(zones: &mut [Zone]) {
+    let mut names = HashSet::new();
+    for zone in zones {
+        let name = if zone.countries == [Region::Elsewhere] { REST_OF_WORLD } else { &zone.name };
+        zone.name = stored_name(name, NAME_CHARS);
+        if zone.name.is_empty() {
+            zone.name = stored_name(&codes(&zone.countries), NAME_CHARS);
+        }
+        while !names.insert(zone.name.clone()) {
+            zone.name += " 2";
+        }
+    }
+}
+
+fn zone_key(prefix: &str, name: &str) -> String {
+    format!("{prefix}zone {name}")
+}
+
+/// Marks a zone while it is being saved, which takes several requests.
+fn pending() -> Result<Fingerprint, Error> {
+    Fingerprint::of(&())
+}
+
 /// The requests that save a method have the fields of its terms.
 fn request<T: serde::de::DeserializeOwned>(terms: &ShippingTerms, country: Option<Region>) -> Result<T, Error> {
     let mut fields = serde_json::to_value(terms).map_err(Error::internal)?;
@@ -203,15 +265,19 @@ fn request<T: serde::de::DeserializeOwned>(terms: &ShippingTerms, country: Optio
 
 fn codes(countries: &[Region]) -> String {
     match countries {
-        [Region::Elsewhere] => REST.to_owned(),
+        [Region::Elsewhere] => REST_OF_WORLD.to_owned(),
         _ if countries.len() > 30 => format!("{} countries", countries.len()),
         _ => Vec::from_iter(countries.iter().map(Region::to_string)).join(", "),
     }
 }
 
 /// A zone as the preview shows it.
-fn shown(zone: &Zone) -> String {
+pub(super) fn shown(zone: &Zone) -> String {
     let method = |terms: &ShippingTerms| {
+        let limit = terms.surcharges.as_ref().filter(|it| it.listed_classes_only);
+        if limit.is_some_and(|it| it.classes.is_empty()) {
+            return "No delivery".to_owned();
+        }
         let mut text = format!("{} {}", terms.name.as_deref().unwrap_or("Shipping"), terms.price);
         text.extend(terms.surcharges.iter().flat_map(|it| it.item_price).map(|price| format!(" + {price} per item")));
         for class in terms.surcharges.iter().flat_map(|it| &it.classes) {
@@ -219,6 +285,8 @@ fn shown(zone: &Zone) -> String {
             text +=
                 &format!(" + {}{per_item} for {}", class.price, class.shipping_class.as_deref().unwrap_or("no class"));
         }
+        text.extend(terms.pickup.then_some(" (pickup)"));
+        text.extend(limit.map(|_| ", only with these classes"));
         text.extend(terms.min_subtotal.map(|minimum| format!(" from {minimum}")));
         text.extend(terms.free_from.map(|minimum| format!(", free over {minimum}")));
         text

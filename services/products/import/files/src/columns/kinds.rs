@@ -70,6 +70,8 @@ const ORDERS: &[(&str, Column)] = &[
     ("Subtotal", Subtotal),
     ("Shipping", ShippingPrice),
     ("Taxes", Taxes),
+    ("Tax 1 Name", TaxName(1)),
+    ("Tax 1 Value", TaxValue(1)),
     ("Duties", Duties),
     ("Total", Total),
     ("Discount Code", DiscountCode),

@@ -2,11 +2,12 @@
 
 use cart_client::taxes::Place;
 use chrono::{DateTime, Utc};
-use events::{Money, ZERO_TAX_CLASS};
+use events::{Money, Percent, ZERO_TAX_CLASS};
 use orders_client::imported::{ImportedItem, OrderRecord};
+use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use crate::columns::Column;
+use crate::columns::{Column, Part, Side};
 use crate::sheet::Row;
 use crate::values::flag;
 
@@ -31,12 +32,30 @@ pub struct PastSale {
     pub shipping: Money,
     /// Whether a code or staff made shipping free.
     pub waives_shipping: bool,
+    /// WooCommerce only: the net price below which the old shop's settings offer this order no delivery.
+    #[serde(default)]
+    pub cheapest_delivery: Option<Money>,
+    /// Whether the buyer collected the goods. `place` can then be only the billing address.
+    #[serde(default)]
+    pub pickup: bool,
     /// All tax.
     pub tax: Money,
+    /// Shopify only: the taxes that were charged. Empty unless the file states the rate of each.
+    #[serde(default)]
+    pub taxes: Vec<PastTax>,
     /// Whether prices included the tax.
     pub tax_included: bool,
     /// The total.
     pub total: Money,
+}
+
+/// A tax of a [`PastSale`].
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PastTax {
+    /// The name without the rate. It can be empty.
+    pub name: String,
+    /// The rate.
+    pub percent: Percent,
 }
 
 /// A line of a [`PastSale`].
@@ -75,7 +94,10 @@ impl PastSale {
             method: order.shipping_method.clone(),
             shipping: order.shipping,
             waives_shipping: order.shipping_method.is_none() && order.shipping.is_zero(),
+            pickup: false,
+            cheapest_delivery: None,
             tax: order.tax,
+            taxes: Vec::new(),
             tax_included: order.tax_included,
             total: order.total,
         })
@@ -100,10 +122,46 @@ pub(super) fn of_rows(order: &OrderRecord, rows: &[Row<'_>]) -> Option<PastSale>
         })
     };
     let mut sale = PastSale::new(order, order.items.iter().filter_map(line).collect())?;
+    let has_column = |part| rows.iter().any(|row| row.sheet.has(Column::Address(Side::Shipping, part)));
+    sale.pickup = (has_column(Part::Country) || has_column(Part::CountryName))
+        && order.shipping_address.as_ref().and_then(Place::of).is_none()
+        && sale.lines.iter().any(|line| line.requires_shipping);
+    sale.taxes = taxes(rows).unwrap_or_default();
     // The file gives a free shipping code as a discount of that amount.
     if !sale.shipping.is_zero() && sale.discount == sale.shipping {
         let zero = Money::zero(sale.total.currency());
         (sale.discount, sale.shipping, sale.waives_shipping) = (zero, zero, true);
     }
     Some(sale)
+}
+
+/// The taxes that any of the rows charges, sorted. `None` if one of them has no rate.
+fn taxes(rows: &[Row<'_>]) -> Option<Vec<PastTax>> {
+    let mut taxes = Vec::new();
+    for row in rows {
+        for &number in &row.sheet.numbers {
+            let is_charged =
+                row.peek(Column::TaxValue(number)).is_none_or(|it| it.contains(|c| matches!(c, '1'..='9')));
+            if let Some(text) = row.peek(Column::TaxName(number)).filter(|_| is_charged) {
+                taxes.push(tax(text)?);
+            }
+        }
+    }
+    taxes.retain(|tax| tax.percent != Percent::ZERO);
+    taxes.sort();
+    taxes.dedup();
+    Some(taxes)
+}
+
+/// Reads `GST 5%`, `MwSt. (7,7 %)` or `20% VAT`.
+fn tax(text: &str) -> Option<PastTax> {
+    let (before, after) = text.rsplit_once('%')?;
+    let before = before.trim_end();
+    let name = before.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',');
+    // A full stop before the number ends an abbreviation.
+    let number = before[name.len()..].trim_start_matches(['.', ',']);
+    let percent = Percent::from_decimal(number.replace(',', ".").parse::<Decimal>().ok()?.round_dp(4))?;
+    let name = before[..before.len() - number.len()].trim_end_matches(['(', ' ']);
+    let words = name.split_whitespace().chain(after.trim_start_matches(')').split_whitespace());
+    Some(PastTax { name: Vec::from_iter(words).join(" "), percent })
 }

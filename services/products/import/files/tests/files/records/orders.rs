@@ -86,6 +86,36 @@ fn filled_down_cells_item_discounts_and_duties_count_once() {
 }
 
 #[test]
+fn a_sale_has_the_taxes_that_the_file_states() {
+    for (written, expected) in [
+        ("VAT 19%,5.38,,", "VAT=19"),
+        ("GST 5%,1.60,QST 9.975%,3.78", "GST=5 QST=9.975"),
+        ("GST 5%,5.38,PST 7%,0.00", "GST=5"),
+        ("\"MwSt. (7,7 %)\",5.38,,", "MwSt.=7.7"),
+        ("MwSt.19%,5.38,,", "MwSt.=19"),
+        ("20% VAT,5.00,20% VAT,0.38", "VAT=20"),
+        ("Tax 7.000000000000001%,5.38,,", "Tax=7"),
+        ("GST 5%,1.60,Levy,3.78", ""),
+        ("VAT 190%,5.38,,", ""),
+    ] {
+        let sale = open(export("orders").replace("VAT 19%,5.38,,", written)).entry(2).sale.unwrap();
+        let taxes = Vec::from_iter(sale.taxes.iter().map(|tax| format!("{}={}", tax.name, tax.percent)));
+        assert_eq!(taxes.join(" "), expected, "{written}");
+    }
+}
+
+#[test]
+fn goods_without_a_shipping_address_were_collected() {
+    let file = "Name,Financial Status,Total,Created at,Lineitem quantity,Lineitem name,Lineitem price,\
+                Lineitem requires shipping,Billing Country,Shipping Country\n\
+                1,paid,9,2024-05-01,1,Hat,9,true,GB,\n2,paid,9,2024-05-01,1,Hat,9,true,GB,GB\n\
+                3,paid,9,2024-05-01,1,E-book,9,false,GB,\n";
+    let pickups = |file: &str| Vec::from_iter(open(file).entries().map(|entry| entry.sale.unwrap().pickup));
+    assert_eq!(pickups(file), [true, false, false]);
+    assert_eq!(pickups(&file.replace("Shipping Country", "Other")), [false; 3]);
+}
+
+#[test]
 fn note_attributes_follow_the_note() {
     let all = records(export("orders").replace("Ring twice,,", "Ring twice,\"Gift: yes\nDelivery: Monday\","));
     let Record::Order(order) = &all[1] else { panic!("no order") };

@@ -1,0 +1,215 @@
+//! The tax rates that a shop's orders show. A rate that the file states comes before any arithmetic.
+
+use std::cmp::Reverse;
+
+use addresses::Country;
+use cart_client::taxes::SetTaxRate;
+use catalogue_files::{PastSale, PastTax};
+use events::{Percent, ZERO_TAX_CLASS};
+use rust_decimal::Decimal;
+
+use super::{LATEST, goods, grouped, present, share, sum};
+use crate::settings::model::{Settings, TaxRule, stored_name};
+use crate::settings::tax_rates::label;
+
+/// The countries in which tax depends on the state or province.
+const REGIONAL: [&str; 2] = ["US", "CA"];
+/// The number of taxes that Shopify exports for an order.
+const MAX_TAXES: usize = 5;
+const NAME_CHARS: usize = 100;
+/// Canada's federal tax, in thousandths of a percent.
+const GST_THOUSANDTHS: u32 = 5000;
+
+/// An order with the taxes on its goods, which add up.
+struct Taxed<'a> {
+    sale: &'a PastSale,
+    taxes: Vec<PastTax>,
+}
+
+/// A country, or a region of one that is [`REGIONAL`].
+#[derive(Clone, Copy)]
+struct Area {
+    country: &'static Country,
+    region: Option<addresses::Region>,
+}
+
+impl Area {
+    fn name(self) -> &'static str {
+        self.region.map_or(self.country.name, |region| region.name)
+    }
+
+    fn rule(self, tax: &PastTax, priority: i32, taxes_shipping: Option<bool>) -> TaxRule {
+        let rate = SetTaxRate {
+            country_code: Some(self.country.code.to_owned()),
+            region_code: self.region.map(|region| region.code.to_owned()),
+            name: Some(stored_name(&tax.name, NAME_CHARS)).filter(|name| !name.is_empty()),
+            priority: Some(priority),
+            taxes_shipping,
+            ..SetTaxRate::new(tax.percent)
+        };
+        TaxRule { rate, is_compound: false }
+    }
+}
+
+pub fn rates(sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRule> {
+    let (mut rules, mut untaxed) = (Vec::new(), Vec::new());
+    for (code, sales) in grouped(sales, |sale| sale.place.country_code.to_string()) {
+        let Some(country) = addresses::country(&code) else { continue };
+        let is_regional = REGIONAL.contains(&country.code);
+        let region = |sale: &PastSale| country.region(sale.place.region_code.as_deref().filter(|_| is_regional)?);
+        let mut own = Vec::<TaxRule>::new();
+        for sales in grouped(&sales, |sale| region(sale).map(|it| it.code)).into_values() {
+            let area = Area { country, region: region(sales[0]) };
+            if is_regional && area.region.is_none() {
+                continue;
+            }
+            let found = of_area(area, &sales, wanted);
+            if found.is_empty() {
+                let count = sales.iter().filter(|sale| sale.tax.is_zero()).count();
+                untaxed.push(format!("{} ({} paid none)", area.name(), share(count, sales.len())));
+            }
+            own.extend(found);
+        }
+        let has_rate =
+            |region: &addresses::Region| own.iter().any(|it| it.rate.region_code.as_deref() == Some(region.code));
+        let open = Vec::from_iter(country.regions().filter(|region| is_regional && !has_rate(region)));
+        let federal = if country.code == "CA" { federal(country, &own, &sales, wanted) } else { None };
+        if !open.is_empty() {
+            let codes = Vec::from_iter(open.iter().map(|it| if federal.is_some() { it.name } else { it.code }));
+            let charged = if federal.is_some() { "only the federal GST" } else { "no tax" };
+            wanted.notices.push(format!(
+                "{}: the orders show no rate for {}, so {charged} is charged there. Add the taxes that you collect.",
+                country.name,
+                codes.join(", ")
+            ));
+        }
+        rules.extend(federal.into_iter().chain(own));
+    }
+    if !untaxed.is_empty() {
+        wanted.notices.push(format!("No tax rate is proposed for {}.", untaxed.join(", ")));
+    }
+    rules
+}
+
+/// A seller who charges GST or HST in one province owes at least the GST in all. A province's first rate replaces it.
+fn federal(
+    canada: &'static Country,
+    provincial: &[TaxRule],
+    sales: &[&PastSale],
+    wanted: &mut Settings,
+) -> Option<TaxRule> {
+    let percent = Percent::from_thousandths(GST_THOUSANDTHS)?;
+    let includes_gst =
+        |tax: &PastTax| tax.percent == percent || ["HST", "TVH", "GST"].iter().any(|it| tax.name.contains(it));
+    let paid = |sale: &PastSale| !sale.tax.is_zero() && (sale.taxes.is_empty() || sale.taxes.iter().any(includes_gst));
+    let count = sales.iter().filter(|sale| paid(sale)).count();
+    if count == 0 || (provincial.is_empty() && count * 3 < sales.len()) {
+        return None;
+    }
+    let known = provincial.iter().map(|it| &it.rate).find(|rate| rate.percent == percent);
+    let name = known.and_then(|rate| rate.name.clone()).unwrap_or_else(|| "GST".to_owned());
+    let taxes_shipping = known.and_then(|rate| rate.taxes_shipping);
+    let rule = Area { country: canada, region: None }.rule(&PastTax { name, percent }, 1, taxes_shipping);
+    wanted.evidence.insert(label(&rule.rate), format!("{} to Canada paid GST or HST.", share(count, sales.len())));
+    Some(rule)
+}
+
+/// The rates of an area. There are none if more than two thirds of its present orders were untaxed.
+fn of_area(area: Area, sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRule> {
+    let sales = Vec::from_iter(sales.iter().copied().filter(|sale| taxable(sale) > Decimal::ZERO));
+    let is_stated = sales.iter().any(|sale| !sale.tax.is_zero() && !sale.taxes.is_empty());
+    let inferred = if is_stated { None } else { infer(&sales) };
+    let orders = Vec::from_iter(sales.iter().filter_map(|&sale| {
+        let taxes = match sale.taxes.as_slice() {
+            _ if sale.tax.is_zero() => Vec::new(),
+            [] => vec![PastTax { name: String::new(), percent: inferred? }],
+            _ => stacked(sale, area),
+        };
+        Some(Taxed { sale, taxes })
+    }));
+    let latest = present(&orders, |it| total(&it.taxes));
+    let taxed = Vec::from_iter(latest.iter().filter(|it| !it.taxes.is_empty()));
+    // Within a country, lower rates are those of reduced classes. Within a state, other rates are local.
+    let rank = |(taxes, used): &(Vec<PastTax>, Vec<&Taxed<'_>>)| {
+        let is_common = used.len() * 4 >= taxed.len() || (used.len() >= 2 && used.len() * 10 >= taxed.len());
+        ((area.region.is_none() && is_common).then(|| total(taxes)), used.len(), total(taxes))
+    };
+    let best = grouped(&taxed, |it| it.taxes.clone()).into_iter().max_by_key(rank);
+    let (taxes, used) = best.filter(|_| taxed.len() * 3 >= latest.len()).unwrap_or_default();
+    let others = Vec::from_iter(orders.iter().filter(|it| !it.taxes.is_empty() && total(&it.taxes) != total(&taxes)));
+    for (percent, paid) in grouped(&others, |it| total(&it.taxes)) {
+        let scope = if area.region.is_some() { "the places" } else { "the products" };
+        let reason = format!("{} paid it. Add it for {scope} that have it.", share(paid.len(), orders.len()));
+        wanted.leave_out(format!("Tax of {} % in {}", percent.normalize(), area.name()), reason);
+    }
+    // A bit per tax. Without orders that tell, shipping is taxed.
+    let fitting = |on_shipping: &u32| used.iter().filter(|it| fits(it.sale, &taxes, *on_shipping)).count();
+    let on_shipping = (0..1_u32 << taxes.len()).max_by_key(fitting).unwrap_or_default();
+    let rule = |(tax, at): (&PastTax, i32)| {
+        let rule = area.rule(tax, at + 1, Some(on_shipping & (1 << at) != 0));
+        let evidence = if is_stated {
+            format!(
+                "The file states this tax for {}.",
+                share(orders.iter().filter(|it| it.taxes.contains(tax)).count(), orders.len())
+            )
+        } else {
+            let count = orders.iter().filter(|it| fits(it.sale, &taxes, on_shipping)).count();
+            format!("The file states no rate. This one gives the tax of {}.", share(count, orders.len()))
+        };
+        wanted.evidence.insert(label(&rule.rate), evidence);
+        rule
+    };
+    taxes.iter().zip(0..).map(rule).collect()
+}
+
+/// The stated taxes that apply to one product, with Canada's GST first. An order can also have products of several rates.
+fn stacked(sale: &PastSale, area: Area) -> Vec<PastTax> {
+    let mut taxes = Vec::from_iter(sale.taxes.iter().take(MAX_TAXES).cloned());
+    taxes.sort_by_key(|tax| area.country.code == "CA" && tax.percent.thousandths() != GST_THOUSANDTHS);
+    if area.region.is_some() || [0, u32::MAX].into_iter().any(|on_shipping| fits(sale, &taxes, on_shipping)) {
+        return taxes;
+    }
+    Vec::from_iter(taxes.into_iter().max_by_key(|tax| tax.percent))
+}
+
+/// The roundest of the rates that give the tax of most orders.
+fn infer(sales: &[&PastSale]) -> Option<Percent> {
+    let taxed = Vec::from_iter(sales.iter().copied().filter(|sale| !sale.tax.is_zero()).take(LATEST));
+    let mut candidates = Vec::<(Percent, u32)>::new();
+    for (sale, on_shipping) in taxed.iter().flat_map(|sale| [(sale, 1_u32), (sale, 0)]) {
+        let included = if sale.tax_included { sale.tax.decimal() } else { Decimal::ZERO };
+        let net = taxable(sale) + sale.shipping.decimal() * Decimal::from(on_shipping) - included;
+        let Some(exact) = (sale.tax.decimal() * Decimal::ONE_HUNDRED).checked_div(net) else { continue };
+        let rounded = (0..=3).filter_map(|digits| Percent::from_decimal(exact.round_dp(digits)));
+        candidates.extend(rounded.filter(|percent| *percent != Percent::ZERO).map(|percent| (percent, on_shipping)));
+    }
+    let rank = |&(percent, on_shipping): &(Percent, u32)| {
+        let tax = [PastTax { name: String::new(), percent }];
+        let count = taxed.iter().filter(|sale| fits(sale, &tax, on_shipping)).count();
+        (count, Reverse(percent.decimal().normalize().scale()), on_shipping, percent)
+    };
+    candidates.into_iter().max_by_key(rank).map(|(percent, _)| percent)
+}
+
+/// Whether these taxes give an order's tax. Those with a bit in `on_shipping` also apply to shipping.
+fn fits(sale: &PastSale, taxes: &[PastTax], on_shipping: u32) -> bool {
+    let tax_on = |amount: Decimal, percent: Decimal| {
+        amount * percent / (Decimal::ONE_HUNDRED + if sale.tax_included { percent } else { Decimal::ZERO })
+    };
+    let of_shipping = taxes.iter().enumerate().filter(|(at, _)| on_shipping & (1 << at) != 0);
+    let expected = tax_on(taxable(sale), total(taxes))
+        + tax_on(sale.shipping.decimal(), of_shipping.map(|(_, tax)| tax.percent.decimal()).sum());
+    // Each tax is rounded for each line and for shipping.
+    let roundings = Decimal::from((sale.lines.len() + 1) * taxes.len());
+    (expected - sale.tax.decimal()).abs() <= roundings * Decimal::new(5, sale.tax.currency().digits() + 1)
+}
+
+/// The part of the subtotal after discounts that is taxed.
+fn taxable(sale: &PastSale) -> Decimal {
+    let taxed = sum(sale, |line| line.tax_class.as_deref() != Some(ZERO_TAX_CLASS));
+    goods(sale) * taxed.checked_div(sum(sale, |_| true)).unwrap_or_default()
+}
+
+fn total(taxes: &[PastTax]) -> Decimal {
+    taxes.iter().map(|tax| tax.percent.decimal()).sum()
+}

@@ -1,0 +1,381 @@
+use catalogue_files::{Contents, ReadOptions};
+use chrono::{NaiveDate, TimeDelta};
+use events::Currency;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::*;
+use crate::settings::tax_rates::label;
+use crate::settings::zones::{give_names, shown};
+
+/// An order in cents. A place is `GB` or `CA-BC`. Each tax has its rate in thousandths of a percent.
+#[derive(Debug, Clone)]
+struct Order {
+    place: &'static str,
+    lines: Vec<i64>,
+    method: &'static str,
+    shipping: i64,
+    has_address: bool,
+    taxes: Vec<(&'static str, i64)>,
+    taxes_shipping: bool,
+    tax_included: bool,
+    states_taxes: bool,
+}
+
+fn order(place: &'static str, goods: i64, method: &'static str, shipping: i64) -> Order {
+    let (lines, taxes) = (vec![goods], Vec::new());
+    let (has_address, taxes_shipping, tax_included, states_taxes) = (true, true, false, true);
+    Order { place, lines, method, shipping, has_address, taxes, taxes_shipping, tax_included, states_taxes }
+}
+
+/// Orders of 11.00, 15.00 and so on.
+fn several(count: i64, place: &'static str, method: &'static str, shipping: i64) -> Vec<Order> {
+    (0..count).map(|at| order(place, 1100 + 400 * at, method, shipping)).collect()
+}
+
+fn taxed(place: &'static str, taxes: &[(&'static str, i64)]) -> Order {
+    Order { lines: vec![1010, 1210, 3010], taxes: taxes.to_vec(), ..order(place, 0, "Standard", 990) }
+}
+
+fn pickup(place: &'static str) -> Order {
+    Order { has_address: false, ..order(place, 2000, "Old Town shop", 0) }
+}
+
+impl Order {
+    /// Its rows in Shopify's export, which rounds each tax for each line.
+    fn rows(&self, number: usize, placed_at: impl std::fmt::Display) -> String {
+        let amount = |cents: i64| Decimal::new(cents, 2);
+        let included: i64 = self.taxes.iter().map(|(_, rate)| rate).filter(|_| self.tax_included).sum();
+        let bases = Vec::from_iter(self.lines.iter().copied().chain(self.taxes_shipping.then_some(self.shipping)));
+        let tax_at = |rate: i64| bases.iter().map(|base| (2 * base * rate / (100_000 + included) + 1) / 2).sum::<i64>();
+        let tax: i64 = self.taxes.iter().map(|(_, rate)| tax_at(*rate)).sum();
+        let total = self.lines.iter().sum::<i64>() + self.shipping + if self.tax_included { 0 } else { tax };
+        let [first, second] = [0, 1].map(|at| match self.taxes.get(at).filter(|_| self.states_taxes) {
+            Some(&(name, rate)) => format!("{name} {}%,{}", Decimal::new(rate, 3).normalize(), amount(tax_at(rate))),
+            None => ",".to_owned(),
+        });
+        let (country, region) = self.place.split_once('-').unwrap_or((self.place, ""));
+        let billing = format!("{country},{region}");
+        let (address, method) = (if self.has_address { billing.as_str() } else { "," }, self.method);
+        let [shipping, tax, total] = [self.shipping, tax, total].map(amount);
+        let cells = format!("paid,{shipping},{tax},{total},{method},{billing},{address},{first},{second}");
+        let row = |(at, price): (usize, &i64)| {
+            let cells = if at == 0 { cells.clone() } else { ",".repeat(12) };
+            format!("#{number},{placed_at},1,Item {at},{},{cells}\n", amount(*price))
+        };
+        self.lines.iter().enumerate().map(row).collect()
+    }
+}
+
+/// Reads the orders from an export. They come oldest first, this many hours apart.
+fn proposed_at(hours: i64, home: &str, orders: &[Order]) -> Settings {
+    let mut file =
+        "Name,Created at,Lineitem quantity,Lineitem name,Lineitem price,Financial Status,Shipping,Taxes,Total,\
+        Shipping Method,Billing Country,Billing Province,Shipping Country,Shipping Province,\
+        Tax 1 Name,Tax 1 Value,Tax 2 Name,Tax 2 Value\n"
+            .to_owned();
+    let start = NaiveDate::from_ymd_opt(2024, 1, 1).unwrap();
+    for (at, order) in orders.iter().enumerate().rev() {
+        file += &order.rows(at, start.and_hms_opt(12, 0, 0).unwrap() + TimeDelta::hours(hours * at as i64));
+    }
+    let Ok(Contents::Records(file)) = catalogue_files::open(file.into_bytes(), &ReadOptions::new(Currency::EUR, start))
+    else {
+        panic!("not a file of orders")
+    };
+    let sales = file.entries().map(|entry| entry.sale.unwrap_or_else(|| panic!("{:?}", entry.issues))).collect();
+    propose(sales, &Seller { country_code: Some(home.to_owned()), ..Seller::default() })
+}
+
+fn proposed(home: &str, orders: &[Order]) -> Settings {
+    proposed_at(1, home, orders)
+}
+
+/// The zones as the preview shows them, without the currency and the usual tax mode.
+fn zones(settings: &Settings) -> Vec<String> {
+    let text = |zone| shown(zone).replace(" EUR", "").replace(". Tax is added", "");
+    settings.tariff.as_ref().unwrap().zones.iter().map(text).collect()
+}
+
+fn rates(settings: &Settings) -> Vec<String> {
+    let text = |rate: &cart_client::taxes::SetTaxRate| {
+        let place = Vec::from_iter(rate.country_code.iter().chain(&rate.region_code).cloned()).join("-");
+        let (priority, name) = (rate.priority.unwrap(), rate.name.as_deref().unwrap_or("?"));
+        let scope = if rate.taxes_shipping == Some(false) { " on goods" } else { "" };
+        format!("{place} {priority} {name} {}{scope}", rate.percent)
+    };
+    settings.tariff.as_ref().unwrap().rates.iter().map(|rule| text(&rule.rate)).collect()
+}
+
+#[track_caller]
+fn assert_says(settings: &Settings, expected: &str) {
+    let labelled = settings.left_out.iter().map(|(label, text)| (label, text)).chain(&settings.evidence);
+    let all = Vec::from_iter(labelled.map(|(label, text)| format!("{label}: {text}")).chain(settings.notices.clone()));
+    assert!(all.iter().any(|text| text.contains(expected)), "{expected} is not in {all:#?}");
+}
+
+#[test]
+fn a_few_free_orders_are_no_threshold() {
+    for free in [&[1600][..], &[9000], &[1600, 2000, 3000], &[1200, 1600, 2000, 9000, 9100]] {
+        let mut orders = several(10, "GB", "Standard", 400);
+        orders.extend(free.iter().map(|&goods| order("GB", goods, "Standard", 0)));
+        let settings = proposed("GB", &orders);
+        assert_eq!(zones(&settings), ["GB: Standard 4.00"]);
+        let count = share(free.len(), orders.len());
+        assert_says(&settings, &format!("Free shipping with Standard to United Kingdom: {count} paid nothing"));
+        assert_says(&settings, &format!("Standard: these terms explain {}", share(10, orders.len())));
+    }
+}
+
+#[test]
+fn a_threshold_stays_near_the_orders_that_show_it() {
+    let with = |free: [i64; 3]| {
+        let free = free.map(|goods| order("GB", goods, "Standard", 0));
+        zones(&proposed("GB", &[several(10, "GB", "Standard", 400), free.to_vec()].concat()))
+    };
+    assert_eq!(with([1600, 5200, 7000]), ["GB: Standard 4.00, free over 50.00"]);
+    assert_eq!(with([18_000, 19_000, 25_000]), ["GB: Standard 4.00, free over 175.00"]);
+}
+
+#[test]
+fn a_threshold_of_one_country_is_not_given_to_another() {
+    let free = |place, goods| order(place, goods, "Standard", 0);
+    let mut orders = [several(10, "DE", "Standard", 490), several(2, "AT", "Standard", 490)].concat();
+    orders.extend([free("DE", 5200), free("DE", 8000), order("BE", 2000, "Standard", 490), free("BE", 9000)]);
+    orders.push(free("FR", 9000));
+    let settings = proposed("DE", &orders);
+    assert_eq!(zones(&settings), ["BE, DE: Standard 4.90, free over 50.00", "AT: Standard 4.90"]);
+    assert_says(&settings, "Shipping to France: No order shows");
+    assert!(settings.left_out.iter().all(|(label, _)| !label.contains("Belgium")));
+}
+
+#[test]
+fn orders_without_a_shipping_address_show_a_pickup_at_home() {
+    let visitor = Order { taxes: vec![("VAT", 20_000)], ..pickup("FR") };
+    let settings = proposed("GB", &[several(3, "GB", "Standard", 600), vec![pickup("GB"), visitor]].concat());
+    assert_eq!(zones(&settings), ["GB: Standard 6.00; Old Town shop 0.00 (pickup)"]);
+    assert!(rates(&settings).iter().all(|rate| !rate.starts_with("FR")));
+    assert_says(&settings, "Old Town shop: these terms explain 2 of 2 orders");
+
+    assert_eq!(zones(&proposed("GB", &[pickup("FR"), pickup("GB")])), ["GB: Old Town shop 0.00 (pickup)"]);
+    let named = [several(3, "GB", "Standard", 600), several(3, "GB", "Click & Collect", 0)].concat();
+    assert_eq!(zones(&proposed("GB", &named)), ["GB: Standard 6.00; Click & Collect 0.00 (pickup)"]);
+}
+
+#[test]
+fn rare_and_doubtful_methods_are_listed() {
+    for (count, place, method, price) in [
+        (1, "GB", "No shipping fee with STAFF40", 0),
+        (9, "GB", "Staff rate STAFF40", 100),
+        (5, "GB", "Friends", 0),
+        (2, "GB", "Letter", 100),
+        (1, "GB", "Courier", 3000),
+        (6, "GB", "Local Delivery", 200),
+        (3, "FR", "Free with STAFF40", 0),
+        (1, "FR", "Friends", 0),
+        (1, "FR", "Friends", 100),
+    ] {
+        let orders = [several(13, "GB", "Standard", 1200), several(count, place, method, price)].concat();
+        let settings = proposed("GB", &orders);
+        assert_eq!(zones(&settings), ["GB: Standard 12.00"], "{method}");
+        assert_says(&settings, &format!("Shipping method {method} to"));
+    }
+}
+
+#[test]
+fn retired_methods_and_former_prices_are_not_offered() {
+    let orders =
+        [several(20, "GB", "Economy", 300), several(10, "GB", "Standard", 400), several(4, "GB", "Standard", 500)];
+    let settings = proposed_at(5 * 24, "GB", &orders.concat());
+    assert_eq!(zones(&settings), ["GB: Standard 5.00"]);
+    assert_says(&settings, "20 of 34 orders used it, for 3.00 EUR. It was last used on 2024-04-05.");
+}
+
+#[test]
+fn a_price_that_varies_covers_most_orders() {
+    let orders = Vec::from_iter((0..20).map(|at| order("GB", 2000, "Parcel", [400, 400, 900, 400, 900][at % 5])));
+    let settings = proposed("GB", &orders);
+    assert_eq!(zones(&settings), ["GB: Parcel 9.00"]);
+    assert_says(&settings, "12 of 20 orders paid another price than 9.00 EUR, such as 4.00 EUR");
+}
+
+#[test]
+fn shipping_is_free_for_all_only_if_small_orders_had_it() {
+    let orders = [several(10, "GB", "Free", 0), several(4, "GB", "Express", 900)].concat();
+    let large = [20_000, 21_000, 30_000].map(|goods| order("US", goods, "Free", 0));
+    let settings = proposed("GB", &[orders, large.to_vec()].concat());
+    assert_eq!(zones(&settings), ["GB: Free 0.00; Express 9.00", "US: Free 0.00 from 200.00"]);
+}
+
+#[test]
+fn an_order_without_shipping_opens_no_zone() {
+    let settings = proposed("GB", &[several(3, "GB", "Standard", 600), several(3, "US", "", 0)].concat());
+    assert_eq!(zones(&settings), ["GB: Standard 6.00"]);
+}
+
+#[test]
+fn many_countries_with_equal_terms_are_one_zone() {
+    let countries = ["AT", "BE", "DE", "DK", "ES", "FR", "IE", "IT", "LT", "LU", "NL", "PL", "PT", "RO"];
+    let settings = proposed("DE", &countries.map(|country| taxed(country, &[("VAT", 20_000)])));
+    assert_eq!(zones(&settings), [format!("{}: Standard 9.90", countries.join(", "))]);
+    assert_eq!(rates(&settings), countries.map(|country| format!("{country} 1 VAT 20")));
+    assert_says(&settings, "Zone Austria and 13 more: Standard: these terms explain 14 of 14 orders");
+
+    let zone = &settings.tariff.unwrap().zones[0];
+    let names = [format!("{} and more", "a".repeat(89)), " Two\tlines ".to_owned(), "Two lines".to_owned()];
+    let mut zones = names.map(|name| Zone { name, ..zone.clone() });
+    give_names(&mut zones);
+    assert_eq!(zones.map(|zone| zone.name), ["a".repeat(89).as_str(), "Two lines", "Two lines 2"]);
+}
+
+#[test]
+fn rounding_does_not_change_a_rate() {
+    let manitoba = taxed("CA-MB", &[("GST", 5000)]);
+    assert!(manitoba.rows(1, "").contains("GST 5%,3.13"));
+    let settings = proposed("CA", std::slice::from_ref(&manitoba));
+    assert_eq!(rates(&settings), ["CA 1 GST 5", "CA-MB 1 GST 5"]);
+    assert_says(&settings, "Canada MB (standard): The file states this tax for 1 of 1 order");
+
+    let settings = proposed("CA", &[Order { states_taxes: false, ..manitoba }]);
+    assert_eq!(rates(&settings), ["CA 1 GST 5", "CA-MB 1 ? 5"]);
+    assert_says(&settings, "The file states no rate");
+}
+
+#[test]
+fn canadas_federal_tax_applies_in_every_province() {
+    let ontario = taxed("CA-ON", &[("HST", 13_000)]);
+    let settings = proposed("CA", &[taxed("CA-BC", &[("BC PST", 7000), ("GST", 5000)]), ontario.clone()]);
+    assert_eq!(rates(&settings), ["CA 1 GST 5", "CA-BC 1 GST 5", "CA-BC 2 BC PST 7", "CA-ON 1 HST 13"]);
+    assert_says(&settings, "Nova Scotia");
+    assert_eq!(rates(&proposed("CA", &[ontario])), ["CA 1 GST 5", "CA-ON 1 HST 13"]);
+    assert_eq!(rates(&proposed("US", &[taxed("CA-ON", &[])])), [""; 0]);
+}
+
+#[test]
+fn a_reduced_rate_is_listed_and_a_missing_tax_is_named() {
+    let (standard, reduced) = (taxed("DE", &[("VAT", 19_000)]), taxed("DE", &[("VAT", 7000)]));
+    let orders = [reduced.clone(), standard.clone(), reduced.clone(), standard, reduced, taxed("CH", &[])];
+    let settings = proposed("DE", &orders);
+    assert_eq!(rates(&settings), ["DE 1 VAT 19"]);
+    assert_says(&settings, "Tax of 7 % in Germany: 3 of 5 orders paid it");
+    assert_says(&settings, "No tax rate is proposed for Switzerland (1 of 1 order paid none)");
+}
+
+#[test]
+fn the_rates_of_different_products_do_not_add_up() {
+    let file = "Name,Created at,Lineitem quantity,Lineitem name,Lineitem price,Financial Status,Taxes,Total,Shipping Country,\
+        Tax 1 Name,Tax 2 Name\n1,2024-05-01,2,Item,100,paid,26,226,DE,Reduced 7%,VAT 19%\n";
+    let options = ReadOptions::new(Currency::EUR, NaiveDate::from_ymd_opt(2024, 6, 1).unwrap());
+    let Ok(Contents::Records(file)) = catalogue_files::open(file.into(), &options) else { panic!("not orders") };
+    assert_eq!(rates(&propose(Vec::from_iter(file.entry(0).sale), &Seller::default())), ["DE 1 VAT 19"]);
+}
+
+/// A place with its taxes, and the rates that they become.
+type Taxation = (&'static str, &'static [(&'static str, i64)], &'static [&'static str]);
+
+const PLACES: [Taxation; 6] = [
+    ("CA-QC", &[("GST", 5000), ("QST", 9975)], &["CA 1 GST 5", "CA-QC 1 GST 5", "CA-QC 2 QST 9.975"]),
+    ("CH", &[("MWST", 8100)], &["CH 1 MWST 8.1"]),
+    ("DE", &[("MwSt", 19_000)], &["DE 1 MwSt 19"]),
+    ("GB", &[("VAT", 20_000)], &["GB 1 VAT 20"]),
+    ("JP", &[], &[]),
+    ("US-NJ", &[("State Tax", 6625)], &["US-NJ 1 State Tax 6.625"]),
+];
+
+/// The rules of one country, and the subtotals of its orders.
+#[derive(Debug, Clone)]
+struct Rules {
+    price: i64,
+    /// The threshold, and the name of the free method.
+    free: Option<(i64, &'static str)>,
+    express: Option<i64>,
+    taxes_shipping: bool,
+    subtotals: Vec<i64>,
+}
+
+fn rules() -> impl Strategy<Value = Rules> {
+    let free = (prop::sample::select(vec![5000_i64, 7500, 10_000]), prop::sample::select(vec!["Standard", "Free"]));
+    let subtotals = prop::collection::vec(1000..15_000_i64, 15..30);
+    (300..1000_i64, prop::option::of(free), prop::option::of(1500..3000_i64), any::<bool>(), subtotals).prop_map(
+        |(price, free, express, taxes_shipping, subtotals)| Rules { price, free, express, taxes_shipping, subtotals },
+    )
+}
+
+impl Rules {
+    fn orders(&self, (place, taxes, _): Taxation, tax_included: bool) -> Vec<Order> {
+        let order = |goods: i64, method, shipping| Order {
+            lines: vec![goods / 3, goods - goods / 3],
+            taxes: taxes.to_vec(),
+            taxes_shipping: self.taxes_shipping,
+            tax_included,
+            ..order(place, goods, method, shipping)
+        };
+        let usual = |goods: i64| match self.free {
+            Some((from, method)) if goods >= from => order(goods, method, 0),
+            _ => order(goods, "Standard", self.price),
+        };
+        // No rule can be found without orders on both sides of its limit.
+        let limit = self.free.map_or(6000, |(from, _)| from);
+        let near = [-3000, -2000, -1500, -1000, -500, -100, 0, 100, 500, 900, 2000, 4000].map(|by| limit + by);
+        let mut orders = Vec::from_iter(self.subtotals.iter().copied().chain(near).map(usual));
+        orders
+            .extend(self.express.iter().flat_map(|&price| [2000, 6000, 12_000].map(|it| order(it, "Express", price))));
+        let [first, second, third] = [0, 1, 2].map(|at| self.subtotals[at]);
+        orders.extend([
+            order(1000 + first % 900, "Standard", 0),
+            order(1000 + second % 900, "Standard", self.price / 2),
+            order(limit + 5000, "Standard", self.price),
+            order(second, "No shipping fee with STAFF40", 0),
+            order(third, "Custom", 100),
+            Order { taxes: Vec::new(), ..usual(third) },
+        ]);
+        orders
+    }
+
+    fn methods(&self) -> Vec<ShippingTerms> {
+        let money = |cents| Money::from_minor(cents, Currency::EUR).unwrap();
+        let from = |name| self.free.filter(|free| free.1 == name).map(|free| money(free.0));
+        let standard =
+            ShippingTerms { free_from: from("Standard"), ..plain_method(Some("Standard"), money(self.price)) };
+        let express = self.express.map(|price| plain_method(Some("Express"), money(price)));
+        let free =
+            from("Free").map(|from| ShippingTerms { min_subtotal: Some(from), ..plain_method(Some("Free"), money(0)) });
+        [standard].into_iter().chain(express).chain(free).collect()
+    }
+}
+
+/// A shop's places with their rules, whether its prices include tax, and its orders in any sequence.
+fn shops() -> impl Strategy<Value = (Vec<(Taxation, Rules)>, bool, Vec<Order>)> {
+    let places = prop::sample::subsequence(PLACES.to_vec(), 2..=3);
+    (places, prop::collection::vec(rules(), 3), any::<bool>()).prop_flat_map(|(places, rules, tax_included)| {
+        let shop = Vec::from_iter(places.into_iter().zip(rules));
+        let mut orders = Vec::from_iter(shop.iter().flat_map(|(place, rules)| rules.orders(*place, tax_included)));
+        orders.extend([pickup("FR"), pickup("NO")]);
+        (Just(shop), Just(tax_included), Just(orders).prop_shuffle())
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 100, rng_seed: RngSeed::Fixed(89), max_shrink_iters: 0, ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_shops_orders_give_its_rules_back((shop, tax_included, orders) in shops()) {
+        let country = |place: &str| place[..2].parse::<Region>().unwrap();
+        let home = shop[0].0.0;
+        let settings = proposed(&home[..2], &orders);
+        let tariff = settings.tariff.as_ref().unwrap();
+        let mut expected_rates = Vec::<String>::new();
+        for ((place, _, rates), rules) in &shop {
+            let zone = tariff.zones.iter().find(|zone| zone.countries.contains(&country(place))).unwrap();
+            let free = Money::zero(Currency::EUR);
+            let pickup = (*place == home).then(|| ShippingTerms { pickup: true, ..plain_method(Some("Old Town shop"), free) });
+            prop_assert_eq!(&zone.methods, &Vec::from_iter(rules.methods().into_iter().chain(pickup)), "{}", place);
+            prop_assert_eq!(zone.rate.tax_included, tax_included);
+            prop_assert!(settings.evidence.contains_key(&zone.label()));
+            let scope = if rules.taxes_shipping { "" } else { " on goods" };
+            expected_rates.extend(rates.iter().map(|rate| format!("{rate}{scope}")));
+        }
+        prop_assert_eq!(tariff.zones.iter().map(|zone| zone.countries.len()).sum::<usize>(), shop.len());
+        prop_assert_eq!(rates(&settings), expected_rates);
+        prop_assert!(tariff.rates.iter().all(|rule| settings.evidence.contains_key(&label(&rule.rate))));
+    }
+}
