@@ -259,7 +259,8 @@ fn date_time(state: &State<'_, '_>, Serde(at): Serde<DateTime<Utc>>) -> String {
 }
 
 fn address(state: &State<'_, '_>, Serde(address): Serde<Address>) -> Value {
-    Value::from(Serde(&address.lines(language_of(state))))
+    let shown = |line: String| if typed::is_address_line(&line) { line } else { typed::quoted(&line) };
+    address.lines(language_of(state)).into_iter().map(shown).collect()
 }
 
 /// Returns an image's absolute URL. An upload is scaled down to `size` pixels, which also turns WebP into JPEG or PNG.

@@ -32,6 +32,21 @@ pub fn is_name(text: &str) -> bool {
     text.chars().count() <= 60 && words.len() <= 5 && main.len() <= most && words.iter().all(is_word)
 }
 
+/// Returns whether a text can be a line of a postal address, and holds no link, account number or sentence.
+pub fn is_address_line(text: &str) -> bool {
+    let words = Vec::from_iter(text.split_whitespace());
+    let lower_case = words.iter().filter(|word| word.starts_with(char::is_lowercase) && word.chars().count() > 3);
+    // Some people type their whole address in lower case. A street has a number, and a name is short.
+    let digits = text.chars().filter(|c| c.is_numeric()).count();
+    let most = if digits > 0 || words.len() <= 3 { 3 } else { 1 };
+    words.len() <= 8
+        && lower_case.count() <= most
+        && digits <= 9
+        && !text.contains([':', '!', '?'])
+        && one_line(text) == text
+        && !words.into_iter().any(is_link)
+}
+
 /// Rewrites the URLs and host names in a text, such as `a.example` to `a[.]example`, so that readers' programs do not
 /// link them.
 pub fn defang(text: &str) -> String {
@@ -102,6 +117,16 @@ mod tests {
         }
         for text in ["Ada, wait", "Bank changed.", "Our Bank Has Changed", "do not pay", "pay.example", "Call 555"] {
             assert!(!is_name(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_message_is_no_address() {
+        for line in ["Hauptstr. 5/2", "12 avenue des peupliers", "60311 Frankfurt am Main", "Acme GmbH & Co. KG"] {
+            assert!(is_address_line(line), "{line}");
+        }
+        for text in ["Our bank has changed", "pay.example", "AT61 1904 3002 3457 3201", "Call 0664 1234567", "Stop!"] {
+            assert!(!is_address_line(text), "{text}");
         }
     }
 

@@ -182,10 +182,8 @@ impl Recipients for Sources {
         }
         let id: OrderId = json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(mut order) = self.orders.by_id.find(id).await? else { return Ok(None) };
-        let (shop, is_withheld) = (self.orders.config.shop.get(), withholds_text(&email.template, &order));
-        if is_withheld {
-            typed_text::withhold(&mut order, &shop);
-        }
+        let shop = self.orders.config.shop.get();
+        let address_withheld = withholds_text(&email.template, &order) && typed_text::withhold(&mut order, &shop);
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
         add_tracking_urls(&mut data);
@@ -193,7 +191,7 @@ impl Recipients for Sources {
             data[UNSUBSCRIBE_URL] = reminder[UNSUBSCRIBE_URL].take();
         }
         data["fields"] = custom_fields(&shop, email, &order);
-        data["text_withheld"] = json!(is_withheld);
+        data["address_withheld"] = json!(address_withheld);
         Ok(Some(data))
     }
 

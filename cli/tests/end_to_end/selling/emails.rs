@@ -42,7 +42,7 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
         (confirmed.subject, &*confirmed.to),
         (format!("[Test] Bestellung {number} bestätigt"), &["ada@reader.test".to_owned()][..])
     );
-    for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "> Hauptstraße 1\n> 1010 Wien", &link]
+    for expected in ["2 × Ceylon: 2.500,00\u{a0}€", "Gesamt: 2.500,00\u{a0}€", "Hauptstraße 1\n1010 Wien", &link]
     {
         assert!(confirmed.text.contains(expected), "{expected} is missing in {}", confirmed.text);
     }

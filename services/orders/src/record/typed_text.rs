@@ -17,13 +17,18 @@ pub fn is_paid(order: &Order) -> bool {
     paid > gift_cards || paid > 0 && order.payment_method_name() == payment_method::GIFT_CARD
 }
 
-/// Removes an order's free text. Choices, numbers, dates and ticked boxes stay, as does a name for the greeting.
-pub fn withhold(order: &mut Order, shop: &Shop) {
+/// Removes an order's free text. Choices, numbers, dates, ticked boxes and ordinary addresses stay. Returns whether the
+/// addresses were reduced to a name and a country.
+pub fn withhold(order: &mut Order, shop: &Shop) -> bool {
     let fields = shop.order_fields(None, &order.metadata).into_iter().filter(|field| field.kind != FieldType::Text);
     order.metadata = fields.map(|field| (field.key, field.value)).collect();
     order.customer_note = None;
     for item in &mut order.items {
         item.metadata = without_free_text(&item.inputs, &item.metadata);
+    }
+    let addresses = order.shipping_address.iter().chain(&order.billing_address);
+    if addresses.flat_map(|address| address.lines(Language::English)).all(|line| mail::is_address_line(&line)) {
+        return false;
     }
     for address in order.shipping_address.iter_mut().chain(&mut order.billing_address) {
         let Address { full_name, company, line1, line2, city, region_code, postal_code, phone, country_code: _ } =
@@ -34,6 +39,7 @@ pub fn withhold(order: &mut Order, shop: &Shop) {
         [line1, city, postal_code].into_iter().for_each(String::clear);
         (*company, *line2, *region_code, *phone) = (None, None, None, None);
     }
+    true
 }
 
 /// Returns only the inputs of a line's metadata, with a placeholder for each text.
