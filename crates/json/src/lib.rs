@@ -13,7 +13,7 @@ mod tests;
 mod tree;
 
 use std::borrow::Cow;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, Error as _};
@@ -21,7 +21,7 @@ pub use serde_json::Error;
 use serde_json::Value;
 
 pub use crate::column::Json;
-use crate::reader::Reader;
+use crate::reader::{Progress, Reader};
 use crate::tree::Node;
 
 /// Reads a value from JSON bytes.
@@ -39,6 +39,17 @@ pub fn from_value<T: DeserializeOwned>(json: Value) -> Result<T, Error> {
     read(Tree::of_value(&json))
 }
 
+/// Reads a value from JSON text that a person wrote. A field that `T` or a type within it lacks is an error.
+pub fn from_str_strict<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
+    let tree = Tree::parse(json.as_bytes())?;
+    let value = tree.read();
+    // A misspelt field explains a missing one.
+    match tree.ignored().first() {
+        Some(path) => Err(Error::custom(format_args!("unknown field `{path}`"))),
+        None => value.map_err(Mismatch::into_error),
+    }
+}
+
 fn read<T: DeserializeOwned>(tree: Result<Tree<'_>, Error>) -> Result<T, Error> {
     match tree {
         Ok(tree) => match tree.read() {
@@ -50,7 +61,11 @@ fn read<T: DeserializeOwned>(tree: Result<Tree<'_>, Error>) -> Result<T, Error> 
 }
 
 /// Parsed JSON, for a caller that needs to know where it is invalid.
-pub struct Tree<'a>(Node<'a>);
+pub struct Tree<'a> {
+    root: Node<'a>,
+    /// The addresses of the nodes that [`Tree::read`] has ignored. They are all on the heap, so the tree may move.
+    ignored: RefCell<Vec<usize>>,
+}
 
 /// Why a [`Tree`] is not of the expected type.
 #[derive(Debug)]
@@ -69,32 +84,48 @@ impl Mismatch {
 }
 
 impl<'a> Tree<'a> {
+    fn new(root: Node<'a>) -> Self {
+        Tree { root, ignored: RefCell::default() }
+    }
+
     /// Errors: the bytes are not JSON, or are nested more than 127 levels deep.
     pub fn parse(json: &'a [u8]) -> Result<Self, Error> {
-        serde_json::from_slice(json).map(Tree)
+        serde_json::from_slice(json).map(Tree::new)
     }
 
     /// Makes an object of a query string's parameters. A value can be read as a string, a number or a boolean.
     pub fn of_parameters(parameters: Vec<(Cow<'a, str>, Cow<'a, str>)>) -> Self {
-        Tree(Node::Object(parameters.into_iter().map(|(name, value)| (Node::Text(name), Node::Text(value))).collect()))
+        Tree::new(Node::Object(
+            parameters.into_iter().map(|(name, value)| (Node::Text(name), Node::Text(value))).collect(),
+        ))
     }
 
     fn of_value(json: &'a Value) -> Result<Self, Error> {
-        Node::deserialize(json).map(Tree)
+        Node::deserialize(json).map(Tree::new)
     }
 
     /// Reads the tree as a `T`.
     pub fn read<T: DeserializeOwned>(&self) -> Result<T, Mismatch> {
-        let current = Cell::new(&self.0);
-        match T::deserialize(Reader::new(&self.0, &current)) {
+        let progress = Progress { current: Cell::new(&self.root), ignored: &self.ignored };
+        match T::deserialize(Reader::new(&self.root, &progress)) {
             Ok(value) => Ok(value),
-            Err(error) => Err(self.mismatch(current.get(), error)),
+            Err(error) => Err(self.mismatch(&progress, error)),
         }
     }
 
-    fn mismatch(&self, at: &Node<'_>, error: Error) -> Mismatch {
-        let path = self.0.path_to(at).unwrap_or_default();
-        Mismatch { path: path.strip_prefix('.').unwrap_or(&path).to_owned(), error }
+    /// Returns the places of the first 20 fields that [`Tree::read`] has ignored, such as `items[0].colour`. It cannot
+    /// see into a type with `#[serde(flatten)]`, `tag` or `untagged`.
+    pub fn ignored(&self) -> Vec<String> {
+        self.ignored.borrow().iter().map(|&address| self.path(address)).collect()
+    }
+
+    fn mismatch(&self, progress: &Progress<'_>, error: Error) -> Mismatch {
+        Mismatch { path: self.path(progress.current.get().address()), error }
+    }
+
+    fn path(&self, address: usize) -> String {
+        let path = self.root.path_to(address).unwrap_or_default();
+        path.strip_prefix('.').unwrap_or(&path).to_owned()
     }
 }
 

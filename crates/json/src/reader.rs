@@ -1,7 +1,7 @@
 //! The deserialiser. Its generic methods are compiled for each type that is read, so each calls as few of the
 //! visitor's methods as it can, and leaves the rest to plain functions. A `?` or a closure would be compiled each time too.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::slice;
 use std::str::FromStr;
@@ -14,21 +14,38 @@ use serde_json::Error;
 
 use crate::tree::{Node, Number};
 
+/// Finding the path of an ignored node takes a search of the tree.
+const MAX_IGNORED: usize = 20;
+
+/// The state of one reading of a tree.
+pub(crate) struct Progress<'de> {
+    /// The node that an error would be about: the one being read, or its parent once all its siblings are read.
+    pub(crate) current: Cell<&'de Node<'de>>,
+    /// The addresses of the nodes that the type has no field for.
+    pub(crate) ignored: &'de RefCell<Vec<usize>>,
+}
+
 #[derive(Clone, Copy)]
 pub(crate) struct Reader<'de> {
     node: &'de Node<'de>,
-    /// The node that an error would be about: the one being read, or its parent once all its siblings are read.
-    current: &'de Cell<&'de Node<'de>>,
+    progress: &'de Progress<'de>,
 }
 
 impl<'de> Reader<'de> {
-    pub(crate) fn new(node: &'de Node<'de>, current: &'de Cell<&'de Node<'de>>) -> Self {
-        Self { node, current }
+    pub(crate) fn new(node: &'de Node<'de>, progress: &'de Progress<'de>) -> Self {
+        Self { node, progress }
+    }
+
+    fn ignore(self) {
+        let mut ignored = self.progress.ignored.borrow_mut();
+        if ignored.len() < MAX_IGNORED {
+            ignored.push(self.node.address());
+        }
     }
 
     /// Starts to read a node within this one.
     fn enter(self, node: &'de Node<'de>) -> Self {
-        self.current.set(node);
+        self.progress.current.set(node);
         Self { node, ..self }
     }
 
@@ -199,6 +216,7 @@ impl<'de> Deserializer<'de> for Reader<'de> {
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        self.ignore();
         visitor.visit_unit()
     }
 
@@ -212,7 +230,7 @@ struct Items<'de> {
 
 impl<'de> Items<'de> {
     fn next(&mut self) -> Option<Reader<'de>> {
-        self.array.current.set(self.array.node);
+        self.array.progress.current.set(self.array.node);
         self.rest.next().map(|item| self.array.enter(item))
     }
 }
@@ -248,7 +266,7 @@ struct Entries<'de> {
 impl<'de> Entries<'de> {
     /// Returns the next key. An error in a key, such as an unknown field, is reported at its value.
     fn next(&mut self) -> Option<Reader<'de>> {
-        self.object.current.set(self.object.node);
+        self.object.progress.current.set(self.object.node);
         let (key, value) = self.rest.next()?;
         self.value = self.object.enter(value);
         Some(Reader { node: key, ..self.object })

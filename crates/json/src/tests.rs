@@ -115,6 +115,18 @@ fn an_error_names_its_place() {
 }
 
 #[test]
+fn an_ignored_field_is_named_or_refused() {
+    let json = r#"[{"Shipped": {"parcel": 1}}, {"Shipped": {"parcel": 2, "weight": {"kg": 1}}}]"#;
+    let tree = Tree::parse(json.as_bytes()).unwrap();
+    assert!(tree.read::<Vec<Event>>().is_ok());
+    assert_eq!(tree.ignored(), ["[1].Shipped.weight"]);
+    let refusal = |json| from_str_strict::<Vec<Event>>(json).unwrap_err().to_string();
+    assert_eq!(refusal(json), "unknown field `[1].Shipped.weight`");
+    assert_eq!(refusal(r#"[{"Shipped": {"parcle": 1}}]"#), "unknown field `[0].Shipped.parcle`");
+    assert!(from_str_strict::<Order>(&order().to_string()).is_ok());
+}
+
+#[test]
 fn a_list_is_not_a_struct() {
     assert_eq!(mismatch("[7]"), ": invalid type: sequence, expected struct Order");
 }

@@ -44,10 +44,15 @@ impl Node<'_> {
         }
     }
 
-    /// Returns the path to a node within this one, such as `.items[0]`.
-    pub(crate) fn path_to(&self, target: &Node<'_>) -> Option<String> {
+    /// Identifies a node within its tree.
+    pub(crate) fn address(&self) -> usize {
+        std::ptr::from_ref(self).addr()
+    }
+
+    /// Returns the path to the node with an address within this one, such as `.items[0]`.
+    pub(crate) fn path_to(&self, target: usize) -> Option<String> {
         match self {
-            _ if std::ptr::addr_eq(self, target) => Some(String::new()),
+            _ if self.address() == target => Some(String::new()),
             Node::Array(items) => {
                 items.iter().enumerate().find_map(|(index, item)| Some(format!("[{index}]{}", item.path_to(target)?)))
             }

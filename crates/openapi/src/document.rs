@@ -15,7 +15,8 @@ use crate::operation::{Declared, JSON, add_gateway_errors, operations};
 
 const OVERVIEW: &str = "Log in with `POST /login` of the users service, and enter the token under *Authorize*. Money is an \
 exact decimal string with a currency. Lists are paginated with `next_cursor`. A response can leave out an optional \
-field that is null, false or empty. Errors have an `ErrorBody`.";
+field that is null, false or empty. Errors have an `ErrorBody`. An unknown field or query parameter is either \
+refused, or ignored and named in the response header `X-Ignored-Fields`.";
 
 /// Name of the security scheme for bearer tokens.
 pub(crate) const BEARER: &str = "bearer";

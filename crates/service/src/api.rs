@@ -79,7 +79,7 @@ impl Api {
     fn route(self, endpoint: &'static Endpoint, respond: Arc<Respond>) -> Self {
         let handler = move |request: Request| async move {
             preconditions::check(endpoint, request.headers())?;
-            let mut request = Incoming::new(request);
+            let mut request = Incoming::new(request)?;
             let caller = request.authorise(endpoint).await?;
             respond(caller, request).await
         };

@@ -16,6 +16,7 @@ use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use crate::error::{Error, FieldError};
+use crate::ignored::Ignored;
 
 /// A JSON request or response body.
 #[derive(Clone, Copy, Debug, Default)]
@@ -38,7 +39,8 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Error> {
         require_json(request.headers())?;
-        from_json(&read(request, state).await?).map(Self)
+        let ignored = Ignored::of(request.extensions());
+        from_json(&read(request, state).await?, &ignored).map(Self)
     }
 }
 
@@ -68,7 +70,7 @@ impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Query<T
     type Rejection = Error;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Error> {
-        from_query(&parts.uri).map(Self)
+        from_query(parts).map(Self)
     }
 }
 
@@ -134,9 +136,13 @@ pub async fn raw_json(request: Request) -> Result<Box<RawValue>, Error> {
 }
 
 /// Reads JSON as the [`Json`] extractor does.
-pub(crate) fn from_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
+pub(crate) fn from_json<T: DeserializeOwned>(json: &[u8], ignored: &Ignored) -> Result<T, Error> {
     match parse(json) {
-        Ok(tree) => read_tree(&tree, wrong_field),
+        Ok(tree) => {
+            let value = read_tree(&tree, wrong_field);
+            ignored.note_fields(&tree);
+            value
+        }
         Err(error) => Err(error),
     }
 }
@@ -175,8 +181,11 @@ fn wrong_field(Mismatch { path, error }: Mismatch) -> Error {
 }
 
 /// Parses the query string as the [`Query`] extractor does.
-pub(crate) fn from_query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Error> {
-    read_tree(&parameters(uri), wrong_parameter)
+pub(crate) fn from_query<T: DeserializeOwned>(request: &Parts) -> Result<T, Error> {
+    let tree = parameters(&request.uri);
+    let value = read_tree(&tree, wrong_parameter);
+    Ignored::of(&request.extensions).note_parameters(&tree);
+    value
 }
 
 fn parameters(uri: &Uri) -> Tree<'_> {

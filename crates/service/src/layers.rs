@@ -26,6 +26,7 @@ use tracing::Instrument;
 use crate::auth::TokenKeys;
 use crate::error::Error;
 use crate::extract::{BodyLimit, too_large};
+use crate::ignored::Ignored;
 use crate::server::AppConfig;
 use crate::spans;
 
@@ -97,7 +98,7 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     response
 }
 
-/// Innermost layer: enforces the timeout and body limit, and turns a panic into a 500.
+/// Innermost layer: enforces the timeout and body limit, turns a panic into a 500, and names ignored fields.
 pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request, next: Next) -> Response {
     let (mut limit, mut timeout) = (config.body_limit_bytes, config.request_timeout);
     let route = request.extensions().get::<MatchedPath>().map(MatchedPath::as_str);
@@ -107,6 +108,8 @@ pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request
     let mut request = request
         .map(|body| if body.is_end_stream() { body } else { Body::new(Limited::new(DrainOnDrop(Some(body)), limit)) });
     request.extensions_mut().insert(BodyLimit(limit));
+    let ignored = Ignored::default();
+    request.extensions_mut().insert(ignored.clone());
     let handling = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(timeout, handling).await {
         // One of axum's own extractors hit the limit.
@@ -115,7 +118,7 @@ pub(crate) async fn guard(State(config): State<Arc<AppConfig>>, request: Request
         {
             too_large(Some(BodyLimit(limit))).into_response()
         }
-        Ok(Ok(response)) => response,
+        Ok(Ok(response)) => ignored.add_to(response),
         Ok(Err(panic)) => Error::internal(format!("panic: {}", panic_text(panic.as_ref()))).into_response(),
         Err(_) => Error::new(StatusCode::SERVICE_UNAVAILABLE, "timed_out", "the request timed out, please try again")
             .with_retry_after(Duration::from_secs(1))

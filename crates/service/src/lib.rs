@@ -22,6 +22,7 @@ pub mod guarded_client;
 pub mod health;
 pub mod idempotency;
 pub mod ids;
+mod ignored;
 pub mod imports;
 pub mod jobs;
 pub mod layers;

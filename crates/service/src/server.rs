@@ -29,6 +29,7 @@ use crate::auth::TokenKeys;
 use crate::compression::compressed;
 use crate::config::{ConfigError, Env};
 use crate::idempotency::IDEMPOTENCY_KEY;
+use crate::ignored::IGNORED_FIELDS;
 use crate::layers::{self, CORRELATION_ID, TRACEPARENT};
 use crate::proxies::TrustedProxies;
 use crate::rate_limit::{RateLimit, limit_rate};
@@ -161,7 +162,7 @@ pub fn app(router: Router, config: AppConfig) -> Router {
 }
 
 fn cors(origins: &[HeaderValue]) -> Option<CorsLayer> {
-    let response_headers = [CORRELATION_ID, ETAG, RETRY_AFTER]
+    let response_headers = [CORRELATION_ID, ETAG, IGNORED_FIELDS, RETRY_AFTER]
         .into_iter()
         .chain(["ratelimit", "ratelimit-policy"].map(HeaderName::from_static));
     (!origins.is_empty()).then(|| {

@@ -6,12 +6,14 @@ use axum::http::HeaderMap;
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
 use database::BoxFuture;
+use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::caller::Caller;
 use crate::endpoint::{Access, Endpoint};
 use crate::error::Error;
 use crate::extract::{self, Binary, Path};
+use crate::ignored::Ignored;
 
 /// A request whose parameters and body are still to be parsed. [`crate::extract`] lists the errors.
 pub struct Incoming {
@@ -19,10 +21,20 @@ pub struct Incoming {
     body: Body,
 }
 
+#[derive(Deserialize)]
+struct NoParameters {}
+
 impl Incoming {
-    pub(super) fn new(request: Request) -> Self {
+    /// The body and each query parameter count as ignored until the route reads them.
+    pub(super) fn new(request: Request) -> Result<Self, Error> {
         let (parts, body) = request.into_parts();
-        Self { parts, body }
+        if !body.is_end_stream() {
+            Ignored::of(&parts.extensions).note_unread_body();
+        }
+        if parts.uri.query().is_some() {
+            extract::from_query::<NoParameters>(&parts)?;
+        }
+        Ok(Self { parts, body })
     }
 
     /// Returns the caller, if it has access.
@@ -52,21 +64,22 @@ impl Incoming {
 
     /// Parses the query string.
     pub fn query<T: DeserializeOwned>(&self) -> Result<T, Error> {
-        extract::from_query(&self.parts.uri)
+        extract::from_query(&self.parts)
     }
 
     /// Parses the JSON body.
     pub async fn json<T: DeserializeOwned>(self) -> Result<T, Error> {
         match self.json_bytes().await {
-            Ok(json) => extract::from_json(&json),
+            Ok((json, ignored)) => extract::from_json(&json, &ignored),
             Err(error) => Err(error),
         }
     }
 
-    fn json_bytes(self) -> BoxFuture<'static, Result<Bytes, Error>> {
+    fn json_bytes(self) -> BoxFuture<'static, Result<(Bytes, Ignored), Error>> {
         Box::pin(async move {
             extract::require_json(self.headers())?;
-            self.bytes().await
+            let ignored = Ignored::of(&self.parts.extensions);
+            Ok((self.bytes().await?, ignored))
         })
     }
 
@@ -83,6 +96,7 @@ impl Incoming {
 
     /// Returns the request, for another extractor.
     pub fn into_request(self) -> Request {
+        Ignored::of(&self.parts.extensions).note_read_body();
         Request::from_parts(self.parts, self.body)
     }
 }

@@ -45,6 +45,19 @@ async fn json_of_the_wrong_shape_names_the_field() {
 }
 
 #[tokio::test]
+async fn ignored_fields_and_parameters_are_named() {
+    let thing = |place| json!({"name": "x", "count": 1, "place": place}).to_string();
+    let response = post_json("/things?dry=1", &thing(json!({"city": "x", "ctiy": "y", "a,\nü": 1}))).await;
+    let mut names = Vec::from_iter(response.header("x-ignored-fields").split(", "));
+    names.sort_unstable();
+    assert_eq!((response.status.as_u16(), names), (201, vec!["?dry", "place.a%2C%0A%C3%BC", "place.ctiy"]));
+    assert!(!post_json("/things", &thing(json!({"city": "x"}))).await.headers.contains_key("x-ignored-fields"));
+    post_json("/things", &thing(json!(["x"]))).await.assert_error(422, "validation_failed");
+    let response = call(app(routes(), config()), request(Method::GET, "/things?limit=2&limti=3", &[], "{}")).await;
+    assert_eq!(response.header("x-ignored-fields"), "*, ?limti");
+}
+
+#[tokio::test]
 async fn a_nul_is_refused_in_any_position() {
     for body in [r#"{"name": "a\u0000b", "count": 1, "place": {"city": "x"}}"#, r#"{"\u0000": 1}"#] {
         post_json("/things", body).await.assert_error(422, "invalid_characters");
