@@ -58,6 +58,9 @@ pub struct FieldDefinition {
     /// Whether checkout needs a value, or a ticked box.
     #[serde(default)]
     pub required: bool,
+    /// Whether invoices state the public value as the buyer's reference. For one order field: defining another moves it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub buyer_reference: bool,
 }
 
 impl FieldDefinition {
@@ -74,6 +77,7 @@ impl FieldDefinition {
             filterable: false,
             ask_at_checkout: false,
             required: false,
+            buyer_reference: false,
         }
     }
 
@@ -84,12 +88,15 @@ impl FieldDefinition {
                 return Err((name, "must be one line of 1 to 100 characters"));
             }
         }
+        let can_refer = matches!(self.kind, FieldType::Text | FieldType::Number | FieldType::Choice);
         if self.filterable && !(self.owner == FieldOwner::Product && self.is_plain()) {
             Err(("filterable", "is only for product fields other than rich text and pages"))
         } else if self.ask_at_checkout && !(self.owner == FieldOwner::Order && self.is_plain()) {
             Err(("ask_at_checkout", "is only for order fields other than rich text and pages"))
         } else if self.required && !self.ask_at_checkout {
             Err(("required", "is only for fields that checkout asks for"))
+        } else if self.buyer_reference && !(self.owner == FieldOwner::Order && can_refer) {
+            Err(("buyer_reference", "is only for order fields with a text, number or choice"))
         } else {
             self.limits.check(self.kind)
         }
@@ -126,6 +133,11 @@ impl Shop {
         self.fields.iter().filter(move |field| field.owner == owner)
     }
 
+    /// Returns the maximum total length of a cart's or an order's list.
+    pub fn order_metadata_limit(&self) -> usize {
+        Metadata::order_limit(self.fields_of(FieldOwner::Order).count())
+    }
+
     /// Returns the definition of a metadata key.
     pub fn field(&self, owner: FieldOwner, key: &str) -> Option<&FieldDefinition> {
         self.fields_of(owner).find(|field| field.key == key)
@@ -140,6 +152,7 @@ impl Shop {
         }
         for new in define {
             new.check().map_err(|(part, rule)| Error::invalid(part, "invalid", rule))?;
+            self.fields.iter_mut().for_each(|old| old.buyer_reference &= !new.buyer_reference);
             if let Some(old) = self.fields.iter_mut().find(|old| old.owner == new.owner && old.key == new.key) {
                 *old = new;
             } else if self.fields_of(new.owner).count() < Metadata::MAX_ENTRIES {
@@ -249,11 +262,15 @@ mod tests {
         shop.change_fields(&[], (0..50).map(numbered).collect()).unwrap();
         shop.change_fields(&[], vec![FieldDefinition { visible: false, ..numbered(3) }]).unwrap();
         assert!(!shop.fields[3].visible);
+        let reference = |n| FieldDefinition { kind: FieldType::Text, buyer_reference: true, ..numbered(n) };
+        shop.change_fields(&[], vec![reference(1), reference(2), numbered(4)]).unwrap();
+        assert_eq!(Vec::from_iter(shop.fields.iter().filter(|it| it.buyer_reference)), [&reference(2)]);
         for (field, part) in [
             (day(), "owner"),
             (FieldDefinition { label: " ".to_owned(), ..day() }, "label"),
             (FieldDefinition { filterable: true, ..day() }, "filterable"),
             (FieldDefinition { required: true, ..day() }, "required"),
+            (FieldDefinition { buyer_reference: true, ..day() }, "buyer_reference"),
             (FieldDefinition { ask_at_checkout: true, kind: FieldType::RichText, ..day() }, "ask_at_checkout"),
         ] {
             assert_eq!(shop.change_fields(&[], vec![field]).unwrap_err().fields[0].field, part);

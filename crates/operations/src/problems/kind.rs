@@ -47,6 +47,8 @@ pub enum Kind {
     VatThresholdPassed,
     /// Advice: sales are near that threshold.
     VatThresholdNear,
+    /// Advice: the shop issues invoices in a currency that has no exchange rate.
+    InvoiceRateMissing,
     /// Advice: a live shop has no scheduled backups.
     BackupsOff,
     /// Advice: an upgraded shop still has unencrypted secrets.
@@ -78,7 +80,7 @@ impl Kind {
 
     /// Whether the problem sends an alert and fails `/health/shop`. The others are advice.
     pub fn is_urgent(self) -> bool {
-        !matches!(self, Kind::VatThresholdNear | Kind::BackupsOff | Kind::SecretsUnencrypted)
+        !matches!(self, Kind::VatThresholdNear | Kind::InvoiceRateMissing | Kind::BackupsOff | Kind::SecretsUnencrypted)
     }
 
     /// Returns the texts in German, or else in English.
@@ -186,6 +188,11 @@ impl Kind {
                 "Your EU sales are near the VAT threshold",
                 "Above it, you owe the VAT of each customer's country. Register for the One Stop Shop (OSS) in time, \
                  and then switch to those rates under Settings > Taxes.",
+            ),
+            Kind::InvoiceRateMissing => (
+                "Invoices in another currency have no exchange rate",
+                "They cannot state their tax in your store's currency, which VAT law requires. Enter a rate for \
+                 invoices in that currency's price list. It applies to new orders.",
             ),
             Kind::BackupsOff => (
                 "Automatic backups are off",
@@ -300,6 +307,11 @@ impl Kind {
                 "Ihre EU-Umsätze nähern sich der Lieferschwelle",
                 "Darüber schulden Sie die Umsatzsteuer des Ziellands. Melden Sie sich rechtzeitig zum One-Stop-Shop \
                  (OSS) an und stellen Sie dann unter Einstellungen > Steuern um.",
+            ),
+            Kind::InvoiceRateMissing => (
+                "Rechnungen in einer anderen Währung fehlt der Wechselkurs",
+                "Sie können die Umsatzsteuer nicht wie vorgeschrieben in Ihrer Shop-Währung ausweisen. Tragen Sie in \
+                 der Preisliste dieser Währung einen Kurs für Rechnungen ein. Er gilt für neue Bestellungen.",
             ),
             Kind::BackupsOff => (
                 "Automatische Sicherungen sind ausgeschaltet",

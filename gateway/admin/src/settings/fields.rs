@@ -39,6 +39,9 @@ pub struct DefineFieldInput {
     ask_at_checkout: Option<bool>,
     /// Whether checkout needs a value, or a ticked box. Needs askAtCheckout.
     required: Option<bool>,
+    /// Whether invoices state the value as the buyer's reference. For an order's TEXT, NUMBER or CHOICE. The field that
+    /// had this role loses it.
+    buyer_reference: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -119,6 +122,7 @@ impl FieldMutations {
                 filterable: input.filterable.unwrap_or_default(),
                 ask_at_checkout: input.ask_at_checkout.unwrap_or_default(),
                 required: input.required.unwrap_or_default(),
+                buyer_reference: input.buyer_reference.unwrap_or_default(),
                 ..shop_settings::FieldDefinition::new(input.owner, &input.key, input.kind, input.label.trim())
             };
             let defined = FieldDefinition::new(&scope.shop(), None, &field);

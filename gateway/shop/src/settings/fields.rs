@@ -36,6 +36,8 @@ pub struct FieldDefinition {
     ask_at_checkout: bool,
     /// Whether checkout needs a value, or a ticked box.
     required: bool,
+    /// Whether invoices state the value as the buyer's reference.
+    buyer_reference: bool,
 }
 
 impl FieldDefinition {
@@ -56,6 +58,7 @@ impl FieldDefinition {
             filterable: field.filterable,
             ask_at_checkout: field.ask_at_checkout,
             required: field.required,
+            buyer_reference: field.buyer_reference,
         }
     }
 }
