@@ -5,6 +5,8 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::rules;
+
 /// The type of a custom field or of a shopper's input. Every value is sent and stored as a string.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum)]
 #[serde(rename_all = "snake_case")]
@@ -30,7 +32,7 @@ pub enum FieldType {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct FieldLimits {
-    /// Maximum number of characters of a text: 1 to 2,000.
+    /// Maximum number of characters of a text: 1 to 2,000. A line break counts as one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 2000)]
     pub max_length: Option<u32>,
@@ -58,7 +60,7 @@ impl FieldType {
     pub fn check(self, limits: &FieldLimits, value: &str) -> Result<(), String> {
         let is_date = || value.len() == 10 && value.parse::<NaiveDate>().is_ok_and(|day| day.to_string() == value);
         let is_slug = || value.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-        let exceeded = limits.max_length.filter(|max| value.chars().count() > *max as usize);
+        let exceeded = limits.max_length.filter(|max| rules::length(value) > *max as usize);
         Err(match (self, exceeded) {
             _ if value.is_empty() => return Ok(()),
             (_, Some(max)) => format!("must be at most {max} characters"),
@@ -131,7 +133,7 @@ mod tests {
     #[test]
     fn a_value_must_have_its_type_and_keep_its_limits() {
         for (kind, limits, valid, invalid) in [
-            (Text, json!({"max_length": 3}), "äöü|", "abcd"),
+            (Text, json!({"max_length": 3}), "äöü|a\r\nb|🎁🎁🎁|", "abcd|a\r\n\nb"),
             (Number, json!({}), "0|-12.50|", "x|1,5|1e3|1_0|NaN|.5|1.|1.2.3|+1| 1|-"),
             (Number, json!({"min": "1", "max": "2.5"}), "1|2.50", "0.99|2.51"),
             (Boolean, json!({}), "true|false", "yes|TRUE|1"),

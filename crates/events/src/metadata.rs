@@ -9,7 +9,7 @@ use postgres_types::{FromSql, IsNull, ToSql, Type, accepts, to_sql_checked};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::ProductId;
+use crate::{ProductId, rules};
 
 /// One metadata entry.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
@@ -81,10 +81,23 @@ impl Metadata {
     pub const MAX_KEY_CHARS: usize = 100;
     /// Maximum length of a value.
     pub const MAX_VALUE_CHARS: usize = 2000;
-    /// Maximum size of a list's keys and values together, in UTF-8.
-    pub const MAX_BYTES: usize = 8192;
-    /// [`Self::MAX_BYTES`] for a cart line or an order item.
-    pub const MAX_LINE_BYTES: usize = 2048;
+    /// Maximum length of a list's keys and values together.
+    pub const MAX_CHARS: usize = 8192;
+
+    /// [`Self::MAX_CHARS`] for a cart or an order, plus room for a full value of each custom field.
+    pub const fn order_limit(fields: usize) -> usize {
+        Self::MAX_CHARS + fields * (Self::MAX_KEY_CHARS + Self::MAX_VALUE_CHARS)
+    }
+
+    /// [`Self::MAX_CHARS`] for a cart line or an order item: 2,048, plus room for a full value of each input.
+    pub const fn line_limit(inputs: usize) -> usize {
+        2048 + inputs * (Self::MAX_KEY_CHARS + Self::MAX_VALUE_CHARS)
+    }
+
+    /// Returns the length of the keys and values together.
+    pub fn length(&self) -> usize {
+        self.0.iter().map(|item| rules::length(&item.key) + rules::length(&item.value)).sum()
+    }
 
     /// Returns whether the list has no entries.
     pub fn is_empty(&self) -> bool {
@@ -114,15 +127,15 @@ impl Metadata {
 
     /// Returns this list with `changes` merged in. Errors name `field`, the request field that holds the changes.
     pub fn apply(&self, field: &str, changes: &[MetadataChange]) -> Result<Metadata, MetadataError> {
-        self.apply_within(field, changes, Self::MAX_BYTES)
+        self.apply_within(field, changes, Self::MAX_CHARS)
     }
 
-    /// Like [`Self::apply`], with another size limit.
+    /// Like [`Self::apply`], with another limit of the total length. A list that is over it may shrink.
     pub fn apply_within(
         &self,
         field: &str,
         changes: &[MetadataChange],
-        max_bytes: usize,
+        max_chars: usize,
     ) -> Result<Metadata, MetadataError> {
         check(field, changes)?;
         let kept = self.0.iter().filter(|item| changes.iter().all(|change| change.key != item.key));
@@ -133,8 +146,8 @@ impl Metadata {
         if merged.0.len() > Self::MAX_ENTRIES {
             return invalid(format!("must have at most {} entries", Self::MAX_ENTRIES));
         }
-        if merged.0.iter().map(|item| item.key.len() + item.value.len()).sum::<usize>() > max_bytes {
-            return invalid(format!("keys and values must be at most {max_bytes} bytes in total"));
+        if merged.length() > max_chars.max(self.length()) {
+            return invalid(format!("keys and values must be at most {max_chars} characters in total"));
         }
         Ok(merged)
     }
@@ -155,7 +168,7 @@ fn check(field: &str, changes: &[MetadataChange]) -> Result<(), MetadataError> {
             ("key", "must not contain a NUL character".to_owned())
         } else if !seen.insert(change.key.as_str()) {
             ("key", "must not appear twice".to_owned())
-        } else if value.chars().count() > Metadata::MAX_VALUE_CHARS {
+        } else if rules::length(value) > Metadata::MAX_VALUE_CHARS {
             ("value", format!("must be at most {} characters", Metadata::MAX_VALUE_CHARS))
         } else if value.contains('\0') {
             ("value", "must not contain a NUL character".to_owned())
@@ -250,16 +263,16 @@ pub struct UpdateMetadata {
 }
 
 impl UpdateMetadata {
-    /// Returns the public and the private list after this update. Each may have at most `max_bytes`.
+    /// Returns the public and the private list after this update. Each may have at most `max_chars`.
     pub fn apply(
         &self,
         public: &Metadata,
         private: &Metadata,
-        max_bytes: usize,
+        max_chars: usize,
     ) -> Result<(Metadata, Metadata), MetadataError> {
         Ok((
-            public.apply_within("metadata", &self.metadata, max_bytes)?,
-            private.apply_within("private_metadata", &self.private_metadata, max_bytes)?,
+            public.apply_within("metadata", &self.metadata, max_chars)?,
+            private.apply_within("private_metadata", &self.private_metadata, max_chars)?,
         ))
     }
 }
@@ -296,6 +309,17 @@ mod tests {
             assert_eq!(Metadata::default().apply("metadata", &changes).unwrap_err().field, field);
         }
         assert!(Metadata::default().apply("metadata", &[set(&"ü".repeat(100), &"ü".repeat(2000))]).is_ok());
+    }
+
+    #[test]
+    fn every_input_can_be_filled_in_any_script() {
+        let fits = |inputs, count: usize, value: &str| {
+            let changes = Vec::from_iter((0..count).map(|n| MetadataChange::set(n.to_string(), value)));
+            Metadata::default().apply_within("metadata", &changes, Metadata::line_limit(inputs)).is_ok()
+        };
+        for text in ["ж".repeat(2000), "彫".repeat(2000), "a\r\n".repeat(1000)] {
+            assert_eq!([fits(0, 1, &text), fits(0, 2, &text), fits(20, 20, &text)], [true, false, true]);
+        }
     }
 
     #[test]

@@ -17,10 +17,21 @@ pub fn line(text: &str, (): &()) -> garde::Result {
     require(!text.contains(char::is_control), "must be one line, without control characters")
 }
 
-/// Rejects control characters other than line breaks and tabs.
-pub fn lines(text: &str, (): &()) -> garde::Result {
+/// Counts the characters of a text with line breaks. HTML's `maxlength` counts a break once, but a form submits it as
+/// CR LF. An emoji that `maxlength` counts twice counts once here, so all that a browser lets through fits.
+pub fn length(text: &str) -> usize {
+    text.chars().count() - text.matches("\r\n").count()
+}
+
+/// Rejects a text with a [`length`] over `max`, and control characters other than line breaks and tabs.
+pub fn lines(max: usize) -> impl Fn(&str, &()) -> garde::Result {
     let is_forbidden = |character: char| character.is_control() && !matches!(character, '\n' | '\r' | '\t');
-    require(!text.contains(is_forbidden), "must not contain control characters")
+    move |text, ()| {
+        if length(text) > max {
+            return Err(garde::Error::new(format!("must be at most {max} characters")));
+        }
+        require(!text.contains(is_forbidden), "must not contain control characters")
+    }
 }
 
 /// Rejects an amount below zero.

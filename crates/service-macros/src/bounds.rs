@@ -27,6 +27,11 @@ fn collect(rules: &MetaList, ty: &Type, field: &TokenStream, bounds: &mut Vec<To
                 let (end, value) = (limit.path.require_ident()?, limit.value);
                 bounds.push(quote!(::openapi::Bound::#end(#field, (#value) as i64)));
             }
+        } else if let Ok(Meta::List(custom)) = rule.parse_args::<Meta>()
+            && custom.path.is_ident("lines")
+        {
+            let max = custom.tokens;
+            bounds.push(quote!(::openapi::Bound::max(#field, (#max) as i64)));
         } else if let Some(inner) = optional(ty).filter(|_| rule.path.is_ident("inner")) {
             collect(&rule, inner, field, bounds)?;
         }

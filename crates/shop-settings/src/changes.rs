@@ -201,7 +201,7 @@ pub struct HomeChanges {
     #[garde(inner(length(chars, max = 120), custom(line)))]
     pub headline: Option<String>,
     /// Text below the headline.
-    #[garde(inner(length(chars, max = 500), custom(lines)))]
+    #[garde(inner(custom(lines(500))))]
     pub text: Option<String>,
     /// URL of the image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
@@ -225,7 +225,7 @@ pub struct BankTransferChanges {
     #[garde(range(min = 1, max = 60))]
     pub days: Option<u32>,
     /// The bank account and other instructions, as plain text.
-    #[garde(inner(length(chars, max = 2000), custom(lines)))]
+    #[garde(inner(custom(lines(2000))))]
     pub instructions: Option<String>,
 }
 
@@ -255,7 +255,7 @@ pub struct ReturnChanges {
     #[garde(range(min = 0, max = 365))]
     pub days: Option<u32>,
     /// Instructions for sending items back, as plain text.
-    #[garde(inner(length(chars, max = 2000), custom(lines)))]
+    #[garde(inner(custom(lines(2000))))]
     pub instructions: Option<String>,
 }
 
@@ -273,7 +273,7 @@ pub struct InvoiceChanges {
     #[garde(inner(length(chars, max = 12), custom(rules::prefix)))]
     pub credit_note_prefix: Option<String>,
     /// Closing text of each document, as plain text.
-    #[garde(inner(length(chars, max = 1000), custom(lines)))]
+    #[garde(inner(custom(lines(1000))))]
     pub footer: Option<String>,
 }
 

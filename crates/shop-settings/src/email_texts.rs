@@ -44,7 +44,7 @@ pub struct EmailText {
     #[graphql(default = "")]
     pub subject: String,
     /// The text in place of the greeting, up to 2,000 characters; empty for the template's.
-    #[garde(length(chars, max = 2000), custom(lines), custom(placeholders_of(&self.template)))]
+    #[garde(custom(lines(2000)), custom(placeholders_of(&self.template)))]
     #[graphql(default = "")]
     pub opening: String,
 }

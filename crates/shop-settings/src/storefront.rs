@@ -72,7 +72,7 @@ pub struct ThemeChanges {
     pub announcement_url: Option<String>,
     /// The merchant's style sheet. It must load nothing from other origins.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, max = 20_000), custom(lines), custom(crate::custom_css::same_origin)))]
+    #[garde(inner(custom(lines(20_000)), custom(crate::custom_css::same_origin)))]
     pub custom_css: Option<String>,
 }
 
@@ -102,7 +102,7 @@ pub struct PasswordPageChanges {
     #[garde(skip)]
     pub enabled: Option<bool>,
     /// Text for visitors.
-    #[garde(inner(length(chars, max = 500), custom(lines)))]
+    #[garde(inner(custom(lines(500))))]
     pub message: Option<String>,
     /// At least 6 characters. Changing it locks out all visitors again.
     #[garde(inner(length(chars, max = 100), custom(line)))]

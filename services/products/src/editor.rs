@@ -279,7 +279,7 @@ async fn write_metadata(
         return Ok(product.metadata.clone());
     }
     let (_, stored) = metadata::private(tx, &[product.id]).await?.pop().ok_or_else(no_product)?;
-    let (public, private) = changes.apply(&product.metadata, &stored, Metadata::MAX_BYTES)?;
+    let (public, private) = changes.apply(&product.metadata, &stored, Metadata::MAX_CHARS)?;
     shop.check_update(FieldOwner::Product, &product.metadata, &stored, changes)?;
     if public != product.metadata || private != stored {
         metadata::set(tx, product.id, &public, &private).await?;

@@ -58,7 +58,7 @@ async fn update(
 ) -> Result<CustomerMetadata, Error> {
     let stored = repository::lock(tx, id).await?.ok_or_else(not_found)?;
     check_may_change(tx, caller, id).await?;
-    let (public, private) = input.apply(&stored.public, &stored.private, Metadata::MAX_BYTES)?;
+    let (public, private) = input.apply(&stored.public, &stored.private, Metadata::MAX_CHARS)?;
     shop.check_update(FieldOwner::Customer, &stored.public, &stored.private, input)?;
     if public != stored.public || private != stored.private {
         repository::save(tx, id, &public, &private).await?;

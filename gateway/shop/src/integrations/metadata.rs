@@ -3,8 +3,8 @@
 use events::{Metadata, MetadataChange, MetadataItem, UpdateMetadata};
 use graphql::InputObject;
 
-/// A change to one metadata entry. A list holds at most 50 entries and 8,192 bytes of keys and values; the list of a
-/// cart line or an order item holds 2,048 bytes.
+/// A change to one metadata entry. A list holds at most 50 entries and 8,192 characters of keys and values; the list
+/// of a cart line or an order item holds 2,048. Each input of a line, and each custom field of orders, adds 2,100.
 #[derive(Debug, Clone, InputObject)]
 pub struct MetadataInput {
     /// The key: 1 to 100 characters.

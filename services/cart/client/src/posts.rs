@@ -81,7 +81,7 @@ pub struct SavePost {
     #[garde(inner(length(chars, max = 100), custom(line)))]
     pub author: Option<String>,
     /// A summary, as plain text.
-    #[garde(inner(length(chars, max = 1000), custom(lines)))]
+    #[garde(inner(custom(lines(1000))))]
     pub excerpt: Option<String>,
     /// URL of the main image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]

@@ -131,7 +131,7 @@ pub struct Question {
     #[schema(min_length = 1)]
     pub question: String,
     /// The answer, as plain text with line breaks.
-    #[garde(length(chars, max = 2000), custom(filled), custom(lines))]
+    #[garde(custom(filled), custom(lines(2000)))]
     #[schema(min_length = 1)]
     pub answer: String,
 }
@@ -151,7 +151,7 @@ pub struct Section {
     #[garde(inner(length(chars, max = 120), custom(line)))]
     pub heading: Option<String>,
     /// Markdown for rich text, and otherwise up to 2,000 characters of plain text.
-    #[garde(inner(length(chars, max = 20_000), custom(lines)))]
+    #[garde(inner(custom(lines(20_000))))]
     pub text: Option<String>,
     /// URL of the image: `/pictures/…` or `https://…`.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]

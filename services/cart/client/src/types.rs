@@ -149,8 +149,8 @@ pub struct AddItem {
     #[schema(default = 1)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
     pub quantity: i32,
-    /// Public metadata of the line, at most 2,048 bytes. If the cart already has the product with other metadata, the
-    /// units get a line of their own.
+    /// Public metadata of the line: at most 2,048 characters, plus 2,100 for each of the product's inputs. If the cart
+    /// already has the product with other metadata, the units get a line of their own.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
@@ -265,7 +265,7 @@ impl CheckoutCart {
 }
 
 pub(crate) fn fits_a_note(text: &str, (): &()) -> garde::Result {
-    if text.chars().count() > 1000 {
+    if events::rules::length(text) > 1000 {
         return Err(garde::Error::new("must be at most 1,000 characters"));
     }
     if text.contains(|c: char| c.is_control() && !c.is_whitespace()) {

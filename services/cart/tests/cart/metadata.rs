@@ -42,7 +42,7 @@ async fn units_join_a_line_only_with_the_same_metadata() {
         let metadata = keys.map(|key| MetadataChange::set(key, "Ada")).to_vec();
         shop.carts.add_item(&ada, AddItem { metadata, ..engraved(Some(id), ring, None) }).await.expect("added");
     }
-    let long = "ü".repeat(1500);
+    let long = "ü".repeat(2001);
     assert_eq!(refusal(shop.carts.add_item(&ada, engraved(Some(id), ring, Some(&long))).await), "validation_failed");
     let eve = shop.get(&ada, id).await.items[1].id;
     assert_eq!(refusal(shop.carts.update_item(&ada, eve, set(994)).await), "quantity_too_large");

@@ -22,7 +22,7 @@ pub struct ContactMessage {
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
     /// Plain text.
-    #[garde(length(chars, max = 5000), custom(filled), custom(lines))]
+    #[garde(custom(filled), custom(lines(5000)))]
     #[schema(min_length = 1)]
     pub message: String,
 }

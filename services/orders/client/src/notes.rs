@@ -34,8 +34,8 @@ pub struct OrderNote {
 #[serde(deny_unknown_fields)]
 pub struct AddOrderNote {
     /// Plain text, 1 to 2,000 characters.
-    #[garde(length(chars, max = 2000), custom(is_note))]
-    #[schema(min_length = 1)]
+    #[garde(custom(is_note))]
+    #[schema(min_length = 1, max_length = 2000)]
     pub text: String,
 }
 
@@ -43,7 +43,7 @@ fn is_note(text: &str, (): &()) -> garde::Result {
     if text.trim().is_empty() || text.contains('\0') {
         return Err(garde::Error::new("must not be blank or contain NUL characters"));
     }
-    Ok(())
+    events::rules::require(events::rules::length(text) <= 2000, "must be at most 2,000 characters")
 }
 
 /// Keeps staff notes on orders.

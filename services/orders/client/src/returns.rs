@@ -129,7 +129,7 @@ pub struct RequestReturn {
     pub reason: ReturnReason,
     /// Details for staff.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(lines)))]
+    #[garde(inner(custom(lines(1000))))]
     pub comment: Option<String>,
     /// The token of the link in the order's emails, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -147,7 +147,7 @@ pub struct RequestReturn {
 pub struct ApproveReturn {
     /// A message to the shopper.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(lines)))]
+    #[garde(inner(custom(lines(1000))))]
     pub message: Option<String>,
     /// Only for a bank transfer: leaves the refund of a withdrawal's unshipped units pending and due until staff record
     /// it. By default it is recorded as made at once.
@@ -166,7 +166,7 @@ pub struct ApproveReturn {
 pub struct ReturnMessage {
     /// A message to the shopper.
     #[serde(default)]
-    #[garde(inner(length(chars, max = 1000), custom(lines)))]
+    #[garde(inner(custom(lines(1000))))]
     pub message: Option<String>,
 }
 
@@ -175,7 +175,7 @@ pub struct ReturnMessage {
 #[serde(deny_unknown_fields)]
 pub struct DeclineReturn {
     /// The reason, for the shopper.
-    #[garde(length(chars, max = 1000), custom(lines), custom(filled))]
+    #[garde(custom(lines(1000)), custom(filled))]
     #[schema(min_length = 1)]
     pub message: String,
 }

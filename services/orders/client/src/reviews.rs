@@ -71,7 +71,7 @@ pub struct CreateReview {
     #[schema(example = 5)]
     pub rating: i32,
     /// Plain text with line breaks.
-    #[garde(inner(length(chars, max = 5000), custom(lines)))]
+    #[garde(inner(custom(lines(5000))))]
     pub text: Option<String>,
     /// The name to show. Without one, the review is anonymous.
     #[garde(inner(length(chars, max = 60), custom(line)))]

@@ -110,7 +110,7 @@ impl CustomersApi for Customers {
             Box::pin(async move {
                 projection::lock(tx).await?;
                 let stored = repository::find(tx, id).await?.ok_or_else(not_found)?;
-                let (public, private) = input.apply(&stored.metadata, &stored.private_metadata, Metadata::MAX_BYTES)?;
+                let (public, private) = input.apply(&stored.metadata, &stored.private_metadata, Metadata::MAX_CHARS)?;
                 shop.check_update(FieldOwner::Customer, &stored.metadata, &stored.private_metadata, &input)?;
                 repository::set_metadata(tx, stored.id, &public, &private).await?;
                 record(tx, stored.id, actor, UPDATE).await

@@ -153,7 +153,7 @@ impl OrdersApi for Orders {
 
     async fn cancel(&self, caller: &Caller, id: OrderId, input: CancelOrder) -> Result<Order, Error> {
         caller.owner_filter(Permission::RefundsWrite)?;
-        if input.reason.as_ref().is_some_and(|reason| reason.chars().count() > 500) {
+        if input.reason.as_ref().is_some_and(|reason| events::rules::length(reason) > 500) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
         if caller.can(Permission::RefundsWrite) {

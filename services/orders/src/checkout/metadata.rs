@@ -54,8 +54,8 @@ async fn update(
         check_address_kept(&order)?;
     }
     let lists = repository::private(tx, &[id]).await?.remove(&id).unwrap_or_default();
-    let (product_id, before, max_bytes) = match input.item_id {
-        None => (None, (order.metadata.clone(), lists.entries), Metadata::MAX_BYTES),
+    let (product_id, before, max_chars) = match input.item_id {
+        None => (None, (order.metadata.clone(), lists.entries), shop.order_metadata_limit()),
         Some(item_id) => {
             let unknown = || Error::invalid("item_id", "invalid", "must be a line item of this order");
             let item = order.items.iter().find(|item| item.id == Some(item_id)).ok_or_else(unknown)?;
@@ -68,11 +68,11 @@ async fn update(
             let values: Metadata = input.metadata.iter().filter_map(|it| Some((&it.key, it.value.as_ref()?))).collect();
             plain_metadata::accept(&Vec::from_iter(recorded), "metadata", &values)?;
             let private = lists.line(item.line_key()).cloned().unwrap_or_default();
-            (Some(item.line_key()), (item.metadata.clone(), private), Metadata::MAX_LINE_BYTES)
+            (Some(item.line_key()), (item.metadata.clone(), private), Metadata::line_limit(item.inputs.len()))
         }
     };
     let changes = UpdateMetadata { metadata: input.metadata, private_metadata: input.private_metadata };
-    let after = changes.apply(&before.0, &before.1, max_bytes)?;
+    let after = changes.apply(&before.0, &before.1, max_chars)?;
     if product_id.is_none() {
         shop.check_update(FieldOwner::Order, &before.0, &before.1, &changes)?;
     }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use chrono::{DateTime, Datelike, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
-use events::rules::lines;
+use events::rules::{length, lines};
 use events::{GiftCardId, GiftCardUse, Money, MoneyError, OrderId, ProductId, UserId};
 use payments_client::gift_cards::{GiftCard, GiftCardPeriod, GiftCardSource, GiftCardTransactionKind};
 use rust_decimal::Decimal;
@@ -172,10 +172,10 @@ pub(super) fn check_amount(amount: Money) -> Result<(), Error> {
 
 pub(super) fn check_text(field: &str, text: Option<&str>, max_chars: usize) -> Result<(), Error> {
     let text = text.unwrap_or_default();
-    if text.chars().count() > max_chars {
+    if length(text) > max_chars {
         return Err(Error::invalid(field, "too_long", format!("must be at most {max_chars} characters")));
     }
-    lines(text, &()).map_err(|error| Error::invalid(field, "invalid", error.to_string()))
+    lines(max_chars)(text, &()).map_err(|error| Error::invalid(field, "invalid", error.to_string()))
 }
 
 /// Returns the time that a period's days span in a time zone.

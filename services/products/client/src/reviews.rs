@@ -118,7 +118,7 @@ pub struct NewReview {
     #[schema(example = 5)]
     pub rating: i32,
     /// Plain text with line breaks.
-    #[garde(length(chars, max = 5000), inner(custom(lines)))]
+    #[garde(inner(custom(lines(5000))))]
     pub text: Option<String>,
     /// The name to show.
     #[garde(length(chars, max = 60), inner(custom(line)))]
@@ -154,10 +154,10 @@ pub struct ModerateReview {
     /// `published` or `rejected`.
     pub status: Option<ReviewStatus>,
     /// The reason for a rejection, which needs one. The audit log and the author see it.
-    #[garde(length(chars, max = 500), inner(custom(lines)))]
+    #[garde(inner(custom(lines(500))))]
     pub reason: Option<String>,
     /// The shop's public reply. An empty text removes it.
-    #[garde(length(chars, max = 2000), inner(custom(lines)))]
+    #[garde(inner(custom(lines(2000))))]
     pub reply: Option<String>,
 }
 

@@ -20,7 +20,8 @@ export interface Field {
 const hasTexts = ref(i18n.global.te('checkout.customFields.true'))
 if (!hasTexts.value) void addBundle(checkoutTexts).then(() => (hasTexts.value = true))
 
-const text = (name: string, limit?: string | number) => (hasTexts.value ? i18n.global.t(`checkout.customFields.${name}`, { limit }) : '…')
+const text = (name: string, limit?: string | number) =>
+  hasTexts.value ? i18n.global.t(`checkout.customFields.${name}`, { limit }) : '…'
 
 const FORMATS: Record<string, (value: string) => boolean> = {
   NUMBER: (value) => /^-?\d+(\.\d+)?$/.test(value),
@@ -29,13 +30,20 @@ const FORMATS: Record<string, (value: string) => boolean> = {
   PAGE: (value) => /^[a-z\d-]+$/.test(value),
 }
 
+/** The length as the server counts it: code points, with CR LF as one. */
+export const lengthOf = (value: string) => [...value.replaceAll('\r\n', '\n')].length
+
 /** The message for a value that the server would refuse. */
-export function fieldProblem({ type, required, maxLength, min, max, choices }: Field, value: string): string | undefined {
+export function fieldProblem(
+  { type, required, maxLength, min, max, choices }: Field,
+  value: string,
+): string | undefined {
   const limit = maxLength ?? 2_000
   if (required && (type === 'BOOLEAN' ? value !== 'true' : !value.trim())) return text('required')
   if (value === '') return undefined
-  if ([...value].length > limit) return text('maxLength', limit)
-  if (FORMATS[type]?.(value) === false || (choices?.length && !choices.includes(value))) return text(['NUMBER', 'DATE'].includes(type) ? type : 'CHOICE')
+  if (lengthOf(value) > limit) return text('maxLength', limit)
+  if (FORMATS[type]?.(value) === false || (choices?.length && !choices.includes(value)))
+    return text(['NUMBER', 'DATE'].includes(type) ? type : 'CHOICE')
   if (min && Number(value) < Number(min)) return text('min', min)
   return max && Number(value) > Number(max) ? text('max', max) : undefined
 }
@@ -45,6 +53,7 @@ export function fieldText(type: string, value: string): string {
   const region = regionOf(i18n.global.locale.value)
   if (!FORMATS[type]?.(value)) return value
   if (type === 'DATE') return new Date(value).toLocaleDateString(region, { dateStyle: 'long', timeZone: 'UTC' })
-  if (type === 'NUMBER') return numberFormat(region, { maximumFractionDigits: 20, useGrouping: false }).format(value as `${number}`)
+  if (type === 'NUMBER')
+    return numberFormat(region, { maximumFractionDigits: 20, useGrouping: false }).format(value as `${number}`)
   return type === 'BOOLEAN' ? text(value) : value
 }

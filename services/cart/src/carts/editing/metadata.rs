@@ -17,8 +17,10 @@ use crate::carts::repository::carts;
 impl CartMetadataApi for Carts {
     async fn create_with_metadata(&self, caller: &Caller, input: CreateCart) -> Result<Cart, Error> {
         let mut stored = self.new_cart(caller, input.market.clone()).await?;
-        stored.cart.metadata = Metadata::default().apply("metadata", &input.metadata)?;
-        self.config.shop.get().check_fields(FieldOwner::Order, "metadata", &Metadata::default(), &input.metadata)?;
+        let shop = self.config.shop.get();
+        stored.cart.metadata =
+            Metadata::default().apply_within("metadata", &input.metadata, shop.order_metadata_limit())?;
+        shop.check_fields(FieldOwner::Order, "metadata", &Metadata::default(), &input.metadata)?;
         let operation = Operation::new(CartClient::CREATE_WITH_METADATA, caller, None, &input)?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

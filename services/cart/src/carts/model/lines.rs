@@ -48,7 +48,8 @@ impl StoredCart {
         if !product.rules.is_empty() {
             self.details.entry(product.id).or_default().rules.clone_from(&product.rules);
         }
-        let entries = Metadata::default().apply_within("metadata", changes, Metadata::MAX_LINE_BYTES)?;
+        let limit = Metadata::line_limit(product.rules.inputs.len());
+        let entries = Metadata::default().apply_within("metadata", changes, limit)?;
         let entries = plain_metadata::accept(&product.rules.inputs, "metadata", &entries)?;
         let id = self.join(new_item(product, quantity, entries))?;
         self.apply_surcharges(id, rates)?;

@@ -23,12 +23,13 @@ pub fn update(
     let (cart, private) = (&mut stored.cart, &mut stored.private_metadata);
     let Some(mut line) = named else {
         shop.check_update(FieldOwner::Order, &cart.metadata, &private.entries, &changes)?;
-        (cart.metadata, private.entries) = changes.apply(&cart.metadata, &private.entries, Metadata::MAX_BYTES)?;
+        (cart.metadata, private.entries) =
+            changes.apply(&cart.metadata, &private.entries, shop.order_metadata_limit())?;
         return Ok(Vec::new());
     };
     let (id, key, product_id) = (line.id, line.line_key(), line.product_id);
     let before = private.line(key).cloned().unwrap_or_default();
-    let (public, after) = changes.apply(&line.metadata, &before, Metadata::MAX_LINE_BYTES)?;
+    let (public, after) = changes.apply(&line.metadata, &before, Metadata::line_limit(inputs.len()))?;
     let is_changed = public != line.metadata;
     if is_changed {
         line.metadata = plain_metadata::accept(&inputs, "metadata", &public)?;
@@ -70,9 +71,9 @@ fn named_line(cart: &Cart, input: &UpdateCartMetadata) -> Result<Option<CartItem
 
 /// Adds the cart's own lists of `other` to `merged`. Errors: 409 if an entry would be lost.
 pub fn merge(merged: &mut StoredCart, other: &StoredCart) -> Result<(), Error> {
-    merged.cart.metadata = union(&merged.cart.metadata, &other.cart.metadata, Metadata::MAX_BYTES)?;
+    merged.cart.metadata = union(&merged.cart.metadata, &other.cart.metadata, Metadata::MAX_CHARS)?;
     let private = &mut merged.private_metadata;
-    private.entries = union(&private.entries, &other.private_metadata.entries, Metadata::MAX_BYTES)?;
+    private.entries = union(&private.entries, &other.private_metadata.entries, Metadata::MAX_CHARS)?;
     Ok(())
 }
 
@@ -88,15 +89,15 @@ pub fn without_older_answers(mut older: StoredCart, newer: &Cart, shop: &Shop) -
 pub fn merge_private(merged: &mut StoredCart, id: CartItemId, entries: &Metadata) -> Result<(), Error> {
     let key = merged.item(id)?.line_key();
     let own = merged.private_metadata.line(key).cloned().unwrap_or_default();
-    merged.private_metadata.set_line(key, union(&own, entries, Metadata::MAX_LINE_BYTES)?);
+    merged.private_metadata.set_line(key, union(&own, entries, Metadata::line_limit(0))?);
     Ok(())
 }
 
-fn union(own: &Metadata, other: &Metadata, max_bytes: usize) -> Result<Metadata, Error> {
+fn union(own: &Metadata, other: &Metadata, max_chars: usize) -> Result<Metadata, Error> {
     let agrees = other.items().iter().all(|item| own.get(&item.key).is_none_or(|value| value == item.value));
     let changes: Vec<MetadataChange> =
         other.items().iter().map(|item| MetadataChange::set(item.key.as_str(), item.value.as_str())).collect();
-    own.apply_within("metadata", &changes, max_bytes).ok().filter(|_| agrees).ok_or_else(|| {
+    own.apply_within("metadata", &changes, max_chars.max(other.length())).ok().filter(|_| agrees).ok_or_else(|| {
         Error::conflict(
             "cart_metadata_conflict",
             "the carts have different values for one metadata key, or too much metadata for one cart",

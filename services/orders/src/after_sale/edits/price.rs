@@ -100,10 +100,9 @@ impl Pricing<'_> {
             let message = format!("the price must be from {} to {most}", Money::zero(most.currency()));
             return Err(Error::invalid(field("unit_price"), "out_of_range", message));
         }
-        let metadata = input
-            .metadata
-            .as_ref()
-            .map(|changes| Metadata::default().apply_within(&field("metadata"), changes, Metadata::MAX_LINE_BYTES));
+        let limit = Metadata::line_limit(offer.inputs.len());
+        let metadata =
+            input.metadata.as_ref().map(|it| Metadata::default().apply_within(&field("metadata"), it, limit));
         let added = Added { input, variant, metadata: metadata.transpose()? };
         if input.replaces_item_id.is_some() && !removed.iter().any(|old| added.can_replace(old)) {
             return Err(Error::invalid(

@@ -27,14 +27,22 @@ it.each([
   ['longKey', [entry('k'.repeat(LIMITS.keyLength + 1))]],
   ['longValue', [entry('a', 'x'.repeat(LIMITS.valueLength + 1))]],
   ['tooMany', entries(LIMITS.entries + 1)],
-  ['tooLarge', entries(3, 'ü'.repeat(LIMITS.valueLength))],
 ])('reports %s', (name, rows) => {
   expect(problemOf(rows)?.name).toBe(name)
 })
 
 it('keeps the value of a custom field in its list', () => {
-  const saved = { metadata: [{ key: 'both', value: '1' }], privateMetadata: [{ key: 'both', value: '2' }, { key: 'risk', value: 'high' }] }
-  const form = formOf(saved, ['both', 'risk', 'unset'].map((key) => ({ key, type: 'TEXT', label: key })))
+  const saved = {
+    metadata: [{ key: 'both', value: '1' }],
+    privateMetadata: [
+      { key: 'both', value: '2' },
+      { key: 'risk', value: 'high' },
+    ],
+  }
+  const form = formOf(
+    saved,
+    ['both', 'risk', 'unset'].map((key) => ({ key, type: 'TEXT', label: key })),
+  )
   expect(form.fields.map(({ value }) => value)).toEqual(['1', 'high', ''])
   expect({ metadata: rowsOf(form, 'metadata'), privateMetadata: rowsOf(form, 'privateMetadata') }).toEqual(saved)
 })

@@ -1,9 +1,10 @@
+import { lengthOf } from '@/fields/fieldValue'
 import type { Field } from '@/fields/fieldValue'
 import { plainEntries } from '@/ui/metadata'
 import type { MetadataItem } from '@/ui/metadata'
 
 /** The server's limits for one list. */
-export const LIMITS = { entries: 50, keyLength: 100, valueLength: 2_000, bytes: 8_192 } as const
+export const LIMITS = { entries: 50, keyLength: 100, valueLength: 2_000 } as const
 
 export const LISTS = ['metadata', 'privateMetadata'] as const
 export type ListName = (typeof LISTS)[number]
@@ -14,15 +15,20 @@ export interface MetadataChange {
 }
 
 const isFilled = ({ key, value }: MetadataItem) => key !== '' || value !== ''
-const lengthOf = (text: string) => [...text].length
 
 /** Takes the values of custom fields out of both lists. Of a key that is in both, the private entry stays a plain row. */
 export function formOf(saved: Record<ListName, readonly MetadataItem[]>, definitions: readonly Field[]) {
   const fields = definitions.map((field) => {
     const [shown, hidden] = LISTS.map((list) => saved[list].find(({ key, value }) => key === field.key && value))
-    return { field, value: (shown ?? hidden)?.value ?? '', isPrivate: Boolean(hidden && !shown), isInBoth: Boolean(hidden && shown) }
+    return {
+      field,
+      value: (shown ?? hidden)?.value ?? '',
+      isPrivate: Boolean(hidden && !shown),
+      isInBoth: Boolean(hidden && shown),
+    }
   })
-  const others = (list: ListName) => plainEntries(saved[list]).filter(({ key }) => !fields.some((row) => row.field.key === key && listOf(row) === list))
+  const others = (list: ListName) =>
+    plainEntries(saved[list]).filter(({ key }) => !fields.some((row) => row.field.key === key && listOf(row) === list))
   return { fields, metadata: others('metadata'), privateMetadata: others('privateMetadata') }
 }
 
@@ -30,7 +36,12 @@ const listOf = ({ isPrivate }: { isPrivate: boolean }): ListName => (isPrivate ?
 
 /** One list of a form, including its custom fields. */
 export function rowsOf(form: ReturnType<typeof formOf>, list: ListName): MetadataItem[] {
-  return [...form[list], ...form.fields.filter((row) => row.value && listOf(row) === list).map(({ field, value }) => ({ key: field.key, value }))]
+  return [
+    ...form[list],
+    ...form.fields
+      .filter((row) => row.value && listOf(row) === list)
+      .map(({ field, value }) => ({ key: field.key, value })),
+  ]
 }
 
 /** The changes that turn `saved` into `rows`. They name no other key, so they keep what an integration set meanwhile. */
@@ -53,7 +64,5 @@ export function problemOf(rows: readonly MetadataItem[]): { name: string; key?: 
     if (lengthOf(value) > LIMITS.valueLength) return { name: 'longValue', key, max: LIMITS.valueLength }
     seen.add(key)
   }
-  if (entries.length > LIMITS.entries) return { name: 'tooMany', max: LIMITS.entries }
-  const bytes = new TextEncoder().encode(entries.map(({ key, value }) => key + value).join('')).length
-  return bytes > LIMITS.bytes ? { name: 'tooLarge', max: LIMITS.bytes } : null
+  return entries.length > LIMITS.entries ? { name: 'tooMany', max: LIMITS.entries } : null
 }

@@ -44,8 +44,8 @@ pub fn cart_of(
         if let Some(price) = item.unit_price {
             product.price = checked(price, product.price.currency(), format!("{field}.unit_price"))?;
         }
-        let metadata =
-            Metadata::default().apply_within(&format!("{field}.metadata"), &item.metadata, Metadata::MAX_LINE_BYTES)?;
+        let limit = Metadata::line_limit(product.rules.inputs.len());
+        let metadata = Metadata::default().apply_within(&format!("{field}.metadata"), &item.metadata, limit)?;
         let metadata = plain_metadata::accept(&product.rules.inputs, &format!("{field}.metadata"), &metadata)?;
         let line = cart.add_line(&product, item.quantity, metadata)?;
         match item.unit_price {
