@@ -109,7 +109,7 @@ pub struct Shop {
     /// URLs of the uploads that sections show. They change without a new revision.
     #[serde(skip_serializing_if = "is_default")]
     pub section_images: Vec<String>,
-    /// URLs of the uploads that any version of a page shows. They change without a new revision.
+    /// URLs of the uploads that pages, posts and other content name. They change without a new revision.
     #[serde(skip_serializing_if = "is_default")]
     pub page_images: Vec<String>,
     /// Translations of these settings' texts and of the names of discounts and taxes, by language tag and original.
