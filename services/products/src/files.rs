@@ -9,7 +9,7 @@ use events::{FileUploadId, ProductFileId, ProductId};
 use products_client::files::{CreateFileUpload, FileUpload, FilesApi, ProductFile};
 use products_client::{MAX_LISTS, ProductsClient};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, async_methods, validate};
+use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use sha2::{Digest, Sha256};
 
 use self::model::{Part, check_file_count, part_name};
@@ -24,6 +24,11 @@ impl FilesApi for Products {
     async fn product_files(&self, _caller: &Caller, ids: &[ProductId]) -> Result<Vec<ProductFile>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
         repository::of_products(&self.database.read().await?, ids).await
+    }
+
+    async fn files_of_deleted_products(&self, _caller: &Caller, page: &PageQuery) -> Result<Page<ProductFile>, Error> {
+        let files = repository::of_deleted(&self.database.read().await?, self.config.picture_grace, page).await?;
+        Page::new(page, files, |file| file.id)
     }
 
     async fn product_file(&self, _caller: &Caller, id: ProductFileId) -> Result<ProductFile, Error> {
@@ -56,7 +61,7 @@ impl FilesApi for Products {
         let editor = Editor::new(self, caller)?;
         // The bucket is written outside the transaction, which checks the part again.
         let content = match Part::of(&self.file_upload(caller, id).await?, number, bytes.len())? {
-            Part::Next => self.image_store.save(&bytes).await,
+            Part::Next => self.save_upload(&bytes).await,
             Part::Repeated => Content::Bytes(bytes.clone()),
         };
         let (length, checksum) = (bytes.len(), hex::encode(Sha256::digest(&bytes)));

@@ -368,7 +368,7 @@ impl ProductsApi for Products {
         let upload = Upload::parse(picture)?;
         let operation = Operation::new(ProductsClient::UPLOAD_PICTURE, caller, None, &upload.file)?;
         let upload = self.incoming_images.run(move || upload.accepted()).await??;
-        let content = self.image_store.save(&upload.bytes).await;
+        let content = self.save_upload(&upload.bytes).await;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move { pictures::store(tx, &upload, &content, by).await })
         })

@@ -117,7 +117,7 @@ impl Products {
             tracing::error!(?error, "the image decoder panicked");
             Err("the image cannot be read".to_owned())
         })?;
-        let content = self.image_store.save(&upload.bytes).await;
+        let content = self.save_upload(&upload.bytes).await;
         Ok(PreparedImage(upload, content))
     }
 }

@@ -40,6 +40,7 @@ mod seed;
 mod start;
 mod sync;
 mod translations;
+mod upload_budget;
 mod view;
 
 use std::collections::BTreeMap;
@@ -77,6 +78,7 @@ use service::Api;
 use service::jobs::Jobs;
 use shop_settings::CurrentShop;
 pub use start::start;
+pub use upload_budget::UploadBudget;
 
 /// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";
@@ -129,6 +131,8 @@ pub struct ProductsConfig {
     pub picture_grace: Duration,
     /// The bucket for new images. Without one, they are stored in PostgreSQL.
     pub image_bucket: Option<storage::Bucket>,
+    /// Continuous backup sets it, so that uploads do not delay the backup of orders.
+    pub upload_budget: UploadBudget,
     /// The version of `ProductCreated` that this process publishes.
     pub event_version: EventVersion,
 }
@@ -142,6 +146,7 @@ impl Default for ProductsConfig {
             sweep_interval: Duration::from_secs(60),
             picture_grace: Duration::from_secs(24 * 60 * 60),
             image_bucket: None,
+            upload_budget: UploadBudget::default(),
             event_version: EventVersion::V1,
         }
     }
@@ -244,6 +249,15 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
 }
 
 impl Products {
+    /// Returns the content for an upload's row. Bytes for PostgreSQL first wait for the [`UploadBudget`].
+    async fn save_upload(&self, bytes: &axum::body::Bytes) -> model::picture::Content {
+        let content = self.image_store.save(bytes).await;
+        if matches!(content, model::picture::Content::Bytes(_)) {
+            self.config.upload_budget.spend(bytes.len()).await;
+        }
+        content
+    }
+
     /// Deletes one batch of unused uploads. The next run continues.
     async fn prune_pictures(&self) -> Result<(), service::Error> {
         // Without the settings, the shop's logo would count as unused.

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
 use service::server::UploadRoute;
-use service::{Caller, Error};
+use service::{Caller, Error, Page, PageQuery};
 
 use crate::ProductsClient;
 
@@ -44,6 +44,11 @@ pub trait FilesApi: Send + Sync {
         caller: &Caller,
         #[param(service::ids::UpTo100, description = "Comma-separated product ids, at most 100")] ids: &[ProductId],
     ) -> Result<Vec<ProductFile>, Error>;
+
+    /// Lists the files of variants that have been deleted for `PRODUCTS_PICTURE_GRACE_S` (ADMIN role). For the orders
+    /// service, which deletes those that no order needs.
+    #[get("/files-of-deleted-products", admin)]
+    async fn files_of_deleted_products(&self, caller: &Caller, page: &PageQuery) -> Result<Page<ProductFile>, Error>;
 
     /// Returns a file's details ({access}).
     #[get("/product-files/{id}", staff(CatalogueRead))]

@@ -5,7 +5,7 @@ use std::time::Duration;
 use database::{Connection, Row, Transaction};
 use events::{FileUploadId, ProductFileId, ProductId};
 use products_client::files::{CreateFileUpload, FileUpload, PART_BYTES, ProductFile};
-use service::Error;
+use service::{Error, PageQuery};
 
 use super::model::part_name;
 use crate::model::picture::Content;
@@ -16,6 +16,11 @@ const PRUNED_PARTS: u32 = 64;
 database::statements! {
     FILES_OF_PRODUCTS = "SELECT f.id, f.product_id, f.upload_id, f.updated_at, u.name, u.size_bytes
         FROM product_files f JOIN file_uploads u ON u.id = f.upload_id WHERE f.product_id = ANY($1) ORDER BY f.id";
+    FILES_OF_DELETED = "SELECT f.id, f.product_id, f.upload_id, f.updated_at, u.name, u.size_bytes
+        FROM product_files f JOIN file_uploads u ON u.id = f.upload_id
+        WHERE ($2::uuid IS NULL OR f.id > $2)
+            AND (SELECT deleted_at FROM products WHERE id = f.product_id) < now() - $1::float8 * interval '1 second'
+        ORDER BY f.id LIMIT $3";
     FIND_FILE = "SELECT f.id, f.product_id, f.upload_id, f.updated_at, u.name, u.size_bytes
         FROM product_files f JOIN file_uploads u ON u.id = f.upload_id WHERE f.id = $1";
     ATTACH_FILE = "INSERT INTO product_files (id, product_id, upload_id) VALUES ($1, $2, $3)";
@@ -63,6 +68,12 @@ fn upload(row: &Row) -> FileUpload {
 /// The files of these variants, oldest first.
 pub async fn of_products(db: &Connection, ids: &[ProductId]) -> Result<Vec<ProductFile>, Error> {
     Ok(db.query(FILES_OF_PRODUCTS, &[&ids]).await?.iter().map(file).collect())
+}
+
+/// A page of the files whose variants were deleted more than `grace` ago.
+pub async fn of_deleted(db: &Connection, grace: Duration, page: &PageQuery) -> Result<Vec<ProductFile>, Error> {
+    let (after, rows) = (page.after::<ProductFileId>()?, page.rows()?);
+    Ok(db.query(FILES_OF_DELETED, &[&grace.as_secs_f64(), &after, &rows]).await?.iter().map(file).collect())
 }
 
 /// A file by its id.

@@ -3,8 +3,8 @@
 use chrono::{DateTime, TimeDelta, Utc};
 use tokio::sync::watch;
 
-/// The delay from which continuous backup counts as interrupted.
-const MAX_LAG: TimeDelta = TimeDelta::minutes(2);
+/// The delay from which continuous backup counts as interrupted: the most that a shop may lose.
+const MAX_LAG: TimeDelta = TimeDelta::seconds(60);
 
 /// The period that continuous backup can restore.
 #[derive(Debug, Clone, Default)]
@@ -52,8 +52,8 @@ mod tests {
         let now = Utc::now();
         let current = RecoveryStatus { until: Some(now), ..RecoveryStatus::default() };
         assert_eq!(RecoveryStatus::default().problem(now), None);
-        assert_eq!(current.problem(now + MAX_LAG), None);
-        assert!(current.problem(now + MAX_LAG * 2).unwrap().contains("not backed up"));
+        assert_eq!(current.problem(now + TimeDelta::seconds(60)), None);
+        assert!(current.problem(now + TimeDelta::seconds(61)).unwrap().contains("not backed up"));
         assert_eq!(RecoveryStatus { failure: Some("full".to_owned()), ..current }.problem(now).unwrap(), "full");
     }
 }

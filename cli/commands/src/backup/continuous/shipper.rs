@@ -118,6 +118,11 @@ impl<'a> Shipper<'a> {
         RecoveryStatus { from, until, failure: (!failures.is_empty()).then(|| failures.join("; ")) }
     }
 
+    /// Whether the last round succeeded.
+    pub fn has_succeeded(&self) -> bool {
+        self.failure.is_none()
+    }
+
     /// Returns the time from the start of the last round to the next.
     pub fn pause(&self) -> Duration {
         match self.failure {

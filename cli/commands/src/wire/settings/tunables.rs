@@ -153,6 +153,7 @@ fn products(env: &Env, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError
         sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
         picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
         image_bucket: env.get("IMAGES_TO").map(open).transpose()?,
+        upload_budget: default.upload_budget,
         event_version: env
             .choice("PRODUCTS_EVENT_VERSION", &[("1", EventVersion::V1), ("2", EventVersion::V2)])?
             .unwrap_or(default.event_version),

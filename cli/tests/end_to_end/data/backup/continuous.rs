@@ -161,6 +161,12 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
     assert_eq!(chains(), first_chains, "a restart continues the chain");
     folder.assert_consistent().await;
 
+    // The first budget is 4 MiB, so this upload must wait for a round.
+    let began = Utc::now();
+    admin.attach_file(&product, "Film.mp4", &vec![7; 10 << 20]).await;
+    let status = status_when(&admin, |_| true).await;
+    assert!(time(&status["recoverableUntil"]) > Some(began), "the upload waits for the backup: {status}");
+
     // A long outage costs the unsent WAL, and then a new chain displaces the old.
     let owner = connect(&postgres(&folder).url("prost").unwrap()).await;
     fs::rename(&backups, folder.file("away")).unwrap();
