@@ -22,6 +22,7 @@ use orders_client::reminders::RemindersApi;
 use orders_client::returns::ReturnsApi;
 use orders_client::reviews::OrderReviewsApi;
 use orders_client::summaries::OrderSummariesApi;
+use orders_client::test_orders::TestOrdersApi;
 use orders_client::tracking_files::TrackingFilesApi;
 use orders_client::withdrawals::WithdrawalsApi;
 use payments_client::PaymentsClient;
@@ -32,9 +33,11 @@ use crate::accounting::distance_sales::DistanceSales;
 use crate::accounting::invoices::{self, Invoices, LogoCopier};
 use crate::accounting::margins::Margins;
 use crate::accounting::reconciliation::reconcile;
+use crate::accounting::test_orders::TestOrders;
 use crate::after_sale::apps::Apps;
 use crate::after_sale::delivery_reports;
 use crate::after_sale::downloads::Downloads;
+use crate::after_sale::downloads::pruning::prune_unsold_files;
 use crate::after_sale::edits::{self, Edits};
 use crate::after_sale::fulfillments::tracking_files::TrackingFiles;
 use crate::after_sale::gift_cards::{GiftCardDelivery, Ledger};
@@ -85,14 +88,16 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
     let downloads = Downloads::new(links.clone(), products.clone());
     let refunds = Refunds::new(orders.clone(), payments.clone(), keys.clone());
+    let test_orders = Arc::new(TestOrders { orders: orders.clone(), reviews: products.clone(), keys: keys.clone() });
 
     tasks.spawn("orders", background(orders.clone(), transport.clone(), jobs.clone()));
     tasks.spawn("buyers", report_buyers(orders.clone(), users.clone(), keys.clone(), jobs.clone()));
     tasks.spawn("customers", customers::follow_changes(customers.clone(), jobs.clone()));
     tasks.spawn("reminders", reminders::queue_due(reminders.clone(), jobs.clone()));
     tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
+    tasks.spawn("unsold files", prune_unsold_files(orders.clone(), products.clone(), keys.clone(), jobs.clone()));
     tasks.spawn("refund sync", refunds::sync_with_payments(refunds.clone(), jobs.clone()));
-    tasks.spawn("reconciliation", reconcile(orders.clone(), payments.clone(), keys.clone(), jobs.clone()));
+    tasks.spawn("reconciliation", reconcile(test_orders.clone(), payments.clone(), jobs.clone()));
     let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
     tasks.spawn("delivery reports", reports);
     tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), LogoCopier::new(products.clone()), jobs.clone()));
@@ -116,9 +121,10 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         .with::<dyn OrderSummariesApi>(customers.clone())
         .with::<dyn DraftOrdersApi>(Drafts::new(customers, cart.clone()))
         .with::<dyn OrderEditsApi>(edits)
+        .with::<dyn TestOrdersApi>(test_orders)
         .with::<dyn MarginsApi>(Arc::new(Margins { orders: orders.clone(), costs: products.clone() }))
         .with::<dyn OrderHistoryApi>(Arc::new(History { orders: orders.clone(), links: links.clone() }))
-        .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone(), payments.clone()))
+        .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone()))
         .with::<dyn OrderLinksApi>(links.clone())
         .with::<dyn DownloadsApi>(downloads)
         .with::<dyn OrderGiftCardsApi>(Arc::new(GiftCardDelivery { orders: orders.clone(), links: links.clone() }))

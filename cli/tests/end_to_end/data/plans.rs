@@ -78,6 +78,7 @@ const UNLIMITED: f64 = 500_000.0;
 const ALLOWED: &[(&str, &str)] = &[
     ("cart PRICING_NAMES", "lists the names of all discounts, only for staff who translate them"),
     ("catalog PRUNE", "looks for uploads that no product shows, in the background, once there are any to take away"),
+    ("orders ORDERED_VARIANTS", "decides about a deleted variant's files, in the background, once per process"),
     ("catalog DOUBTFUL_URLS", "finds old URLs without a target, only for the report of a move"),
     ("catalog REMOTE_IMAGES", "counts images on other sites, only for the checklist in the console"),
 ];

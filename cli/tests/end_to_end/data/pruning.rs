@@ -1,4 +1,5 @@
-//! Order retention: old orders are deleted with their stock reservations, unless money is still owed.
+//! Order retention: old orders are deleted with their stock reservations, unless money is still owed. A deleted
+//! product keeps its files only for orders.
 
 use std::time::Duration;
 
@@ -7,7 +8,7 @@ use service::Role;
 use testkit::{eventually, id_of_days_ago};
 use tokio_postgres::Client;
 
-use crate::support::{Shop, oracle};
+use crate::support::{self, Shop, oracle};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -40,6 +41,26 @@ async fn until_left(owner: &Client, orders: i64, past_sales: i64) {
     .await;
 }
 
+/// Deletes a sold product and two others, each with a file.
+async fn only_unsold_files_are_pruned(admin: &support::Client, owner: &Client, sold: &str) {
+    let (recent, unsold) = (admin.create_product("New", "1.00", 1).await, admin.create_product("Old", "1.00", 1).await);
+    let mut files = Vec::new();
+    for id in [sold, &recent, &unsold] {
+        files.push(format!("/downloads/product-files/{}", admin.attach_file(id, "Book.pdf", b"Tea").await));
+        admin.mutate("DeleteProduct", "", json!({"id": id})).await;
+    }
+    let age = format!("UPDATE catalog.products SET deleted_at = now() - interval '25 hours' WHERE id <> '{recent}'");
+    owner.batch_execute(&age).await.expect("a day passes");
+    eventually(SOON, || async {
+        let status = admin.download(&files[2]).await.status();
+        if status == 404 { Ok(()) } else { Err(status.to_string()) }
+    })
+    .await;
+    for kept in &files[..2] {
+        assert_eq!(admin.download(kept).await.status(), 200);
+    }
+}
+
 #[tokio::test]
 async fn an_old_order_is_deleted_once_its_payment_is_settled() {
     let shop = Shop::with_settings(SETTINGS, None).await;
@@ -57,6 +78,7 @@ async fn an_old_order_is_deleted_once_its_payment_is_settled() {
     oracle::holds(&shop, 0, SOON).await;
 
     let owner = shop.database.owner().await;
+    only_unsold_files_are_pruned(&admin, &owner, &tea).await;
     let year = [&settled, &unpaid, &refund_due, &touched].map(|order| aged(order)).concat();
     let troubles = format!(
         "UPDATE payments.payments SET status = 'declined', captured = 0 WHERE id = '{unpaid}';

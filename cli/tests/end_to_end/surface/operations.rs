@@ -376,6 +376,7 @@ fn product_files() -> Vec<Rule> {
     let (part, first_part) = ("/file-uploads/{id}/parts/{number}", "/file-uploads/$file_upload/parts/0");
     vec![
         get("products", "/product-files", staff(CatalogueRead)).at("/product-files?ids=$product"),
+        get("products", "/files-of-deleted-products", ADMIN),
         get("products", "/product-files/{id}", staff(CatalogueRead)).at("/product-files/$product_file"),
         delete("products", "/product-files/{id}", staff(CatalogueWrite))
             .at("/product-files/$product_file")
@@ -926,6 +927,8 @@ fn daily_work() -> Vec<Rule> {
             .body(json!({"email_id": "$uuid"}))
             .responds(409),
         get("orders", "/orders/of-guests", SIGNED_IN),
+        get("orders", "/own-customer-record", SIGNED_IN),
+        get("users", "/users/closed-on-request", staff(CustomersRead)).at("/users/closed-on-request?ids=$user"),
         post("orders", "/imported-customers", ADMIN).body(imported::batch(
             "$uuid",
             "shopify",

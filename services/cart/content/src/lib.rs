@@ -34,6 +34,11 @@ impl Content {
     }
 }
 
+/// Lets the products service delete the uploads that edits have removed from the content.
+pub async fn release_unused_uploads(database: &Database) -> Result<(), service::Error> {
+    database.write(|tx| Box::pin(storefront::repository::release_unused_uploads(tx))).await
+}
+
 /// Returns every SQL statement of the content with its name.
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     [

@@ -68,6 +68,7 @@ impl PagesApi for Content {
                 repository::lock(tx).await?;
                 let version = repository::delete(tx, &slug).await?.ok_or_else(page_not_found)?;
                 translations::repository::delete_of_page(tx, &slug).await?;
+                storefront::repository::release_unused_uploads(tx).await?;
                 operator.record(tx, DELETE_PAGE, Subject::new(version)).await?;
                 Ok(())
             })

@@ -63,6 +63,7 @@ impl PostsApi for Content {
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let path = repository::delete(tx, id).await?.ok_or_else(page_not_found)?;
+                storefront::repository::release_unused_uploads(tx).await?;
                 let operator = Operator { actor, reason: Some(path) };
                 operator.record(tx, DELETE_PAGE, Subject::new(id)).await?;
                 Ok(())

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use database::BoxFuture;
 use service::Error;
-use service::jobs::Jobs;
+use service::jobs::{HOUR, Jobs};
 
 use super::Carts;
 use super::repository::{carts, checkouts};
@@ -65,6 +65,7 @@ pub fn background(service: Arc<Carts>, jobs: Jobs) -> BoxFuture<'static, ()> {
         tokio::join!(
             jobs.every(interval, "sweep carts").run(|| service.sweep()),
             jobs.every(interval, "fetch product details").interruptible().run(|| backfill(&service)),
+            jobs.every(HOUR, "release unused uploads").run(|| content::release_unused_uploads(&service.database)),
             jobs.scan_daily("delete finished checkouts", &service.old_checkouts, &service.database),
             service.pricing.price_lists.follow(&jobs),
         );

@@ -1,9 +1,11 @@
 //! Blog posts.
 
+use cart_client::pages::{PageKind, PagesApi, SavePage};
 use cart_client::posts::{PostFilter, PostsApi, SavePost};
 use cart_client::translations::ContentTranslationsApi;
 use events::Language;
 use service::{Caller, PageQuery, Role};
+use shop_settings::{CurrentShop, SettingsApi};
 use translation::{SaveTranslations, TextChange};
 
 use crate::support::{Shop, refusal};
@@ -41,4 +43,48 @@ async fn shoppers_page_through_the_due_posts_of_one_blog_in_their_language() {
     posts.delete_post(&admin, tea.id).await.expect("deleted");
     assert_eq!(refusal(posts.save_post(&admin, edit).await), "page_changed");
     assert_eq!(posts.list_posts(&admin, &news, &PageQuery::default()).await.expect("listed").items.len(), 3);
+    Box::pin(only_uploads_in_use_are_kept(&shop)).await;
+}
+
+/// Each image is named by one hexadecimal digit.
+async fn only_uploads_in_use_are_kept(shop: &Shop) {
+    let (client, admin) = (shop.client(), shop.someone(Role::Admin));
+    let settings = content::ShopSettings::new(shop.database.clone(), Default::default(), CurrentShop::default());
+    let url = |name: char| format!("/pictures/{}.png", name.to_string().repeat(64));
+    let images = |names: &str| Vec::from_iter(names.chars().map(|name| format!("![]({})", url(name)))).join(" ");
+    let kept = async || {
+        let urls = settings.read().await.expect("read").page_images;
+        String::from_iter("0123456789abcdef".chars().filter(|name| urls.contains(&url(*name))))
+    };
+    let page = |kind, names, expected_version| SavePage {
+        title: "Tea".into(),
+        kind,
+        markdown: images(names),
+        published: true,
+        expected_version,
+    };
+
+    let gone = SavePost { markdown: images("12345"), image_url: Some(url('0')), ..post("news", "gone", 2020) };
+    let gone = client.save_post(&admin, gone).await.expect("saved");
+    let draft = SavePost { markdown: images("1"), published: false, ..post("news", "other", 2020) };
+    let draft = client.save_post(&admin, SavePost { image_url: Some(url('6')), ..draft }).await.expect("saved");
+    let translate = |id, text: String| TextChange::new(&format!("post:{id}"), "description", &text);
+    let changes = vec![translate(gone.id, images("7")), translate(draft.id, format!("[Photo]({})", url('2')))];
+    client.save_content_translations(&admin, SaveTranslations { language: "fr".into(), changes }).await.expect("saved");
+    let css = serde_json::json!({"theme": {"custom_css": format!("body {{ background: url({}) }}", url('3'))}});
+    settings.update_shop(&admin, serde_json::from_value(css).expect("changes")).await.expect("saved");
+    let terms = client.save_page(&admin, "terms", page(PageKind::Terms, "4", None)).await.expect("saved");
+    client.save_page(&admin, "terms", page(PageKind::Terms, "8", Some(terms.version))).await.expect("saved");
+    let about = client.save_page(&admin, "about", page(PageKind::Other, "9", None)).await.expect("saved");
+    assert_eq!(kept().await, "0123456789");
+
+    client.delete_post(&admin, gone.id).await.expect("deleted");
+    assert_eq!(kept().await, "1234689");
+    client.save_page(&admin, "about", page(PageKind::Other, "a", Some(about.version))).await.expect("saved");
+    content::release_unused_uploads(&shop.database).await.expect("released");
+    assert_eq!(kept().await, "123468a");
+    for slug in ["about", "terms"] {
+        client.delete_page(&admin, slug).await.expect("deleted");
+    }
+    assert_eq!(kept().await, "123468", "orders name the terms");
 }

@@ -1,5 +1,6 @@
 //! Downloads: the implementation of [`DownloadsApi`]. No grant is stored: each request derives access from the order.
 
+pub(crate) mod pruning;
 pub(crate) mod repository;
 
 use std::sync::Arc;

@@ -14,4 +14,5 @@ UPDATE shop_settings s SET revision = greatest(s.revision, f.revision) + 1,
 
 SELECT 'Review these settings, which are back as they were in the backup: ' || string_agg(key, ', ' ORDER BY key)
     FROM shop_settings s, former_settings f, jsonb_object_keys(s.settings || f.settings) AS key
-    WHERE s.settings -> key IS DISTINCT FROM f.settings -> key HAVING count(*) > 0;
+    WHERE s.settings -> key IS DISTINCT FROM f.settings -> key AND key NOT IN ('page_images', 'section_images')
+    HAVING count(*) > 0;

@@ -3,6 +3,7 @@
 use cart_client::pages::page_not_found;
 use cart_client::storefront::{Layout, Menu, MenuHandle, RenderedSection};
 use database::{Connection, Row, Transaction};
+use products_client::UPLOADS;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 use service::{Error, OnConstraint};
@@ -28,6 +29,23 @@ database::statements! {
     KEEP_PAGE_UPLOADS = "INSERT INTO shop_settings AS stored (settings) VALUES (jsonb_build_object('page_images', $1::text[]))
         ON CONFLICT (latest) DO UPDATE SET settings = stored.settings || jsonb_build_object('page_images',
             ARRAY(SELECT jsonb_array_elements_text(stored.settings -> 'page_images') UNION SELECT unnest($1::text[])))";
+    LOCK_UPLOAD_LISTS = "SELECT FROM shop_settings FOR UPDATE";
+    /// Any mention keeps an upload, also a link or custom CSS. Only legal pages keep their earlier versions' uploads.
+    RELIST_UPLOADS = "WITH content (body) AS (
+            SELECT concat_ws(' ', markdown, html) FROM page_versions
+            WHERE kind <> 'other' AND published OR id IN (SELECT version FROM pages)
+                OR id IN (SELECT t.version FROM translated_pages t JOIN pages p ON p.version = t.original)
+            UNION ALL SELECT concat_ws(' ', image_url, markdown, html) FROM posts
+            UNION ALL SELECT texts::text FROM translations
+            UNION ALL SELECT items::text FROM menus
+            UNION ALL SELECT concat(draft, published) FROM layouts
+            UNION ALL SELECT (settings - 'page_images' - 'section_images')::text FROM shop_settings),
+        wanted (lists) AS (SELECT jsonb_strip_nulls(jsonb_build_object(
+            'page_images', (SELECT jsonb_agg(DISTINCT found[1])
+                FROM content, regexp_matches(body, $1::text || '[0-9a-f]{64}[.][a-z]+', 'g') AS found),
+            'section_images', (SELECT jsonb_agg(DISTINCT url) FROM layouts, unnest(draft_images || published_images) AS url))))
+        UPDATE shop_settings SET settings = settings - 'page_images' - 'section_images' || lists FROM wanted
+        WHERE settings <> settings - 'page_images' - 'section_images' || lists";
 }
 
 /// Reads a menu, which is empty until it is first saved.
@@ -74,11 +92,20 @@ pub async fn publish(tx: &Transaction, page: Option<&str>) -> Result<(), Error> 
     Ok(())
 }
 
-/// Lists the uploads among a page's images in the settings. They are kept for ever, like the page's versions.
+/// Lists the uploads among a page's images in the settings, until [`release_unused_uploads`] finds them unused.
 pub async fn keep_page_uploads(tx: &Transaction, images: Vec<&str>) -> Result<(), Error> {
     let uploads: Vec<&str> = images.into_iter().filter_map(model::upload_path).collect();
     if !uploads.is_empty() {
         tx.execute(KEEP_PAGE_UPLOADS, &[&uploads]).await?;
+    }
+    Ok(())
+}
+
+/// Lists only the uploads that some content still names, so that the products service deletes the others.
+pub async fn release_unused_uploads(tx: &Transaction) -> Result<(), Error> {
+    // A concurrent save lists its uploads under this lock, so it is either seen here or adds them afterwards.
+    if tx.query_opt(LOCK_UPLOAD_LISTS, &[]).await?.is_some() {
+        tx.execute(RELIST_UPLOADS, &[&UPLOADS]).await?;
     }
     Ok(())
 }
