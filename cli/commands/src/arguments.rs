@@ -130,6 +130,38 @@ impl Arguments {
 mod tests {
     use super::Arguments;
     use clap::CommandFactory;
+    use clap::error::ErrorKind;
+
+    /// Returns the arguments that a line of a shell block gives to Prost, also under systemd and in Compose.
+    fn arguments(line: &str) -> Option<Vec<&str>> {
+        let line = line.split(['#', '|', '<', '>']).next()?.trim();
+        let in_compose = || Some(line.split_once(" run --rm ")?.1.split_once("migrate ")?.1);
+        let in_folder = || line.find("prost --data-dir ").map(|start| &line[start + "prost ".len()..]);
+        let text = line.trim_start_matches("./").strip_prefix("prost ").or_else(in_compose).or_else(in_folder)?;
+        let parts = text.split(['\'', '"']).enumerate();
+        Some(
+            parts
+                .flat_map(|(index, part)| if index % 2 == 1 { vec![part] } else { part.split_whitespace().collect() })
+                .collect(),
+        )
+    }
+
+    #[test]
+    fn the_operators_manual_names_only_existing_commands_and_options() {
+        let mut checked = 0;
+        for page in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/operators")).unwrap() {
+            let page = std::fs::read_to_string(page.unwrap().path()).unwrap();
+            let blocks = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next());
+            for words in blocks.flat_map(str::lines).filter_map(arguments) {
+                if let Err(error) = Arguments::command().try_get_matches_from([&["prost"], &words[..]].concat()) {
+                    let is_placeholder = error.kind() == ErrorKind::ValueValidation && words.concat().contains("_ID");
+                    assert!(is_placeholder || error.kind() == ErrorKind::DisplayHelp, "{words:?}: {error}");
+                }
+                checked += 1;
+            }
+        }
+        assert!(checked > 40, "only {checked} commands");
+    }
 
     #[test]
     fn the_clap_definitions_are_valid() {

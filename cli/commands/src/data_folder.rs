@@ -113,17 +113,17 @@ impl DataFolder {
         !self.is_named && Env::process().get("DATABASE_URL").is_some()
     }
 
-    /// Formats a command for this shop, with `--data-dir` unless this is the default folder. The shop of the systemd
-    /// service gets systemd's commands.
+    /// Formats a command for this shop, as [`DataFolder::adapt`] does.
     pub fn command(&self, command: &str) -> String {
-        if invocation::is_systemd_service(&self.path) {
-            return invocation::under_systemd(&self.invocation(), command);
-        }
-        format!("{} {command}", self.invocation())
+        self.adapt(&format!("./prost {command}"))
     }
 
-    /// Adapts the `./prost` commands in a message, so that they act on this shop.
+    /// Adapts the `./prost` commands in a message, so that they act on this shop: with `--data-dir` unless this is the
+    /// default folder, and through systemd for the shop of its service.
     pub fn adapt(&self, message: &str) -> String {
+        if invocation::is_systemd_service(&self.path) {
+            return invocation::under_systemd(message, &self.invocation());
+        }
         invocation::adapt(message, &self.invocation())
     }
 

@@ -181,7 +181,6 @@ fn open_files() -> Result<Finding> {
 
 /// Checks the shop in the data folder, or the default ports if none is running.
 async fn shop(folder: &DataFolder) -> Result<Finding> {
-    let (up, down) = (folder.command("up --detach"), folder.command("down"));
     if let Some(shop) = folder.running_shop()? {
         let found = format!("running at {} (process {})", shop.url(), shop.pid);
         return Ok(match up::readiness(&shop.url()).await? {
@@ -196,7 +195,7 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
             Readiness::Silent => Finding::bad(
                 "shop",
                 format!("{found}, but not responding"),
-                format!("Stop it with {down}, then start it with {up}"),
+                "Stop it with ./prost down, then start it with ./prost up --detach",
             ),
         });
     }
@@ -204,7 +203,7 @@ async fn shop(folder: &DataFolder) -> Result<Finding> {
         return Ok(Finding::bad(
             "shop",
             format!("did not shut down cleanly (process {})", crashed.pid),
-            format!("Restart it with {up}, or clean up with {down}"),
+            "Restart it with ./prost up --detach, or clean up with ./prost down",
         ));
     }
     let (first, last) = (DEFAULT_PORT, DEFAULT_PORT + up::SERVICE_PORTS - 1);

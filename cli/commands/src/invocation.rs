@@ -31,15 +31,15 @@ fn data_dir_of_unit(unit: &str) -> Option<&Path> {
     unit.lines().find_map(|line| line.strip_prefix("Environment=PROST_DATA_DIR=")).map(Path::new)
 }
 
-/// Formats a command for the systemd service's shop. `invocation` is the program with its data folder.
-pub fn under_systemd(invocation: &str, command: &str) -> String {
-    match command {
-        "up" | "up --detach" => "sudo systemctl start prost".to_owned(),
-        "down" => "sudo systemctl stop prost".to_owned(),
-        _ => format!(
-            "sudo systemd-run --pty --uid=prost --property=EnvironmentFile=/etc/prost/prost.env {invocation} {command}"
-        ),
-    }
+/// Like [`adapt`], for the systemd service's shop. `invocation` is the program with its data folder.
+pub fn under_systemd(message: &str, invocation: &str) -> String {
+    let message = message
+        .replace("./prost up --port", "add to the unit's ExecStart: --port")
+        .replace("./prost up --detach", "./prost up")
+        .replace("./prost up", "sudo systemctl start prost")
+        .replace("./prost down", "sudo systemctl stop prost");
+    let run = "sudo systemd-run --pty --uid=prost --property=EnvironmentFile=/etc/prost/prost.env";
+    adapt(&message, &format!("{run} {invocation}"))
 }
 
 /// Replaces `./prost` in a message's commands with `invocation`. A command that names its data folder stays as it is.
@@ -98,9 +98,11 @@ mod tests {
     #[test]
     fn the_commands_for_the_shipped_unit_are_those_of_the_manual() {
         let folder = data_dir_of_unit(include_str!("../../../deploy/systemd/prost.service")).unwrap();
-        let command = |command| under_systemd(&format!("prost --data-dir {}", folder.display()), command);
-        assert_eq!(["up", "down"].map(command), ["sudo systemctl start prost", "sudo systemctl stop prost"]);
-        assert!(include_str!("../../../docs/operators/deploy.md").contains(&command("status")));
+        let adapted = |message| under_systemd(message, &format!("prost --data-dir {}", folder.display()));
+        let restart = adapted("Run ./prost down and ./prost up --detach");
+        assert_eq!(restart, "Run sudo systemctl stop prost and sudo systemctl start prost");
+        let manual = include_str!("../../../docs/operators/deploy.md");
+        assert!(["./prost up", "./prost down", "./prost status"].into_iter().all(|it| manual.contains(&adapted(it))));
     }
 
     #[test]

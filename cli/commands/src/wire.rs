@@ -26,7 +26,7 @@ mod webhook_owners;
 pub use accounts::{bulk_register, is_no_demo, lock_demo_logins, new_setup_link, promote, renew_password, reset_totp};
 pub use error::{Error, describe, remedy};
 pub use images::image_store;
-pub use imports::{exporter, load_shop_settings, with_importer};
+pub use imports::{exporter, with_importer};
 pub use names::{is_shared, isolation_given_up, login, names, serves_another_shop, shop_name};
 pub use operators::{accounts, mail_databases, operators, reports, sagas};
 pub use owner::{connect, ensure_database};

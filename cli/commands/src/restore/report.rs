@@ -29,9 +29,6 @@ Order, invoice and credit note numbers that were issued after the last ones belo
 again with --continue-after NUMBER before you start the shop.
 ";
 
-const PASSWORD_PAGE: &str =
-    "Password page: on, so visitors cannot see the shop. If it has opened, turn the page off in the console";
-
 /// Describes what was kept of the replaced shop, and lists who has access now and the last numbers.
 pub async fn review(settings: &Settings, kept: &Kept) -> Result<String> {
     let mut access = Vec::new();
@@ -43,10 +40,6 @@ pub async fn review(settings: &Settings, kept: &Kept) -> Result<String> {
     ] {
         let rows = connect(settings, service).await?.query(query, &[]).await?;
         access.extend(rows.iter().map(|row| row.get::<_, String>(0)));
-    }
-    Box::pin(wire::load_shop_settings(settings)).await?;
-    if settings.tunables.shop.get().password_page.enabled {
-        access.push(PASSWORD_PAGE.to_owned());
     }
     Ok(review_text(kept, &access, &numbers::last(&connect(settings, orders::SERVICE).await?).await?))
 }

@@ -92,7 +92,7 @@ pub async fn exporter(settings: &Settings) -> Result<Arc<dyn ImportsApi>, Error>
 }
 
 /// Loads the shop settings from cart's database, or else from `CART_URL`. Without either, the defaults apply.
-pub async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
+async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
     if settings.database_url(ServiceName::Cart).is_ok() {
         let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
         let database = open_database(settings, ServiceName::Cart).await?;

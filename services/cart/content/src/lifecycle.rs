@@ -21,6 +21,8 @@ const LIVE_MODE: Keep = Keep {
     merge: include_str!("lifecycle/settings.sql"),
 };
 
-/// States the mode, for the review after a restore.
+/// States the mode and an active password page, for the review after a restore.
 pub const REVIEW: &str = "SELECT CASE WHEN EXISTS (SELECT FROM shop_settings WHERE settings ->> 'live' = 'true')
-    THEN 'Mode: live' ELSE 'Mode: test, not live' END";
+    THEN 'Mode: live' ELSE 'Mode: test, not live' END
+    UNION ALL SELECT 'Password page: on, so visitors cannot see the shop. If it has opened, turn the page off in the console'
+    FROM shop_settings WHERE settings -> 'password_page' ->> 'enabled' = 'true'";

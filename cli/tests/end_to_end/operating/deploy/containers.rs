@@ -53,6 +53,7 @@ impl Deployment {
             ("@rabbitmq:5672/".to_owned(), format!("@{}/", authority(&rabbit.url("prost")))),
             ("@redis:6379/".to_owned(), format!("@127.0.0.1:{}/", ports["redis"])),
             ("/definitions/".to_owned(), format!("{}/", folder.display())),
+            ("/var/backups/prost/".to_owned(), format!("{}/", folder.display())),
             ("/usr/local/bin/prost".to_owned(), PROST.to_owned()),
         ];
         for (offset, service) in SERVICES.iter().enumerate() {
@@ -87,7 +88,14 @@ impl Deployment {
 
     /// `docker compose run --rm NAME ARGUMENT…`
     pub fn run(&self, name: &str, arguments: &[&str]) -> Output {
-        self.command(name, arguments).output().expect("run")
+        self.command(name, &Vec::from_iter(arguments.iter().map(|word| self.here(word)))).output().expect("run")
+    }
+
+    /// `docker compose run --volume`: makes `content` the file at `path` in the containers.
+    pub fn mount(&mut self, path: &str, content: &[u8]) {
+        let file = self.folder.join("mounted.csv");
+        std::fs::write(&file, content).expect("write the file");
+        self.addresses.push((path.to_owned(), file.display().to_string()));
     }
 
     /// A variable of the env file.

@@ -74,6 +74,23 @@ fn the_manual_writes_a_backup_to_a_volume() {
 }
 
 #[test]
+fn the_manual_has_the_steps_that_no_command_can_take() {
+    let deploy = include_str!("../../../../../docs/operators/deploy.md");
+    let (before, _) = deploy.split_once("sudo apt-get install postgresql").expect("the recipe");
+    assert!(before.contains("echo 'create_main_cluster = false' | sudo tee /etc/postgresql-common/createcluster.d/"));
+
+    let upgrade = include_str!("../../../../../docs/operators/upgrade.md");
+    for release in ["0.3.0", "0.4.0"] {
+        let steps = upgrade.split("\n## ").find(|part| part.starts_with(&format!("From {release}"))).expect(release);
+        assert!(steps.contains("revoke the API key"), "from {release}");
+    }
+
+    let mail = include_str!("../../../../../docs/operators/mail.md");
+    let signed = mail.lines().find(|line| line.contains("DKIM signature covers")).expect("the rule");
+    assert!(signed.contains("`List-Unsubscribe` and `List-Unsubscribe-Post`") && mail.contains("v=DMARC1"));
+}
+
+#[test]
 fn only_the_gateway_has_a_port_on_the_host() {
     let file = project();
     for (name, container) in file["services"].as_object().expect("services") {

@@ -29,6 +29,7 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins_and_rotated_
     let register = "mutation { registerUser(input: {email: \"ada@example.com\", username: \"ada\",
         password: \"correct-horse\"}) { user { id } } }";
     client.graphql(register, json!({})).await;
+    let backup = the_manuals_file_commands_work(&mut deployment);
     runbook_commands_work(&deployment);
     let public =
         "mutation { loginUser(input: {email: \"admin@prost.example\", password: \"admin-password\"}) { token } }";
@@ -44,6 +45,35 @@ async fn the_deployed_shop_takes_orders_with_least_privilege_logins_and_rotated_
         deployment.stop(name).await;
         assert!(!deployment.health(name).status.success(), "{name} is stopped, and healthy");
     }
+    let restored = in_migrate(&deployment, &["restore", backup, "--yes"]);
+    assert!(restored.contains("orders: 2)") && !restored.contains("signing secret"), "{restored}");
+}
+
+/// Runs a command in the `migrate` container, and returns its output.
+fn in_migrate(deployment: &Deployment, arguments: &[&str]) -> String {
+    let output = deployment.run("migrate", arguments);
+    assert!(output.status.success(), "{arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("text")
+}
+
+/// Exports, imports and backs up as the manual does. Returns the backup's path.
+fn the_manuals_file_commands_work(deployment: &mut Deployment) -> &'static str {
+    let runbook = include_str!("../../../../../docs/operators/operations.md");
+    let after = |page: &'static str, start| page.lines().find_map(|line| line.split_once(start)).expect(start).1;
+    assert_eq!(after(runbook, " run --rm -T migrate export"), " > catalogue.csv");
+    let csv = in_migrate(deployment, &["export"]);
+    assert!(csv.lines().count() == 2 && csv.contains("Oolong"), "{csv}");
+
+    let file = after(runbook, " migrate import ");
+    assert!(runbook.contains(&format!(":{file}:ro\" migrate import ")), "{file} is not mounted");
+    deployment.mount(file, csv.as_bytes());
+    in_migrate(deployment, &["import", file]);
+
+    let page = include_str!("../../../../../docs/operators/backup.md");
+    let backup = after(page, " run --rm migrate backup ");
+    assert_eq!(after(page, " cp migrate:"), format!("{backup} ."));
+    in_migrate(deployment, &["backup", backup]);
+    backup
 }
 
 /// Runs the runbook's commands in the `migrate` container.
@@ -55,9 +85,7 @@ fn runbook_commands_work(deployment: &Deployment) {
     for line in lines {
         let arguments: Vec<&str> =
             line.split_whitespace().map(|word| if word == "EMAIL" { "ada@example.com" } else { word }).collect();
-        let output = deployment.run("migrate", &arguments);
-        assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
-        assert!(!output.stdout.is_empty(), "{line} prints nothing");
+        assert!(!in_migrate(deployment, &arguments).is_empty(), "{line} prints nothing");
     }
 }
 
