@@ -1,5 +1,7 @@
 //! Normal form of email addresses, in which they are stored, compared and sent.
 
+use events::rules::is_invisible;
+
 use crate::{Error, FieldError};
 
 /// Maximum length of an address (RFC 5321).
@@ -49,16 +51,6 @@ pub fn normalize(text: &str) -> String {
 /// Whether two spellings name the same address, ignoring case.
 pub fn is_same(one: &str, other: &str) -> bool {
     normalize(one).eq_ignore_ascii_case(&normalize(other))
-}
-
-/// Unicode's `Default_Ignorable_Code_Point`: direction marks, zero-width spaces, soft hyphens and so on.
-fn is_invisible(c: char) -> bool {
-    matches!(
-        u32::from(c),
-        0xAD | 0x34F | 0x61C | 0x115F..=0x1160 | 0x17B4..=0x17B5 | 0x180B..=0x180F | 0x200B..=0x200F | 0x202A..=0x202E
-            | 0x2060..=0x206F | 0x3164 | 0xFE00..=0xFE0F | 0xFEFF | 0xFFA0 | 0xFFF0..=0xFFF8 | 0x1BCA0..=0x1BCA3
-            | 0x1D173..=0x1D17A | 0xE0000..=0xE0FFF
-    )
 }
 
 #[cfg(test)]

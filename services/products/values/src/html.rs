@@ -241,7 +241,7 @@ pub fn text_of_sanitized(clean: &str) -> String {
             }
         }
     }
-    text
+    if events::rules::is_blank(&text) { String::new() } else { text }
 }
 
 /// Whether a text has an HTML tag. `a < b` and `<info@example.com>` are not tags.
