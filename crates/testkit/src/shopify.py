@@ -19,7 +19,7 @@ shop = json.loads("""{
     "pages": [{"id": 7, "handle": "about", "title": "About us",
         "body_html": "<p>See our <a href='ORIGIN/collections/summer'>summer range</a>.</p>"}],
     "articles": [{"id": 9, "path": "news/hello", "title": "Hello", "content": "<p>We are open.</p>"}],
-    "faults": [], "password": false, "feed_pages": true
+    "policies": [], "faults": [], "password": false, "feed_pages": true
 }""")
 requests = []
 
@@ -42,6 +42,8 @@ def body(path, page, size):
         case ["collections", handle, "products.json"]:
             members = next((one["members"] for one in shop["collections"] if one["handle"] == handle), None)
             return part("products", members and [{"handle": member} for member in members])
+        case ["policies", name]:
+            return next((json.dumps({"policy": one}) for one in shop["policies"] if one["handle"] == name[:-5]), None)
         case ["sitemap.xml"]:
             files = ["sitemap_pages_1.xml?from=1&amp;to=9", "sitemap_blogs_1.xml", "de/sitemap_blogs_1.xml"]
             return f"<sitemapindex>{''.join(f'<sitemap><loc>ORIGIN/{one}</loc></sitemap>' for one in files)}</sitemapindex>"

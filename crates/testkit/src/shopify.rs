@@ -9,6 +9,7 @@ use tokio::process::{Child, Command};
 ///
 /// A `POST` to its URL returns the requests since the last one, and takes a JSON object with any of these:
 /// - `collections`, `products`, `pages` and `articles` replace those lists. `null` makes one respond with 404.
+/// - `policies` lists objects with `handle`, `title` and `body`.
 /// - `faults` lists the statuses of the next requests, with `null` for a normal response.
 /// - `password` turns the password page on, and `feed_pages` set to `false` makes feeds ignore `page`.
 pub struct Shopify {

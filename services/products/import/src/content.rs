@@ -52,7 +52,7 @@ pub struct Run<'a> {
     cart: &'a CartClient,
     caller: Caller,
     site: html::Site,
-    /// The host whose documents are imported, so that a second shop removes none of the first. Empty for policies.
+    /// The host whose documents are imported, so that a second shop removes none of the first.
     scope: String,
     /// By their keys without [`KEYS`].
     remembered: HashMap<String, Last>,

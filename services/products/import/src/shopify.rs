@@ -21,6 +21,17 @@ const PAUSE: Duration = Duration::from_millis(500);
 /// For 250 products with their descriptions.
 const MAX_PAGE_BYTES: usize = 32 << 20;
 const MAX_PAGES: u32 = 1000;
+/// The handles of policies, which no list names. Of two that are the same legal text, the first counts.
+const POLICIES: [&str; 8] = [
+    "terms-of-sale",
+    "terms-of-service",
+    "privacy-policy",
+    "refund-policy",
+    "shipping-policy",
+    "subscription-policy",
+    "legal-notice",
+    "contact-information",
+];
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 enum Route {
@@ -29,6 +40,8 @@ enum Route {
     Members(String),
     Products,
     Pages,
+    /// The policy with this handle: a list of one record, or of none.
+    Policy(String),
     Sitemap,
     /// The sitemap of blogs at this path.
     Articles(String),
@@ -61,8 +74,14 @@ pub struct Crawl {
 
 impl Crawl {
     pub fn new() -> Crawl {
-        let pending = [Route::Sitemap, Route::Pages, Route::Products, Route::Collections].map(|route| (route, 1));
-        Crawl { origin: None, pending: pending.into(), previous: None, throttled: 0 }
+        let policies = POLICIES.map(|handle| Route::Policy(handle.to_owned()));
+        let routes = [&[Route::Sitemap][..], &policies, &[Route::Pages, Route::Products, Route::Collections]].concat();
+        Crawl {
+            origin: None,
+            pending: routes.into_iter().map(|route| (route, 1)).collect(),
+            previous: None,
+            throttled: 0,
+        }
     }
 
     pub fn is_complete(&self) -> bool {
@@ -78,6 +97,7 @@ impl Crawl {
             Route::Members(handle) => format!("/collections/{handle}/products.json?limit=250&page={page}"),
             Route::Products => format!("/products.json?limit=250&page={page}"),
             Route::Pages => format!("/pages.json?limit=250&page={page}"),
+            Route::Policy(handle) => format!("/policies/{handle}.json"),
             Route::Sitemap => "/sitemap.xml".to_owned(),
             Route::Articles(path) => path.clone(),
             Route::Feed(blog) => format!("/blogs/{blog}.atom?page={page}"),
@@ -89,6 +109,7 @@ impl Crawl {
             None | Some(None) if self.origin.is_none() => {
                 return Err(Failure::Permanent(not_found("it has no /collections.json")));
             }
+            parsed if matches!(route, Route::Policy(_)) => parsed.unwrap_or(Some(Vec::new())),
             Some(None) if path.contains(".json") => {
                 return Err(Failure::Temporary(Setback::new("the response is not JSON")));
             }
@@ -108,7 +129,7 @@ impl Crawl {
             self.pending.push((Route::Feed("news".to_owned()), 1));
         }
         let count = records.as_ref().map_or(0, Vec::len);
-        if count > 0 && !matches!(route, Route::Sitemap | Route::Articles(_)) {
+        if count > 0 && !matches!(route, Route::Policy(_) | Route::Sitemap | Route::Articles(_)) {
             self.pending.push((route.clone(), page + 1));
         }
         self.previous = first;
@@ -174,6 +195,7 @@ fn parse(route: &Route, body: &str) -> Option<Vec<Value>> {
         Route::Members(_) => ("products", &["handle"]),
         Route::Products => ("products", &["handle", "variants"]),
         Route::Pages => ("pages", &["id", "handle", "title", "body_html"]),
+        Route::Policy(_) => return Some(vec![serde_json::from_str::<Value>(body).ok()?.get("policy")?.clone()]),
         Route::Sitemap | Route::Articles(_) | Route::Feed(_) => return parse_xml(body),
     };
     let pick =

@@ -4,18 +4,22 @@ use std::collections::BTreeSet;
 
 use cart_client::pages::{MAX_PAGES, MAX_TITLE_CHARS, PageKind, PagesApi, SavePage};
 use cart_client::posts::{PostFilter, PostsApi, SavePost};
-use cart_client::storefront::{MenuHandle, MenuItem, SaveMenu, StorefrontApi};
+use cart_client::storefront::{
+    LayoutQuery, MenuHandle, MenuItem, SaveMenu, SaveSections, Section, SectionKind, StorefrontApi,
+};
 use products_client::redirects::{RedirectsApi, ResolveRedirects};
 use serde::Serialize;
 use service::imports::{Effect, Outcome};
 use service::{Error, Found, PageQuery, validate};
 
-use super::model::{BLOGS, Content, Document, Listing, PAGES, cut, decoded};
+use super::model::{BLOGS, Content, Document, Listing, PAGES, cut, decoded, is_empty};
 use super::{Run, markdown};
-use crate::remembered::{Decision, Fingerprint};
+use crate::remembered::{Decision, Fingerprint, Last};
 
 /// Stands for a document that the source no longer has.
 const GONE: &str = "gone";
+/// The Markdown of a contact page without text. A page must have some.
+const ONLY_FORM: &str = "<!-- The contact form is a section of this page. -->";
 
 /// A document as its owner takes it. Its version is no part of its fingerprint.
 #[derive(Clone, Serialize)]
@@ -110,10 +114,12 @@ impl Run<'_> {
     }
 
     pub(super) async fn save_document(&mut self, document: Document) -> Result<Outcome, Error> {
+        let has_form = document.has_contact_form();
         let Document { id, path, excerpt, published_at, .. } = document;
         let (html, image_url) = self.localise(&document.html, document.image).await?;
-        let (markdown, post) = (markdown::of(&html)?, post_at(&path));
-        let title = if document.title.trim().is_empty() {
+        let markdown = if has_form && is_empty(&html) { ONLY_FORM.to_owned() } else { markdown::of(&html)? };
+        let post = post_at(&path);
+        let title = if cut(&document.title, 1).is_empty() {
             path.rsplit('/').next().unwrap_or_default()
         } else {
             &document.title
@@ -148,6 +154,10 @@ impl Run<'_> {
         };
         let (key, old) = (self.key(&path), self.find(&path).await?);
         let mut in_shop = old.clone().map(|old| old.with_version_of(None));
+        // Earlier releases took policies from the translations, and remembered them without a host.
+        if let Some(&last) = self.remembered.get(&format!(" {path}")) {
+            self.remembered.entry(key.clone()).or_insert(Last { in_source: Fingerprint::of(&GONE)?, ..last });
+        }
         let decision = self.decide(&key, &wanted, in_shop.as_ref())?;
         if decision.saves() {
             in_shop = self.put(&path, wanted.clone().with_version_of(old.as_ref())).await?;
@@ -159,7 +169,26 @@ impl Run<'_> {
         if decision != Decision::Deleted {
             self.redirect(document.old_paths, &path).await?;
         }
+        if has_form && !matches!(decision, Decision::Deleted | Decision::Kept) {
+            self.add_contact_form(&path[PAGES.len()..]).await?;
+        }
         Ok(decision.outcome())
+    }
+
+    /// Adds the form to a page that has never had sections.
+    async fn add_contact_form(&mut self, slug: &str) -> Result<(), Error> {
+        let query = LayoutQuery { page: Some(slug.to_owned()) };
+        if self.cart.get_layout(&self.caller, &query).await?.revision > 0 {
+            return Ok(());
+        }
+        self.notices
+            .push("It gets Prost's contact form, which needs email and an address for staff emails.".to_owned());
+        if self.writes() {
+            let sections = vec![Section { kind: SectionKind::ContactForm, ..Section::default() }];
+            let layout = SaveSections { page: query.page, sections, publish: true, expected_revision: Some(0) };
+            self.cart.save_sections(&self.caller, layout).await?;
+        }
+        Ok(())
     }
 
     pub(super) async fn unpublish(&mut self, path: &str, successor: Option<String>) -> Result<Outcome, Error> {

@@ -6,6 +6,7 @@ use cart_client::storefront::{MenuHandle, MenuItem};
 use catalogue_files::TranslatedText;
 use catalogue_values::{html, slug};
 use chrono::{DateTime, Utc};
+use events::rules::is_blank;
 use percent_encoding::percent_decode_str;
 use service::imports::Outcome;
 use unicode_normalization::UnicodeNormalization;
@@ -14,6 +15,11 @@ use super::html::Site;
 
 pub const PAGES: &str = "/pages/";
 pub const BLOGS: &str = "/blogs/";
+
+/// The usual slugs and titles of a page to which a theme or plugin adds a contact form.
+const CONTACT_PAGES: &str = "contact contact-us contactus contact-me contact-form get-in-touch kontakt kontaktformular \
+    kontaktiere-uns kontaktieren-sie-uns contactez-nous nous-contacter contacto contactanos contactenos contatti \
+    contattaci contato contacteer-ons neem-contact-op";
 
 /// Everything that one job imports.
 #[derive(Default)]
@@ -73,6 +79,19 @@ pub struct Document {
     pub published_at: Option<DateTime<Utc>>,
 }
 
+impl Document {
+    /// Whether it is the contact page. Shopify numbers a handle that is taken, as in `contact-1`.
+    pub fn has_contact_form(&self) -> bool {
+        let is_usual = |name: &str| {
+            let slug = page_slug(name);
+            CONTACT_PAGES
+                .split(' ')
+                .any(|usual| usual == slug.trim_end_matches(|c: char| c.is_ascii_digit() || c == '-'))
+        };
+        self.path.strip_prefix(PAGES).is_some_and(|slug| is_usual(slug) || is_usual(&self.title))
+    }
+}
+
 pub struct Collection {
     pub handle: String,
     pub title: String,
@@ -118,9 +137,10 @@ impl Listing {
     /// Adds a document under its first old path. If its path is taken, it gets its id as a suffix.
     pub fn add_document(&mut self, line: u32, mut document: Document) {
         let label = document.old_paths.first().unwrap_or(&document.path).clone();
-        let has_media = ["<img", "<iframe"].iter().any(|tag| document.html.contains(tag));
-        if !has_media && html::to_text(&document.html).is_ok_and(|text| text.is_empty()) {
-            return self.skip(line, label, "It has no text of its own. A theme, page builder or form may fill it.");
+        if is_empty(&document.html) && !document.has_contact_form() {
+            let reason =
+                "It has no text of its own, because a theme or an app fills it. Write it again, or redirect its URL.";
+            return self.skip(line, label, reason);
         }
         if self.documents().any(|other| other.path == document.path) {
             let room = if document.path.starts_with(PAGES) { PAGES.len() + MAX_SLUG_CHARS - 21 } else { 200 };
@@ -128,6 +148,17 @@ impl Listing {
         }
         self.add(line, label, Content::Document(Box::new(document)));
     }
+}
+
+/// Whether HTML has neither text nor media.
+pub fn is_empty(source: &str) -> bool {
+    !["<img", "<iframe"].iter().any(|tag| source.contains(tag))
+        && html::to_text(source).is_ok_and(|text| text.is_empty())
+}
+
+/// Identifies a policy by its wording, which is all that Shopify's storefront and its translations both have.
+pub fn policy_id(source: &str) -> String {
+    html::to_text(source).unwrap_or_default().nfc().filter(|c| c.is_alphanumeric()).collect()
 }
 
 pub fn decoded(text: &str) -> String {
@@ -154,7 +185,7 @@ pub fn post_slug(handle: &str) -> String {
 
 /// The start of a text, on one line.
 pub fn cut(text: &str, chars: usize) -> String {
-    let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !is_blank(word));
     String::from_iter(Vec::from_iter(words).join(" ").chars().take(chars)).trim_end().to_owned()
 }
 
@@ -162,4 +193,33 @@ pub fn cut(text: &str, chars: usize) -> String {
 pub fn excerpt(summary: &str, content: &str) -> Option<String> {
     let (summary, content) = (cut(&html::to_text(summary).ok()?, 1000), cut(&html::to_text(content).ok()?, 1000));
     (!content.starts_with(&cut(&summary, 40))).then_some(summary)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_summary_that_shows_nothing_is_left_out() {
+        for summary in ["", "\u{feff}", "<p>&#xFEFF;</p>", "<p>&nbsp;\u{200b}</p>\n<p>&shy;\u{2060}</p>"] {
+            assert_eq!(excerpt(summary, "<p>We are open.</p>"), None, "{summary:?}");
+            assert!(is_empty(summary), "{summary:?}");
+        }
+        assert_eq!(excerpt("<p>\u{feff} News</p>", "<p>We are open.</p>").as_deref(), Some("News"));
+    }
+
+    #[test]
+    fn a_contact_page_is_known_by_its_slug_or_title() {
+        for (path, title, expected) in [
+            ("/pages/contact", "Say hello", true),
+            ("/pages/contact-us-1", "", true),
+            ("/pages/hello", "Contáctanos", true),
+            ("/pages/contact-lenses", "Contact lenses", false),
+            ("/pages/contact-information", "Contact information", false),
+            ("/blogs/news/contact", "Contact", false),
+        ] {
+            let document = Document { path: path.to_owned(), title: title.to_owned(), ..Document::default() };
+            assert_eq!(document.has_contact_form(), expected, "{path}");
+        }
+    }
 }

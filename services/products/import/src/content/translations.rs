@@ -1,26 +1,25 @@
 //! Shopify's translations. Products, collections, pages and articles are found by their handles, other texts by their
-//! wording. The file's policies are also the only source of their originals.
+//! wording.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use cart_client::pages::PageKind;
 use cart_client::posts::{PostFilter, PostsApi};
 use cart_client::translations::ContentTranslationsApi;
 use catalogue_files::{Record, RecordFile, TranslatedObject, TranslatedText};
 use catalogue_values::html;
 use events::Language;
 use products_client::translations::TranslationsApi;
-use service::imports::{Effect, Outcome};
+use service::imports::Outcome;
 use service::{Error, PageQuery};
 use translation::TranslatableKind::{self as Kind, Category, Menu, Page, Product, ShippingMethod};
 use translation::{SaveTranslations, TextChange, TextFormat, Translation, TranslationField, TranslationFilter};
 
 use super::html::Site;
-use super::model::{BLOGS, Content, Document, Listing, PAGES, Subject, page_slug, post_slug};
+use super::model::{BLOGS, Content, Listing, PAGES, Subject, page_slug, policy_id, post_slug};
 use super::{Run, markdown, repository, unreachable};
 use crate::batch::Stop;
 use crate::model::report::Report;
-use crate::remembered::Decision;
+use crate::remembered::{Decision, Fingerprint};
 use crate::repository::leases::Job;
 
 /// Shopify's types that name no owner, with the kinds of objects and the fields in which their wording is looked for.
@@ -31,24 +30,6 @@ const WORDINGS: [(&str, &[(Kind, &str)]); 6] = [
     ("DELIVERY_METHOD_DEFINITION", &[(ShippingMethod, "")]),
     ("METAFIELD", &[(Kind::Option, "name"), (Product, "field.")]),
     ("MEDIA_IMAGE", &[(Product, "imageAlt.")]),
-];
-
-/// The file does not say which policy a text is, so its most frequent words decide: slug, title and words.
-const POLICIES: [(&str, &str, &str); 10] = [
-    ("refund-policy", "Refund policy", "refund,return,rembours,reembolso,rimbors"),
-    (
-        "privacy-policy",
-        "Privacy policy",
-        "privacy,personal information,personal data,cookie,confidentialité,privacidad",
-    ),
-    ("terms-of-service", "Terms of service", "terms,conditions,condiciones,condizioni,voorwaarden"),
-    ("shipping-policy", "Shipping policy", "shipping,deliver,livraison,envío,spedizion,verzend"),
-    ("legal-notice", "Legal notice", "legal notice,imprint,trade name,vat number,mentions légales,aviso legal"),
-    ("refund-policy", "Widerrufsrecht", "widerruf,rückgabe,erstattung"),
-    ("privacy-policy", "Datenschutzerklärung", "datenschutz,personenbezogen,dsgvo"),
-    ("terms-of-service", "AGB", "agb,bedingungen,vertrag"),
-    ("shipping-policy", "Versand", "versand,lieferung"),
-    ("legal-notice", "Impressum", "impressum,handelsregister,ust-id,geschäftsführ"),
 ];
 
 /// A field, with the kind and id of its object.
@@ -84,16 +65,17 @@ impl Run<'_> {
         let hosts =
             BTreeSet::from_iter(self.remembered.keys().filter_map(|key| key.strip_prefix("id ")?.split(' ').next()));
         self.site = Site(hosts.into_iter().filter_map(|host| format!("https://{host}").parse().ok()).collect());
-        let mut unused = BTreeMap::<String, usize>::new();
+        let (mut unused, mut policies) = (BTreeMap::<String, usize>::new(), Vec::new());
         for (line, TranslatedObject { kind, id, handle, mut texts }) in objects {
-            let original = texts.first().map(|text| text.original.clone()).unwrap_or_default();
-            let handle =
-                if kind == "SHOP_POLICY" { self.add_policy(&mut listing, line, &id, original) } else { handle };
             let label = format!("{} {}", kind.to_lowercase(), handle.as_ref().unwrap_or(&id));
             let subject = match (kind.as_str(), handle) {
                 ("PRODUCT", Some(handle)) => Some(Subject::Product(handle)),
                 ("COLLECTION", Some(handle)) => Some(Subject::Collection(handle)),
-                ("PAGE" | "SHOP_POLICY", Some(handle)) => Some(Subject::Page(handle)),
+                ("PAGE", Some(handle)) => Some(Subject::Page(handle)),
+                ("SHOP_POLICY", _) => {
+                    policies.push(self.policy_slug(texts.first().map_or("", |text| &text.original), &policies)?);
+                    policies.last().cloned().map(Subject::Page)
+                }
                 ("ARTICLE", Some(handle)) => Some(Subject::Article(handle)),
                 _ => WORDINGS.iter().find(|(name, _)| *name == kind).map(|(name, _)| Subject::Wording(name)),
             };
@@ -145,27 +127,12 @@ impl Run<'_> {
         kept
     }
 
-    /// Adds a policy's original, unless the shop has its own. Returns the slug of its page.
-    fn add_policy(&self, listing: &mut Listing, line: u32, id: &str, html: String) -> Option<String> {
-        let text = html.to_lowercase();
-        let score = |words: &str| words.split(',').map(|word| text.matches(word).count()).sum::<usize>();
-        let best = POLICIES.into_iter().filter(|(.., words)| score(words) > 0).max_by_key(|(.., words)| score(words));
-        let (slug, title, _) = best.unwrap_or(("policy", "Policy", ""));
-        let (path, kind) = (format!("{PAGES}{slug}"), PageKind::of_old_slug(slug));
-        let is_second = listing.documents().any(|other| other.path == path);
-        let (slug, kind) = if is_second { (page_slug(&format!("{slug}-{id}")), None) } else { (slug.to_owned(), kind) };
-        let (path, title) = (format!("{PAGES}{slug}"), title.to_owned());
-        let is_imported = self.remembered.contains_key(&self.key(&path));
-        let is_other =
-            |(other, taken): &(&String, &PageKind)| if **other == slug { !is_imported } else { Some(**taken) == kind };
-        if let Some((other, _)) = self.pages.iter().find(is_other) {
-            listing.skip(line, path, &format!("The shop has this text already, at {PAGES}{other}."));
-            return None;
-        } else if !html.is_empty() {
-            listing.notices.push(format!("Shopify does not name its policies. Check that {path} is \"{title}\"."));
-            listing.add_document(line, Document { id: id.to_owned(), path, title, html, kind, ..Document::default() });
-        }
-        Some(slug)
+    /// The slug of the imported policy that has this wording, and is not yet `taken`. The file does not name policies.
+    fn policy_slug(&self, original: &str, taken: &[String]) -> Result<String, Error> {
+        let id = Fingerprint::of(&policy_id(original))?;
+        let keys = self.remembered.iter().filter(|(_, last)| last.in_source == id).map(|(key, _)| key);
+        let slugs = keys.filter_map(|key| Some(key.strip_prefix("id ")?.split_once(PAGES)?.1.to_owned()));
+        Ok(slugs.filter(|slug| !taken.contains(slug)).min().unwrap_or_default())
     }
 
     async fn list(
@@ -292,8 +259,7 @@ impl Run<'_> {
                     if object.is_none() {
                         self.list(language, *kind, Some(id.clone()), |found| object = Some(found)).await?;
                     }
-                    // A preview has not saved its policies.
-                    let Some(object) = object else { return Ok(Outcome::new(Effect::Created)) };
+                    let Some(object) = object else { continue };
                     let key = field_key(&subject, text).unwrap_or_default();
                     // A field that is empty in both languages is not listed.
                     let field =

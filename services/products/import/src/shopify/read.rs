@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use cart_client::pages::PageKind;
 use serde_json::Value;
 
-use super::{Response, Route};
+use super::{POLICIES, Response, Route};
 use crate::content::html::Site;
 use crate::content::model::{
-    BLOGS, Collection, Content, Document, Listing, PAGES, Variant, excerpt, page_slug, post_slug,
+    BLOGS, Collection, Content, Document, Listing, PAGES, Variant, excerpt, is_empty, page_slug, policy_id, post_slug,
 };
 use crate::woocommerce::json;
 
@@ -47,14 +47,7 @@ pub fn read(responses: &[Response]) -> Listing {
             Content::Variants(products.iter().map(product).collect()),
         );
     }
-    let (mut pages, has_pages) = list(responses, "handle", |route| *route == Route::Pages);
-    pages.sort_by_key(|page| json::id(&page["id"]));
-    for record in pages {
-        let [id, handle, title, html] = ["id", "handle", "title", "body_html"].map(|field| json::raw(&record[field]));
-        let (slug, old_paths) = (page_slug(&handle), vec![format!("{PAGES}{handle}")]);
-        let (path, kind) = (format!("{PAGES}{slug}"), PageKind::of_old_slug(&slug));
-        listing.add_document(0, Document { id, path, old_paths, title, html, kind, ..Document::default() });
-    }
+    let has_pages = add_pages(&mut listing, responses);
     let has_articles = add_articles(&mut listing, responses);
     for (is_whole, name, start) in [
         (has_collections, "collections", None),
@@ -80,6 +73,45 @@ fn list<'a>(responses: &'a [Response], field: &str, wanted: impl Fn(&Route) -> b
     let records = responses.iter().flat_map(|response| &response.records).flatten();
     let is_whole = !responses.is_empty() && responses.iter().all(|response| response.records.is_some());
     (records.filter(|record| seen.insert(json::raw(&record[field]))).collect(), is_whole)
+}
+
+/// Adds the pages and the policies. A page keeps its URL, but the policy is the legal text, because Shopify's checkout
+/// shows it. Returns whether all pages were read.
+fn add_pages(listing: &mut Listing, responses: &[Response]) -> bool {
+    let paths = |handle: &str| [format!("{PAGES}{handle}"), format!("{PAGES}policies-{handle}")];
+    let mut policies = Vec::new();
+    for handle in POLICIES {
+        let (records, is_read) =
+            list(responses, "handle", |route| matches!(route, Route::Policy(own) if own == handle));
+        if !is_read {
+            listing.skip(0, format!("/policies/{handle}"), "Shopify did not send it. If your shop has it, copy it.");
+            listing.unread.extend(paths(handle));
+        }
+        policies.extend(records.into_iter().filter(|it| !is_empty(&json::raw(&it["body"]))).map(|it| (handle, it)));
+    }
+    // The contact information is the legal notice only of a shop without one.
+    let is_policy = |kind: &PageKind| {
+        policies
+            .iter()
+            .any(|(handle, _)| *handle != "contact-information" && PageKind::of_old_slug(handle) == Some(*kind))
+    };
+    let (mut pages, is_whole) = list(responses, "handle", |route| *route == Route::Pages);
+    pages.sort_by_key(|page| json::id(&page["id"]));
+    for record in pages {
+        let [id, handle, title, html] = ["id", "handle", "title", "body_html"].map(|field| json::raw(&record[field]));
+        let (slug, old_paths) = (page_slug(&handle), vec![format!("{PAGES}{handle}")]);
+        let (path, kind) = (format!("{PAGES}{slug}"), PageKind::of_old_slug(&slug).filter(|kind| !is_policy(kind)));
+        listing.add_document(0, Document { id, path, old_paths, title, html, kind, ..Document::default() });
+    }
+    for (handle, record) in policies {
+        let ([title, html], [usual, spare]) = (["title", "body"].map(|field| json::raw(&record[field])), paths(handle));
+        let path = if listing.documents().any(|page| page.path == usual) { spare } else { usual };
+        let kind =
+            PageKind::of_old_slug(handle).filter(|kind| listing.documents().all(|page| page.kind != Some(*kind)));
+        let (id, old_paths) = (policy_id(&html), vec![format!("/policies/{handle}")]);
+        listing.add_document(0, Document { id, path, old_paths, title, html, kind, ..Document::default() });
+    }
+    is_whole
 }
 
 /// Returns whether the sitemap, which names every article and its image, was read.
@@ -109,4 +141,42 @@ fn add_articles(listing: &mut Listing, responses: &[Response]) -> bool {
         listing.unread.push(path);
     }
     is_whole
+}
+
+#[cfg(test)]
+mod tests {
+    use cart_client::pages::PageKind::{LegalNotice, Returns, Terms};
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_policy_is_the_legal_text_and_a_page_keeps_its_url() {
+        let response = |route, records| Response { route, origins: Default::default(), records };
+        let page = |(id, handle)| json!({"id": id, "handle": handle, "body_html": "<p>Page</p>"});
+        let pages = [(1, "refund-policy"), (2, "impressum")].map(page);
+        let mut responses = vec![response(Route::Pages, Some(pages.into()))];
+        responses.extend(POLICIES.map(|handle| {
+            let records = match handle {
+                "privacy-policy" => None,
+                "legal-notice" | "subscription-policy" => Some(Vec::new()),
+                "shipping-policy" => Some(vec![json!({"body": "<p></p>"})]),
+                _ => Some(vec![json!({"body": "<p>Policy</p>"})]),
+            };
+            response(Route::Policy(handle.to_owned()), records)
+        }));
+        let listing = read(&responses);
+        assert_eq!(
+            Vec::from_iter(listing.documents().map(|it| (it.old_paths[0].as_str(), it.path.as_str(), it.kind))),
+            [
+                ("/pages/refund-policy", "/pages/refund-policy", None),
+                ("/pages/impressum", "/pages/impressum", Some(LegalNotice)),
+                ("/policies/terms-of-sale", "/pages/terms-of-sale", Some(Terms)),
+                ("/policies/terms-of-service", "/pages/terms-of-service", None),
+                ("/policies/refund-policy", "/pages/policies-refund-policy", Some(Returns)),
+                ("/policies/contact-information", "/pages/contact-information", None),
+            ]
+        );
+        assert_eq!(listing.unread[0], "/pages/privacy-policy");
+    }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use cart_client::CartClient;
 use cart_client::pages::{Page, PageKind, PagesApi, SavePage};
 use cart_client::posts::{Post, PostFilter, PostsApi};
-use cart_client::storefront::{MenuHandle, StorefrontApi};
+use cart_client::storefront::{LayoutQuery, MenuHandle, SectionKind, StorefrontApi};
 use events::Language;
 use products_client::imports::{
     ImportId, ImportOptions, ImportStatus, ImportSummary, ImportsApi, LineKind, RecordKind,
@@ -374,8 +374,16 @@ async fn translations_find_their_objects_and_keep_the_merchants() {
     let source = Shopify::start().await;
     let shop = Move::new(Source::Shopify, &source.url).await;
     shop.importer.import(PRODUCTS).await;
-    shop.run().await;
-    shop.write_page("data", PageKind::Privacy).await;
+    let policies =
+        json!([{"handle": "refund-policy", "title": "Refunds", "body": "<p>Return it  for a <b>refund</b>.</p>"}]);
+    let pages = json!([{"id": 7, "handle": "about", "title": "About", "body_html": "<p>See</p>"},
+        {"id": 8, "handle": "contact", "title": "Contact", "body_html": null}]);
+    shop.configure(json!({"policies": policies, "pages": pages})).await;
+    shop.run().await.says("/pages/contact: It gets Prost's contact form");
+    assert_eq!(shop.target("/policies/refund-policy").await, "/pages/refund-policy");
+    let contact = LayoutQuery { page: Some("contact".to_owned()) };
+    let sections = shop.cart.list_sections(&shop.admin, &contact).await.unwrap().sections.unwrap();
+    assert_eq!((sections[0].section.kind, shop.page("contact").await.html.trim()), (SectionKind::ContactForm, ""));
     let file = "Type,Identification,Field,Locale,Market,Status,Default content,Translated content\n\
         PRODUCT,'1,title,de,,,Cap,Mütze\nPRODUCT,'1,body_html,de,,,<p>Wool</p>,<p>Wolle</p>\nPRODUCT,'1,handle,de,,,cap,muetze\n\
         PRODUCT,'1,title,de,Austria,,Cap,Haube\nPRODUCT,'1,title,xx,,,Cap,X\nPRODUCT,'1,title,fr,,,Cap,Bonnet\nPRODUCT,'1,meta_title,de,,,,Mützen\n\
@@ -388,10 +396,10 @@ async fn translations_find_their_objects_and_keep_the_merchants() {
         PRODUCT_OPTION_VALUE,'12,name,de,,,Small,Klein\nLINK,'13,title,de,,,Home,Start\nONLINE_STORE_THEME,'14,a.b,de,,,Cart,Korb\n";
     let first = shop.import(shop.importer.upload(file).await).await;
     first
-        .has([7, 0, 0, 0])
-        .says("1 LINK, 1 ONLINE_STORE_THEME, 1 PRODUCT, 1 SHOP_POLICY.")
+        .has([6, 0, 0, 0])
+        .says("1 LINK, 1 ONLINE_STORE_THEME, 1 PRODUCT.")
         .says("product lamp: The shop does not have");
-    first.says("\"xx\" are left out").says("once you add this language").says("already, at /pages/data");
+    first.says("\"xx\" are left out").says("once you add this language").says("shop_policy 11: The shop does not have");
     let german = Caller { language: Some(Language::German), ..shop.admin.clone() };
     let (products, cap) = (&shop.importer.shop.products, shop.importer.variant("CAP-S").await);
     let translated = products.product(&german, cap.id).await.unwrap();
@@ -408,15 +416,12 @@ async fn translations_find_their_objects_and_keep_the_merchants() {
         .replace(";de;", ";DE;")
         .replace("Locale", "LOCALE")
         .replace('\'', "");
-    shop.import(shop.importer.upload(&respelled).await).await.has([0, 0, 7, 0]);
+    shop.import(shop.importer.upload(&respelled).await).await.has([0, 0, 6, 0]);
     let changes = vec![TextChange::new(&cap.group_id.to_string(), "name", "Kappe")];
     products.save_translations(&shop.admin, SaveTranslations { language: "de".to_owned(), changes }).await.unwrap();
     let changed = file.replace("Mütze\n", "Hut\n").replace("Sommer", "Sonne");
-    shop.import(shop.importer.upload(&changed).await).await.has([0, 1, 6, 0]).says("set in Prost is kept");
+    shop.import(shop.importer.upload(&changed).await).await.has([0, 1, 5, 0]).says("set in Prost is kept");
     assert_eq!(products.product(&german, cap.id).await.unwrap().name, "Kappe - Klein");
 
-    // The storefront's list of pages has no policies.
-    shop.run().await;
-    assert!(shop.page("refund-policy").await.published);
     shop.import(shop.importer.upload(&file.replace("'1,", "9.2E+12,")).await).await.says("rounded the ids");
 }
