@@ -62,6 +62,9 @@ pub struct Options {
     /// Download the images from their URLs and store them in the shop. Private addresses need PRODUCTS_IMAGE_HOSTS=any
     #[arg(long)]
     download_images: bool,
+    /// Publish the reviews that nobody has moderated in Judge.me, which shows them by default
+    #[arg(long)]
+    publish_reviews: bool,
     /// Encoding of a CSV file, such as windows-1250 or macintosh [default: detected]
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
@@ -195,8 +198,18 @@ async fn import(job: &Job<'_>, upload: Option<Upload>, options: &Options) -> Res
         reset_stock: options.reset_stock,
         download_images: options.download_images,
         keep_edits: options.keep_edits,
+        publish_reviews: options.publish_reviews,
     };
-    let preview = job.preview(settings).await?;
+    let mut preview = job.preview(settings.clone()).await?;
+    if preview.unmoderated_reviews > 0 && !options.publish_reviews {
+        let reviews = counted(preview.unmoderated_reviews as usize, "unmoderated review");
+        terminal::print(&format!(
+            "The file has {reviews}. Judge.me shows them by default; --publish-reviews does too.\n"
+        ))?;
+        if !options.yes && !options.dry_run && is_confirmed("Publish them?").await? {
+            preview = job.preview(ImportOptions { publish_reviews: true, ..settings }).await?;
+        }
+    }
     terminal::print(&text::overview(&preview))?;
     for kind in [LineKind::Created, LineKind::Changed, LineKind::Notice, LineKind::Skipped, LineKind::Refused] {
         print_lines(job, kind, &preview, options).await?;
@@ -206,7 +219,7 @@ async fn import(job: &Job<'_>, upload: Option<Upload>, options: &Options) -> Res
         terminal::print("Dry run: nothing was imported.\n")?;
         return Ok(preview.refused);
     }
-    if !options.yes && !is_confirmed().await? {
+    if !options.yes && !is_confirmed("Import now?").await? {
         terminal::print("Nothing was imported.\n")?;
         return Ok(0);
     }
@@ -229,10 +242,10 @@ async fn print_lines(job: &Job<'_>, kind: LineKind, summary: &ImportSummary, opt
     terminal::print(&text::section(kind, &job.lines(kind, limit).await?, summary))
 }
 
-async fn is_confirmed() -> Result<bool> {
+async fn is_confirmed(question: &'static str) -> Result<bool> {
     // Not `spawn_blocking`: after Ctrl-C the runtime would wait for the answer.
     let (sender, answer) = oneshot::channel();
-    std::thread::spawn(move || drop(sender.send(terminal::confirm("Import now?"))));
+    std::thread::spawn(move || drop(sender.send(terminal::confirm(question))));
     let no_terminal = || Error::Usage("nothing was imported: there is no terminal to confirm on. Add --yes".to_owned());
     answer.await.unwrap_or(Ok(None))?.ok_or_else(no_terminal)
 }

@@ -40,6 +40,8 @@ pub struct PreviewProductImportInput {
     download_images: Option<bool>,
     /// Keeps the products' values that were edited in the shop since their last import. False by default.
     keep_edits: Option<bool>,
+    /// Publishes the reviews that nobody has moderated in Judge.me. By default they are pending.
+    publish_reviews: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -160,6 +162,7 @@ impl ImportMutations {
                 reset_stock: input.reset_stock.unwrap_or_default(),
                 download_images: input.download_images.unwrap_or_default(),
                 keep_edits: input.keep_edits.unwrap_or_default(),
+                publish_reviews: input.publish_reviews.unwrap_or_default(),
             };
             scope.clients.products.preview_import(&caller, id_of(&input.id, "id")?, options).await
         };

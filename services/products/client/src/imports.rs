@@ -181,6 +181,10 @@ pub struct ImportOptions {
     #[garde(skip)]
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keep_edits: bool,
+    /// Whether the reviews that nobody has moderated in Judge.me are published. Otherwise they are pending.
+    #[garde(skip)]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub publish_reviews: bool,
 }
 
 /// A heading of an imported file and its meaning.
@@ -331,6 +335,8 @@ pub struct ImportSummary {
     pub images_downloaded: u32,
     /// Images that could not be downloaded, and stay at their URLs.
     pub images_failed: u32,
+    /// The file's reviews that nobody has moderated in Judge.me, which shows them by default.
+    pub unmoderated_reviews: u32,
     /// New categories.
     pub created_categories: u32,
     /// The first 100 new categories, such as "Clothing > Hats".

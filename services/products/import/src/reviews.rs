@@ -14,7 +14,7 @@ use super::repository::snapshot::Pass;
 pub async fn apply(tx: &Transaction, incoming: &[Incoming], context: &Context) -> Result<Vec<Outcome>, Error> {
     let (import, mut outcomes, mut changes) = (context.lease.import_id.0, Vec::new(), Vec::new());
     for (new, (product, known)) in incoming.iter().zip(reviews::find(tx, incoming).await?) {
-        let (outcome, stored) = plan(new, product, known, import);
+        let (outcome, stored) = plan(new, product, known, import, &context.options);
         outcomes.push(outcome);
         changes.extend(stored.map(|stored| (new, stored)));
     }

@@ -60,6 +60,7 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
         unused_columns: sheet.unused_columns(),
         issues: sheet.report.take(),
         count: groups.len(),
+        unmoderated_reviews: sheet.rows().filter(|&row| kind == Kind::Reviews && reviews::is_unmoderated(row)).count(),
         read_entry: {
             let reader = Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), namesakes, sheet });
             Box::new(move |index| reader.lock().unwrap_or_else(PoisonError::into_inner).entry(&groups[index]))

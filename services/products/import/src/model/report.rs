@@ -68,6 +68,7 @@ impl Report {
             headings: file.headings.clone(),
             unused_columns: file.unused_columns.clone(),
             total: u32::try_from(file.count()).unwrap_or(u32::MAX),
+            unmoderated_reviews: u32::try_from(file.unmoderated_reviews).unwrap_or(u32::MAX),
             ..ImportSummary::default()
         })
     }

@@ -2,6 +2,7 @@
 
 use catalogue_files::Review;
 use events::{ProductGroupId, UserId};
+use products_client::imports::ImportOptions;
 use products_client::reviews::ReviewStatus;
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};
@@ -58,12 +59,18 @@ pub fn plan(
     product: Option<ProductGroupId>,
     known: Option<Known>,
     import: Uuid,
+    options: &ImportOptions,
 ) -> (Outcome, Option<Stored>) {
     let mut messages = Vec::new();
+    // The merchant's choice to publish an unmoderated review holds for later imports.
+    let publishes =
+        options.publish_reviews || known.as_ref().is_some_and(|it| it.imported.0 == ReviewStatus::Published.as_str());
+    let status_of =
+        |review: &Review| if review.is_unmoderated && publishes { ReviewStatus::Published } else { review.status };
     let (known, current) = match (&known, new.review.as_deref().zip(product)) {
         (Some(known @ Known { current: Some(current), .. }), _) if !new.author.is_erased => (known, current),
         (None, Some((review, product))) if !new.author.is_erased => {
-            let content = content(review, product, &mut messages);
+            let content = content(review, status_of(review), product, &mut messages);
             // Lists are ordered by id.
             let id = Uuid::new_v7(Timestamp::from_unix(NoContext, review.created_at.timestamp().unsigned_abs(), 0));
             let stored = Stored { id, imported: moderation(&content), content };
@@ -77,7 +84,7 @@ pub fn plan(
     let rejected = ReviewStatus::Rejected.as_str().to_owned();
     let (mut content, imported) = match &new.review {
         Some(review) => {
-            let content = content(review, current.group_id, &mut messages);
+            let content = content(review, status_of(review), current.group_id, &mut messages);
             (content.clone(), moderation(&content))
         }
         None => (Content { status: rejected.clone(), ..current.clone() }, (rejected.clone(), known.imported.1.clone())),
@@ -112,7 +119,7 @@ fn moderation(content: &Content) -> Moderation {
 }
 
 /// Fits a review to the limits of those that are written in this shop.
-fn content(review: &Review, group_id: ProductGroupId, messages: &mut Vec<String>) -> Content {
+fn content(review: &Review, status: ReviewStatus, group_id: ProductGroupId, messages: &mut Vec<String>) -> Content {
     let mut fit = |name: &str, text: &str, max_chars: usize| -> String {
         if text.chars().count() > max_chars {
             messages.push(format!("The {name} is shortened to {max_chars} characters."));
@@ -124,7 +131,7 @@ fn content(review: &Review, group_id: ProductGroupId, messages: &mut Vec<String>
         rating: review.rating,
         text: fit("text", &review.text, 5000),
         author_name: review.author_name.as_deref().map(|name| fit("name", name, 60)),
-        status: review.status.as_str().to_owned(),
+        status: status.as_str().to_owned(),
         reply: review.reply.as_deref().map(|reply| fit("reply", reply, 2000)),
     }
 }

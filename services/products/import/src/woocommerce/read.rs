@@ -164,6 +164,7 @@ fn records(file: File, kind: Kind, notices: Vec<String>, convert: Convert, fetch
         unused_columns: Vec::new(),
         issues: issues(0, notices),
         count,
+        unmoderated_reviews: 0,
         read_entry: Box::new(read_entry),
     }))
 }

@@ -22,6 +22,7 @@ pub fn read(review: &Value) -> Result<Record, LeftOut> {
             "hold" => ReviewStatus::Pending,
             _ => ReviewStatus::Rejected,
         },
+        is_unmoderated: false,
         reply: None,
         created_at: json::time(review, "date_created_gmt")?.ok_or_else(|| missing("date_created_gmt"))?,
     })))

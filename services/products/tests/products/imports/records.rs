@@ -125,6 +125,12 @@ async fn reviews_follow_their_file_but_undo_neither_moderation_nor_erasure() {
         (false, Some("Thanks"), 1_721_901_600)
     );
 
+    let other = format!("{file}Nice,3,2024-07-28 10:00:00 UTC,not-yet,Eve,,cap,\n").replace("Late,2", "Late,");
+    let publishing = ImportOptions { publish_reviews: true, ..Default::default() };
+    assert_eq!(importer.import_with(&other, publishing).await.has([1, 0, 2, 0]).summary.unmoderated_reviews, 2);
+    importer.import(&other).await.has([0, 0, 3, 0]);
+    assert_eq!(reviews(&shop).await[3].status, Published);
+
     let own = ModerateReview { status: Some(Published), reason: None, reply: Some("Sorry".to_owned()) };
     products.moderate_review(admin, all[1].id, own).await.unwrap();
     let later = file.replace("not-yet", "spam").replace("ok,Bob", "spam,Bob").replace("Warm", "Very warm");
@@ -138,7 +144,7 @@ async fn reviews_follow_their_file_but_undo_neither_moderation_nor_erasure() {
     assert_eq!(products.look_up_reviews(admin, lookup).await.unwrap().reviews.len(), 2);
     products.erase_reviews(admin, EraseReviews { user_ids, order_ids: Vec::new() }).await.unwrap();
     importer.import(&later).await.has([0, 0, 1, 0]);
-    assert_eq!(reviews(&shop).await.len(), 1);
+    assert_eq!(reviews(&shop).await.len(), 2);
 }
 
 #[tokio::test]

@@ -71,6 +71,14 @@ async function discard() {
     </div>
     <template v-if="isEditable && can('CATALOGUE_WRITE')">
       <ImportSettings :settings="job" :kind="kind" @change="change" />
+      <UCheckbox
+        v-if="job.publishReviews || job.summary?.unmoderatedReviews"
+        :model-value="job.publishReviews"
+        :label="$t('consoleImports.settings.publishReviews')"
+        :description="$t('consoleImports.settings.publishReviewsHelp')"
+        class="max-w-2xl"
+        @update:model-value="change({ publishReviews: $event === true })"
+      />
       <ColumnMapping :job="job" @change="change({ headingMap: $event })" />
     </template>
 

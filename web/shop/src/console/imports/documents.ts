@@ -13,6 +13,7 @@ export const ImportRowFields = graphql(`
     resetStock
     keepEdits
     downloadImages
+    publishReviews
     headingMap {
       from
       to
@@ -30,6 +31,7 @@ export const ImportRowFields = graphql(`
       skipped
       refused
       notices
+      unmoderatedReviews
       images
       imagesDownloaded
       imagesFailed
@@ -180,4 +182,4 @@ export type ImportRow = ResultOf<typeof ImportRowFields>
 export type Kind = NonNullable<ImportRow['kind']>
 export type Summary = NonNullable<Import['summary']>
 export type LineKind = VariablesOf<typeof ImportLinesQuery>['kind']
-export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'keepEdits' | 'downloadImages' | 'headingMap'>
+export type Settings = Pick<Import, 'currencyCode' | 'encoding' | 'decimalSeparator' | 'resetStock' | 'keepEdits' | 'downloadImages' | 'publishReviews' | 'headingMap'>

@@ -23,7 +23,7 @@ export const isRunning = ({ status }: ImportRow) => ['PREVIEWING', 'IMPORTING', 
 
 /** The input that previews a file again with changed settings, so that the preview always shows what Import does. */
 export function withSettings(job: ImportRow, changes: Partial<Settings>) {
-  const { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, headingMap } = { ...job, ...changes }
+  const { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, publishReviews, headingMap } = { ...job, ...changes }
   const pairs = headingMap.map(({ from, to }) => ({ from, to }))
-  return { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, headingMap: pairs }
+  return { id, currencyCode, encoding, decimalSeparator, resetStock, keepEdits, downloadImages, publishReviews, headingMap: pairs }
 }

@@ -19,6 +19,7 @@ const { preview, start, cancel, pending, errors, fault } = useImportActions()
 const waiting = computed(() => props.jobs.filter(({ status }) => status === 'READY' || status === 'PREVIEWING'))
 const products = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS'))
 const withImages = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'CONTENT'))
+const unmoderated = computed(() => waiting.value.filter((job) => job.publishReviews || job.summary?.unmoderatedReviews))
 const priced = computed(() => waiting.value.filter(({ kind }) => kind === 'PRODUCTS' || kind === 'DISCOUNTS'))
 const isBusy = computed(
   () => props.isAdding || pending.value || waiting.value.some(({ status }) => status === 'PREVIEWING'),
@@ -64,6 +65,14 @@ async function startAll() {
       :label="$t('consoleImports.settings.downloadImages')"
       :description="$t('consoleImports.settings.downloadImagesHelp')"
       @update:model-value="change(withImages, { downloadImages: $event === true })"
+    />
+    <UCheckbox
+      v-if="unmoderated.length > 0"
+      :model-value="unmoderated.every((job) => job.publishReviews)"
+      :disabled="pending"
+      :label="$t('consoleImports.settings.publishReviews')"
+      :description="$t('consoleImports.settings.publishReviewsHelp')"
+      @update:model-value="change(unmoderated, { publishReviews: $event === true })"
     />
     <ActionErrors :errors="errors" :fault="fault" domain="consoleImports" />
     <div v-if="waiting.length > 0" class="flex flex-wrap items-center gap-x-4 gap-y-2">

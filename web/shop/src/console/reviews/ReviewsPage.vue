@@ -27,12 +27,17 @@ const status = computed(() => STATUSES.find((value) => value === filters.value.s
 const variables = computed(() => ({ status: status.value, after: paging.after }))
 const { data, error, refresh } = usePolledQuery({ query: ReviewsQuery, variables }, EVERY_MS)
 const { nodes: reviews, next } = usePagedList(() => data.value?.reviews)
-const { run: publish, userErrors, fault } = useAction(PublishReviewMutation)
+const { run: publish, pending, userErrors, fault } = useAction(PublishReviewMutation)
 const dialog = shallowRef<InstanceType<typeof ReviewDialog>['$props']>()
 
 function finish() {
   dialog.value = undefined
   void refresh()
+}
+
+async function publishPage() {
+  for (const { id } of reviews.value) if (!(await publish({ id }))) break
+  finish()
 }
 </script>
 
@@ -94,6 +99,15 @@ function finish() {
       </div>
     </li>
   </ul>
+  <UButton
+    v-if="status === 'PENDING' && reviews.length > 1 && can('CATALOGUE_WRITE')"
+    color="neutral"
+    variant="outline"
+    :loading="pending"
+    @click="publishPage"
+  >
+    {{ $t('consoleReviews.publishPage') }}
+  </UButton>
   <PageTurner :paging="paging" :next="next" />
   <ReviewDialog v-if="dialog" v-bind="dialog" @close="finish" />
 </template>

@@ -89,6 +89,8 @@ pub struct RecordFile {
     pub issues: Vec<Issue>,
     /// Number of entries.
     pub count: usize,
+    /// Number of reviews that are [unmoderated](Review::is_unmoderated).
+    pub unmoderated_reviews: usize,
     /// Reads the entry at an index below `count`. The result is the same each time.
     pub read_entry: Box<dyn Fn(usize) -> Entry + Send + Sync>,
 }
@@ -175,6 +177,8 @@ pub struct Review {
     pub email: Option<String>,
     /// Its status in the source.
     pub status: ReviewStatus,
+    /// Whether it is pending in a source that may show it all the same.
+    pub is_unmoderated: bool,
     /// The shop's reply, as plain text.
     pub reply: Option<String>,
     /// When it was written.

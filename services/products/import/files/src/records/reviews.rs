@@ -29,6 +29,11 @@ pub(super) fn key(row: Row<'_>) -> String {
     day.map(|day| format!("{handle}, {day}, {author}")).unwrap_or_default()
 }
 
+/// Judge.me shows these reviews, unless the shop has turned off automatic publishing. The file does not say.
+pub(super) fn is_unmoderated(row: Row<'_>) -> bool {
+    row.peek(Column::Status).is_some_and(|status| status.eq_ignore_ascii_case("not-yet"))
+}
+
 pub(super) fn read(row: Row<'_>) -> Result<Review, Rejection> {
     let Some(handle) = text::paragraphs(row, &[Column::Handle]) else {
         return Err(Rejection::skipped(
@@ -53,6 +58,7 @@ pub(super) fn read(row: Row<'_>) -> Result<Review, Rejection> {
         author_name: text::short(row, Column::Author),
         email: row.get(Column::Email).map(str::to_lowercase),
         status: keyword(row, Column::Status, STATUSES)?.unwrap_or(Pending),
+        is_unmoderated: is_unmoderated(row),
         reply: Some(plain(&[Column::Reply])).filter(|reply| !reply.is_empty()),
         created_at: time::read(row, Column::CreatedAt)?.ok_or_else(|| missing(row, Column::CreatedAt))?,
     })
