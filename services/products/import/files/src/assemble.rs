@@ -26,7 +26,23 @@ pub(crate) fn product<'a, T>(
     let others = variant_rows.iter().filter(|row| row.line() != first_row.line());
     let check_markup =
         || std::iter::once(&first_row).chain(others.clone()).try_for_each(|&row| description::check_markup(row));
-    let (product, shared) = match first_row.check_width().and_then(|()| check_markup()).and_then(|()| product()) {
+    // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
+    let source = |column| {
+        let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
+        filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
+    };
+    let read = || -> Result<_, Rejection> {
+        first_row.check_width()?;
+        check_markup()?;
+        let (mut product, shared) = product()?;
+        let source = |column| source(column).filter(|row| row.sheet.has(column));
+        product.image_alts =
+            source(Column::ImageAlts).map(presentation::alts_of_cell).transpose()?.or(product.image_alts);
+        product.swatches = source(Column::Swatches).map(presentation::swatches).transpose()?;
+        product.inputs = source(Column::Inputs).map(selling::inputs).transpose()?;
+        Ok((product, shared))
+    };
+    let (product, shared) = match read() {
         Ok(read) => read,
         Err(rejection) => {
             let message = format!("The product's row, line {}, is not imported. Correct it first.", first_row.line());
@@ -41,11 +57,6 @@ pub(crate) fn product<'a, T>(
         first_row.reject(Rejection::skipped(IssueCode::NoVariants, message));
     }
 
-    // Any format can have these columns through a mapping. Empty cells clear only in the product's own row.
-    let source = |column| {
-        let filled = std::iter::once(&first_row).chain(variant_rows).find(|row| row.peek(column).is_some());
-        filled.copied().or(Some(first_row).filter(|row| row.field(Column::Name) != Field::Empty))
-    };
     let columns = &first_row.sheet.layout.fields;
     let sources: Vec<_> = columns.iter().map(|column| source(Column::Custom(column.position))).collect();
     let mut variants = Vec::with_capacity(variant_rows.len().min(limits::VARIANTS));
@@ -55,7 +66,12 @@ pub(crate) fn product<'a, T>(
             row.reject(Rejection::refused(IssueCode::TooManyVariants, message));
             continue;
         }
-        match row.check_width().and_then(|()| variant(row, &shared)) {
+        let read = row.check_width().and_then(|()| variant(row, &shared)).and_then(|variant| {
+            let [metadata, private] =
+                [Column::Metadata, Column::PrivateMetadata].map(|column| metadata::read(row, column));
+            Ok(Variant { metadata: metadata?, private_metadata: private?, ..variant })
+        });
+        match read {
             Ok(variant) => {
                 let assumed = Assumed { regular_price: price::has_only_sale_prices(row.sheet), ..variant.assumed };
                 let (mut fields, mut private_fields) = (Vec::new(), Vec::new());
@@ -71,8 +87,6 @@ pub(crate) fn product<'a, T>(
                     cost: price::cost(row, variant.currency.unwrap_or(row.sheet.options.currency)),
                     fields,
                     private_fields,
-                    metadata: metadata::read(row, Column::Metadata),
-                    private_metadata: metadata::read(row, Column::PrivateMetadata),
                     ..variant
                 });
             }
@@ -90,8 +104,6 @@ pub(crate) fn product<'a, T>(
         safety_information: block(Column::SafetyInformation, limits::SAFETY_INFORMATION_CHARS),
         seo_title: seo(Column::SeoTitle, limits::TEXT_CHARS),
         seo_description: seo(Column::SeoDescription, limits::SEO_DESCRIPTION_CHARS),
-        image_alts: source(Column::ImageAlts).and_then(presentation::alts_of_cell).or(product.image_alts),
-        swatches: source(Column::Swatches).and_then(presentation::swatches),
         variants,
         ..product
     };

@@ -1,6 +1,6 @@
 //! Cell parsers that all formats share. They keep every value within the [`limits`](catalogue_values::limits).
 //!
-//! An invalid SKU, price, stock or flag refuses its row. Any other value is cut or left out, with a notice.
+//! An invalid SKU, price, stock, flag or JSON cell refuses its row. Any other value is cut or left out, with a notice.
 
 pub(crate) mod date;
 pub(crate) mod description;
@@ -18,10 +18,12 @@ pub(crate) mod tax;
 pub(crate) mod text;
 pub(crate) mod time;
 
-use crate::IssueCode;
+use serde::de::DeserializeOwned;
+
 use crate::columns::Column;
 use crate::issue::{Rejection, quoted};
 use crate::sheet::Row;
+use crate::{Format, IssueCode};
 
 /// Includes the words that Excel writes for TRUE and FALSE in the supported languages.
 const YES: [&str; 11] = ["1", "1.0", "true", "yes", "y", "wahr", "vrai", "vero", "verdadero", "verdadeiro", "waar"];
@@ -53,6 +55,26 @@ pub(crate) fn requires_shipping(row: Row<'_>) -> Option<bool> {
         ignore(row, Column::RequiresShipping, "is not known. Write true or false.");
     }
     is_shipped
+}
+
+/// A JSON cell, or the default for an empty one. An unknown key refuses the row, because it may be a misspelt limit or
+/// price. `example` is a valid cell.
+pub(crate) fn json_cell<T: DeserializeOwned + Default>(
+    row: Row<'_>,
+    column: Column,
+    example: &str,
+) -> Result<T, Rejection> {
+    match row.get(column) {
+        // PHP writes an empty object as a list.
+        Some("[]") if row.sheet.layout.format == Format::WooCommerce => Ok(T::default()),
+        Some(cell) => json::from_str_strict(cell).map_err(|error| unreadable(row, column, &error.to_string(), example)),
+        None => Ok(T::default()),
+    }
+}
+
+fn unreadable(row: Row<'_>, column: Column, cause: &str, example: &str) -> Rejection {
+    let cause = text::cut(cause, 200).unwrap_or(cause).replace("sequence", "list").replace("a map", "an object");
+    invalid(row, column, &format!("cannot be read: {cause}. Write JSON such as {example}."))
 }
 
 /// Refuses a row for a cell. `problem` continues the sentence after the heading and the value.

@@ -4,18 +4,15 @@ use std::collections::BTreeMap;
 
 use events::MetadataChange;
 
-use super::ignore;
+use super::json_cell;
 use crate::columns::Column;
+use crate::issue::Rejection;
 use crate::sheet::Row;
 
 /// The changes in a cell. As in the API, `null` removes a key, and keys that the cell does not name stay.
-pub(crate) fn read(row: Row<'_>, column: Column) -> Vec<MetadataChange> {
-    let Some(text) = row.get(column) else { return Vec::new() };
-    let Ok(entries) = serde_json::from_str::<BTreeMap<String, Option<String>>>(text) else {
-        ignore(row, column, "is not a JSON object of texts, such as {\"isbn\": \"123\"}.");
-        return Vec::new();
-    };
-    entries.into_iter().map(|(key, value)| MetadataChange { key, value }).collect()
+pub(crate) fn read(row: Row<'_>, column: Column) -> Result<Vec<MetadataChange>, Rejection> {
+    let entries: BTreeMap<String, Option<String>> = json_cell(row, column, r#"{"isbn": "123"}"#)?;
+    Ok(entries.into_iter().map(|(key, value)| MetadataChange { key, value }).collect())
 }
 
 /// The cell for a list of changes, which is empty if there are none.

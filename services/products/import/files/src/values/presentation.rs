@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use catalogue_values::limits;
 use serde_json::Value;
 
-use super::{ignore, images, list, text};
+use super::{ignore, images, json_cell, list, text, unreadable};
 use crate::columns::Column;
+use crate::issue::Rejection;
 use crate::sheet::Row;
 use crate::{Field, Format};
 
@@ -38,12 +39,9 @@ pub(crate) fn alts_of_rows(first: Row<'_>, rows: &[Row<'_>]) -> Option<Texts> {
 }
 
 /// The alt texts in a cell such as `{"/a.jpg": "Front"}`.
-pub(crate) fn alts_of_cell(row: Row<'_>) -> Option<Texts> {
-    let Ok(entries) = serde_json::from_str::<Texts>(json(row, Column::ImageAlts)?) else {
-        ignore(row, Column::ImageAlts, "is not a JSON object of texts, such as {\"/images/a.jpg\": \"Front\"}.");
-        return None;
-    };
-    Some(alts(row, entries.iter().map(|(address, alt)| (address.as_str(), alt.as_str()))))
+pub(crate) fn alts_of_cell(row: Row<'_>) -> Result<Texts, Rejection> {
+    let entries: Texts = json_cell(row, Column::ImageAlts, r#"{"/images/a.jpg": "Front"}"#)?;
+    Ok(alts(row, entries.iter().map(|(address, alt)| (address.as_str(), alt.as_str()))))
 }
 
 /// An unusable address is reported with the gallery.
@@ -55,38 +53,28 @@ fn alts<'a>(row: Row<'_>, pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Te
 
 /// The swatches in a cell such as `{"Navy": "#001f3f"}`, or in the WooCommerce plugin's
 /// `{"Colour": {"terms": {"Navy": {"color": "#001f3f"}}}}`, which also lists terms without a colour.
-pub(crate) fn swatches(row: Row<'_>) -> Option<Texts> {
-    let Some(colors) = colors(json(row, Column::Swatches)?) else {
-        ignore(row, Column::Swatches, "is not a JSON object of colours, such as {\"Navy\": \"#001f3f\"}.");
-        return None;
-    };
-    let named =
-        colors.into_iter().filter_map(|(value, color)| Some((text::line(row, &value, limits::TEXT_CHARS)?, color)));
-    Some(list::distinct(row, named, |(value, _)| value.clone(), limits::SWATCHES, "swatches").into_iter().collect())
-}
-
-fn colors(json: &str) -> Option<Texts> {
+pub(crate) fn swatches(row: Row<'_>) -> Result<Texts, Rejection> {
+    const EXAMPLE: &str = r##"{"Navy": "#001f3f"}"##;
     let mut colors = Texts::new();
-    for (name, entry) in serde_json::from_str::<BTreeMap<String, Value>>(json).ok()? {
-        if entry.is_object() {
+    for (name, entry) in json_cell::<BTreeMap<String, Value>>(row, Column::Swatches, EXAMPLE)? {
+        if let Some(color) = color(&entry) {
+            colors.insert(name, color);
+        } else if entry["terms"].is_object() || row.sheet.layout.format == Format::WooCommerce {
             let terms = entry["terms"].as_object().into_iter().flatten();
             colors.extend(terms.filter_map(|(name, term)| Some((name.clone(), color(&term["color"])?))));
         } else {
-            colors.insert(name, color(&entry)?);
+            return Err(unreadable(row, Column::Swatches, &format!("`{name}` has no colour"), EXAMPLE));
         }
     }
-    Some(colors)
+    let named =
+        colors.into_iter().filter_map(|(value, color)| Some((text::line(row, &value, limits::TEXT_CHARS)?, color)));
+    Ok(list::distinct(row, named, |(value, _)| value.clone(), limits::SWATCHES, "swatches").into_iter().collect())
 }
 
 fn color(value: &Value) -> Option<String> {
     let digits = value.as_str()?.strip_prefix('#')?.to_ascii_lowercase();
     let digits = if digits.len() == 3 { digits.chars().flat_map(|digit| [digit; 2]).collect() } else { digits };
     (digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit())).then(|| format!("#{digits}"))
-}
-
-/// A cell's JSON, if the file has the column. PHP writes an empty object as `[]`.
-fn json(row: Row<'_>, column: Column) -> Option<&str> {
-    row.sheet.has(column).then(|| row.get(column).filter(|&cell| cell != "[]").unwrap_or("{}"))
 }
 
 /// The cell for alt texts or swatches, which is empty if there are none.

@@ -1,7 +1,10 @@
 //! Rules for selling a product: whether it is listed, its quantities, inputs and related products.
 
-use super::{ignore, is_any, parse_flag};
+use events::ProductInput;
+
+use super::{ignore, is_any, json_cell, parse_flag};
 use crate::columns::Column;
+use crate::issue::Rejection;
 use crate::sheet::Row;
 use crate::{Field, Product};
 
@@ -27,10 +30,11 @@ pub(crate) fn read<'a>(product: &mut Product, source: impl Fn(Column) -> Option<
         let slugs = row.get(Column::Related).unwrap_or_default().split([',', ';']).map(str::trim);
         slugs.filter(|slug| !slug.is_empty()).map(str::to_lowercase).collect()
     });
-    product.inputs = source(Column::Inputs).and_then(|row| {
-        let inputs = serde_json::from_str(row.get(Column::Inputs).unwrap_or("[]"));
-        inputs.inspect_err(|error| ignore(row, Column::Inputs, &format!("is not a list of inputs: {error}."))).ok()
-    });
+}
+
+/// The inputs that shoppers fill in.
+pub(crate) fn inputs(row: Row<'_>) -> Result<Vec<ProductInput>, Rejection> {
+    json_cell(row, Column::Inputs, r#"[{"key": "name", "label": "Engraving", "type": "text"}]"#)
 }
 
 fn units(row: Row<'_>, column: Column) -> Field<u32> {

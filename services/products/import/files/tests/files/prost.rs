@@ -116,3 +116,26 @@ fn a_date_field_is_read_as_spreadsheets_save_it_unless_it_is_ambiguous() {
         assert_eq!(variants(&catalogue)[0].fields[0].value.as_deref(), Some(day));
     }
 }
+
+#[test]
+fn a_json_cell_with_an_unknown_key_or_the_wrong_shape_refuses_its_row() {
+    let input = |more: &str| format!(r#"[{{"key": "a", "label": "A", "type": "text", {more}}}]"#);
+    for (column, cell, cause) in [
+        ("inputs", input(r#""surchage": {"amount": "3.00", "currency": "EUR"}"#), "unknown field `[0].surchage`"),
+        ("inputs", input(r#""limits": {"maxlength": 20}"#), "unknown field `maxlength`"),
+        ("inputs", input(r#""limits": []"#), "[0].limits: invalid type: list"),
+        ("inputs", r#"[["a", "A", "text"]]"#.to_owned(), "[0]: invalid type: list"),
+        ("metadata", "[]".to_owned(), "list, expected an object"),
+        ("private_metadata", r#"{"a": 1}"#.to_owned(), "a: invalid type: integer"),
+        ("image_alts", r#"["Front"]"#.to_owned(), "list, expected an object"),
+        ("swatches", r##"{"Navy": {"colour": "#001f3f"}}"##.to_owned(), "`Navy` has no colour"),
+    ] {
+        let catalogue = read(format!("sku,name,price,{column}\nA,Cap,5,\"{}\"\nB,Mug,5,\n", cell.replace('"', "\"\"")));
+        assert_eq!(
+            (summary(&catalogue).len(), issues(&catalogue, Refused)),
+            (1, vec![(2, IssueCode::InvalidValue)]),
+            "{cell}"
+        );
+        assert!(catalogue.issues.iter().any(|issue| issue.message.contains(cause)), "{:?}", catalogue.issues);
+    }
+}
