@@ -204,7 +204,7 @@ fn apply_one(
     if text.is_empty() {
         return Ok(texts.0.remove(&field.key).is_some());
     }
-    if events::rules::length(text) > field.max_length {
+    if events::rules::length(&text) > field.max_length {
         return Err(("text", format!("must have at most {} characters", field.max_length)));
     }
     if field.format == TextFormat::Line && text.contains(char::is_control) {
