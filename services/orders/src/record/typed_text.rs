@@ -27,7 +27,7 @@ pub fn withhold(order: &mut Order, shop: &Shop) -> bool {
         item.metadata = without_free_text(&item.inputs, &item.metadata);
     }
     let addresses = order.shipping_address.iter().chain(&order.billing_address);
-    if addresses.flat_map(|address| address.lines(Language::English)).all(|line| mail::is_address_line(&line)) {
+    if addresses.flat_map(Address::lines).all(|line| mail::is_address_line(&line)) {
         return false;
     }
     for address in order.shipping_address.iter_mut().chain(&mut order.billing_address) {
