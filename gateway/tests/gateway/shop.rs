@@ -101,6 +101,7 @@ impl Shop {
             email_verified: false,
             permissions: service::Permissions::NONE,
             two_factor_enabled: false,
+            previous_emails: Vec::new(),
             is_guest: false,
             created_at: time(),
             updated_at: time(),
@@ -503,7 +504,7 @@ impl OrdersApi for Shop {
         let order = self.order.lock().unwrap().clone();
         Ok(Order { status: OrderStatus::Shipped, cancellable: false, tracking: input.tracking, ..order })
     }
-    async fn deliver(&self, caller: &Caller, _: OrderId) -> Result<Order, Error> {
+    async fn deliver(&self, caller: &Caller, _: OrderId, _: orders_client::DeliverOrder) -> Result<Order, Error> {
         self.called(caller, "deliver")?;
         Ok(Order { status: OrderStatus::Delivered, cancellable: false, ..self.order.lock().unwrap().clone() })
     }

@@ -150,7 +150,13 @@ impl Recipients for Sources {
             return self.reminders.address(email).await;
         }
         let inputs = self.orders.gift_inputs(email).await?;
-        Ok(inputs.get(GIFT_RECIPIENT_EMAIL).and_then(|address| email_address::parse(address).ok()))
+        let recipient = inputs.get(GIFT_RECIPIENT_EMAIL).and_then(|address| email_address::parse(address).ok());
+        if recipient.is_some() || ![GIFT_CARD, GIFT].contains(&email.template.as_str()) || email.user_id.uuid().is_nil()
+        {
+            return Ok(recipient);
+        }
+        let Some(customer) = self.reminders.customers.user(email.user_id).await? else { return Ok(None) };
+        Box::pin(self.orders.previous_holder(email, &customer)).await
     }
 
     fn sends_reminders(&self) -> bool {

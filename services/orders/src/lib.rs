@@ -40,9 +40,8 @@ use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::OrderNotesApi;
 use orders_client::tax_report::TaxReportApi;
-use orders_client::test_orders::TestOrdersApi;
 use orders_client::{Order, OrdersApi};
-use payments_client::hosted::HostedPaymentsApi;
+use payments_client::PaymentsClient;
 use service::idempotency::StoredResponses;
 use service::{Api, NetworkLimit, Quota};
 use shop_settings::CurrentShop;
@@ -64,7 +63,6 @@ pub fn api(orders: Arc<Orders>) -> Api {
         .with::<dyn FulfillmentsApi>(after_sale::fulfillments::Fulfillments::new(orders.clone()))
         .with::<dyn OrderNotesApi>(orders.clone())
         .with::<dyn TaxReportApi>(orders.clone())
-        .with::<dyn TestOrdersApi>(orders.clone())
         .with::<dyn OrderBatchApi>(orders.clone())
         .with::<dyn OrderChangesApi>(orders.clone())
         .with::<dyn OrderMetadataApi>(orders.clone())
@@ -188,6 +186,7 @@ pub struct Orders {
     database: Database,
     cart: Arc<dyn CartApi>,
     taxes: Arc<dyn TaxesApi>,
+    payments: Option<Arc<PaymentsClient>>,
     card_provider: Option<CardProvider>,
     gift_cards: Option<after_sale::gift_cards::Ledger>,
     apps: Option<after_sale::apps::Apps>,
@@ -214,17 +213,18 @@ impl Orders {
         Orders::with_payments(database, cart, taxes, None, None, None, config)
     }
 
-    /// Like [`Orders::new`]. In a live shop, `payments` is asked whether cards can be charged before an order is placed.
+    /// Like [`Orders::new`]. `payments` is asked about its providers before an order is placed, and about flags before
+    /// one ships.
     pub fn with_payments(
         database: Database,
         cart: Arc<dyn CartApi>,
         taxes: Arc<dyn TaxesApi>,
-        payments: Option<Arc<dyn HostedPaymentsApi>>,
+        payments: Option<Arc<PaymentsClient>>,
         gift_cards: Option<after_sale::gift_cards::Ledger>,
         apps: Option<after_sale::apps::Apps>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
-        let card_provider = payments.map(CardProvider::new);
+        let card_provider = payments.clone().map(|payments| CardProvider::new(payments));
         let addresses = lifecycle::erasure::addresses(config.addresses_kept_days);
         let placements = checkout::placement::batcher(database.clone(), config.reservation_deadline);
         let stored_responses = StoredResponses::new(database.clone());
@@ -248,6 +248,7 @@ impl Orders {
             database,
             cart,
             taxes,
+            payments,
             card_provider,
             gift_cards,
             apps,

@@ -13,10 +13,10 @@ use products_client::{ProductGroup, ProductsClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 
+use crate::Products;
 use crate::cached::CATALOGUE;
 use crate::editor::no_product;
 use crate::model::variants::Visibility;
-use crate::{Products, SERVICE};
 
 const ERASE: Action = Action::named("review.erase");
 
@@ -86,6 +86,20 @@ impl ReviewsApi for Products {
 }
 
 impl Products {
+    /// Deletes the reviews of closed users. Those of guests who merely expired only lose their author.
+    pub(crate) async fn forget_authors(
+        &self,
+        caller: &Caller,
+        user_ids: Vec<UserId>,
+        on_request: &[UserId],
+    ) -> Result<(), Error> {
+        let expired: Vec<UserId> = user_ids.iter().copied().filter(|id| !on_request.contains(id)).collect();
+        self.database
+            .write(move |tx| Box::pin(async move { repository::anonymise_guests(tx, &expired).await }))
+            .await?;
+        self.erase_reviews(caller, EraseReviews { user_ids, order_ids: Vec::new() }).await
+    }
+
     /// Gives groups their ratings, if reviews are on.
     pub(crate) async fn add_ratings(&self, groups: &mut [ProductGroup]) -> Result<(), Error> {
         let shop = self.config.shop.get();
@@ -101,12 +115,6 @@ impl Products {
         }
         Ok(())
     }
-}
-
-/// Deletes the reviews of closed accounts. Guests are closed without asking for it, so theirs only lose their author.
-pub async fn forget_authors(tx: &Transaction, user_ids: Vec<UserId>) -> Result<(), Error> {
-    repository::anonymise_guests(tx, &user_ids).await?;
-    erase(tx, EraseReviews { user_ids, order_ids: Vec::new() }, format!("service:{SERVICE}")).await
 }
 
 async fn store(tx: &Transaction, review: NewReview) -> Result<Review, Error> {

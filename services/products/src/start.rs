@@ -14,9 +14,8 @@ use crate::{Products, api, background, consumers, image_store};
 pub async fn start(host: &Host, products: Arc<Products>, users: Arc<UsersClient>) -> Result<Started, Error> {
     products.join().await?;
 
-    let (database, keys, jobs) = (host.database.clone(), host.keys.clone(), host.jobs.clone());
-    host.tasks
-        .spawn("closed accounts", async move { remove_closed_accounts(&database, users.as_ref(), &keys, &jobs).await });
+    let (service, keys, jobs) = (products.clone(), host.keys.clone(), host.jobs.clone());
+    host.tasks.spawn("closed accounts", async move { remove_closed_accounts(&service, &users, &keys, &jobs).await });
     host.tasks.spawn("products", background(products.clone(), host.jobs.clone()));
 
     let images =
@@ -25,5 +24,6 @@ pub async fn start(host: &Host, products: Arc<Products>, users: Arc<UsersClient>
             host.database.clone(),
             |db| async move { image_store::problem(&db).await },
         );
-    Ok(Started { api: api(products.clone()), consumers: consumers(&products), problems: vec![images] })
+    let rates = Source::new(Kind::InvoiceRateMissing, products.clone(), Products::missing_invoice_rates);
+    Ok(Started { api: api(products.clone()), consumers: consumers(&products), problems: vec![images, rates] })
 }

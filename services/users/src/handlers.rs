@@ -31,6 +31,13 @@ pub(crate) fn not_found() -> Error {
     Error::not_found("user_not_found", "user not found")
 }
 
+pub(crate) fn check_id_count(ids: &[UserId]) -> Result<(), Error> {
+    if ids.len() > MAX_IDS {
+        return Err(Error::invalid("ids", "too_many", format!("at most {MAX_IDS} ids at a time")));
+    }
+    Ok(())
+}
+
 /// Allows the account's owner and callers with the permission. Any other user gets 404.
 pub(crate) fn own_or(caller: &Caller, id: UserId, permission: Permission) -> Result<(), Error> {
     if caller.owner_filter(permission)?.is_none_or(|own| own == id) { Ok(()) } else { Err(not_found()) }
@@ -91,7 +98,7 @@ pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Resu
     audit_admin_change(tx, caller, id, CLOSE).await?;
     let mut ids = imports::repository::guests_of(tx, id).await?;
     ids.push(id);
-    repository::close(tx, &ids).await
+    repository::close_on_request(tx, &ids).await
 }
 
 /// Returns a username for a guest who creates an account without choosing one.
@@ -288,9 +295,7 @@ impl UsersApi for Users {
 
     async fn users_by_ids(&self, caller: &Caller, ids: &[UserId]) -> Result<Vec<User>, Error> {
         let own = caller.owner_filter(Permission::CustomersRead)?;
-        if ids.len() > MAX_IDS {
-            return Err(Error::invalid("ids", "too_many", format!("at most {MAX_IDS} ids at a time")));
-        }
+        check_id_count(ids)?;
         let visible: Vec<UserId> = ids.iter().copied().filter(|id| own.is_none_or(|own| own == *id)).collect();
         if visible.is_empty() {
             return Ok(Vec::new());
@@ -362,10 +367,14 @@ impl UsersApi for Users {
                 check_may_change(tx, &caller, id).await?;
                 audit_admin_change(tx, &caller, id, UPDATE).await?;
                 if let Some((email, language)) = change.email.as_deref().zip(notice) {
-                    resets::notify_previous_address(tx, id, email, language).await?;
+                    resets::notify_previous_address(tx, &caller, id, email, language).await?;
                 }
                 if let Some(email) = change.email.as_deref().filter(|_| caller.user_id() != Some(id)) {
                     revocations::revoke_unless_email(tx, id, email).await?;
+                    // Otherwise setting an address would give what that permission guards: the gift card codes.
+                    if !caller.can(Permission::RefundsWrite) {
+                        repository::keep_previous_email(tx, id, email).await?;
+                    }
                 }
                 let user = repository::update(tx, id, &change).await?.ok_or_else(not_found)?;
                 if change.email.is_some() && caller.user_id() != Some(id) {

@@ -25,7 +25,7 @@ pub const TABLES: &[Table] = &[
 ];
 
 const ACCOUNT_COLUMNS: &str =
-    "email username password_hash totp_secret recovery_codes metadata private_metadata addresses";
+    "email username password_hash totp_secret recovery_codes metadata private_metadata addresses previous_emails";
 
 /// Keeps the later changes to access. A restore that cannot must run [`END_STAFF_SESSIONS`].
 pub const ACCESS: Keep = Keep {

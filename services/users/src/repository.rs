@@ -5,6 +5,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, ToSql, Transaction, WriteSql};
 use events::UserId;
+use json::Json;
 use service::{Error, OnConstraint, Permissions, Role, email_address};
 use users_client::{Session, UpdateProfile, User};
 use uuid::Uuid;
@@ -15,7 +16,7 @@ use crate::password_hash::Effort;
 /// Columns of [`User`].
 macro_rules! user_columns {
     () => {
-        "id, email, username, role, email_verified, is_guest, permissions, totp_enabled, created_at, updated_at"
+        "id, email, username, role, email_verified, is_guest, permissions, totp_enabled, previous_emails, created_at, updated_at"
     };
 }
 pub(crate) use user_columns;
@@ -141,6 +142,11 @@ database::statements! {
             email_verified = email_verified AND lower(coalesce($2, email)) = lower(email), updated_at = now(),
             email_changed_at = CASE WHEN lower($2) <> lower(email) THEN now() ELSE email_changed_at END
         WHERE id = $1 AND deleted_at IS NULL RETURNING ", user_columns!());
+    /// Lists the address that $2 is about to replace. A full list loses its newest entry, so that many changes cannot
+    /// push the first address out.
+    KEEP_PREVIOUS_EMAIL = "UPDATE users SET previous_emails = (coalesce(previous_emails, '[]') - 19)
+            || jsonb_build_object('email', email, 'replaced_at', clock_timestamp())
+        WHERE id = $1 AND deleted_at IS NULL AND lower(email) <> lower($2)";
     /// Replaces a hash, if it still is the one that was checked.
     UPDATE_HASH = "UPDATE users SET password_hash = $3, updated_at = now()
         WHERE id = $1 AND password_hash = $2 AND deleted_at IS NULL";
@@ -153,6 +159,7 @@ database::statements! {
     CLOSE = "UPDATE users SET email = 'deleted-' || id || '@deleted.invalid', username = 'deleted-' || id,
             password_hash = '', email_verified = false, updated_at = now(), deleted_at = now()
         WHERE id = ANY($1) AND deleted_at IS NULL";
+    MARK_CLOSURE_AS_REQUESTED = "UPDATE users SET closed_on_request = true WHERE id = ANY($1)";
     /// Deletes a batch of refresh tokens that expired more than a day ago.
     PRUNE_TOKENS = "DELETE FROM refresh_tokens WHERE ctid = ANY(ARRAY(
         SELECT ctid FROM refresh_tokens WHERE expires_at < now() - interval '1 day' LIMIT 10000))";
@@ -191,6 +198,7 @@ pub(crate) fn user(row: &Row) -> Result<User, Error> {
         is_guest: row.get("is_guest"),
         permissions: Permissions::from_names(&row.get::<_, Vec<String>>("permissions")),
         two_factor_enabled: row.get("totp_enabled"),
+        previous_emails: row.get::<_, Option<Json<_>>>("previous_emails").map(|list| list.0).unwrap_or_default(),
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
     })
@@ -445,6 +453,12 @@ pub(crate) async fn update(tx: &Transaction, id: UserId, change: &UpdateProfile)
     tx.query_opt(UPDATE, &[&id, &change.email, &change.username]).await.or_taken()?.as_ref().map(user).transpose()
 }
 
+/// Lets a user's address keep the gift card codes of their orders so far, unless it is `new`.
+pub(crate) async fn keep_previous_email(tx: &Transaction, id: UserId, new: &str) -> Result<(), Error> {
+    tx.execute(KEEP_PREVIOUS_EMAIL, &[&id, &new]).await?;
+    Ok(())
+}
+
 /// Replaces the password hash if it is still `old`, and returns whether it was.
 pub(crate) async fn update_hash(tx: &Transaction, id: UserId, old: &str, new: &str) -> Result<bool, Error> {
     Ok(tx.execute(UPDATE_HASH, &[&id, &old, &new]).await? > 0)
@@ -471,8 +485,15 @@ pub(crate) async fn forget(tx: &Transaction, attempt: &Attempt) -> Result<(), Er
     Ok(())
 }
 
+/// Like [`close`], and records that these users did not merely expire.
+pub(crate) async fn close_on_request(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
+    close(tx, ids).await?;
+    tx.execute(MARK_CLOSURE_AS_REQUESTED, &[&ids]).await?;
+    Ok(())
+}
+
 /// Anonymises accounts and deletes their sessions.
-pub(crate) async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
+async fn close(tx: &Transaction, ids: &[UserId]) -> Result<(), Error> {
     crate::staff::repository::erase(tx, ids).await?;
     tx.execute(CLOSE, &[&ids]).await?;
     // A statement of its own: it sees a session that began while the first one waited for the row.

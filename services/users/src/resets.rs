@@ -15,7 +15,7 @@ use users_client::Secret;
 use uuid::Uuid;
 
 use crate::model::Attempt;
-use crate::repository::{self, Credentials, Limit, resets};
+use crate::repository::{self, Credentials, Limit, guests, resets};
 use crate::sessions::token_hash;
 use crate::staff::invitations;
 use crate::totp::Code;
@@ -109,21 +109,28 @@ pub(crate) fn changed(id: UserId, language: Language) -> Mail {
     Mail::new(CHANGED, Uuid::now_v7(), id, language, json!({}))
 }
 
-/// Queues an email to an account's address, which is about to be replaced by `new`. A guest gets none: theirs is
-/// corrected because it was wrong.
+/// Queues an email to a user's address, which is about to be replaced by `new`. A guest who corrects their own gets
+/// none, because it was wrong.
 pub(crate) async fn notify_previous_address(
     tx: &Transaction,
+    caller: &Caller,
     id: UserId,
     new: &str,
     language: Language,
 ) -> Result<(), Error> {
-    let Some(Credentials { user, .. }) = resets::lock(tx, id).await? else { return Ok(()) };
-    if user.is_guest || user.email.eq_ignore_ascii_case(new) {
+    guests::lock(tx, id).await?;
+    let Some(user) = repository::find(tx, id).await? else { return Ok(()) };
+    let (old, new, is_own) = (user.email.to_ascii_lowercase(), new.to_ascii_lowercase(), caller.user_id() == Some(id));
+    if user.is_guest && is_own || old == new {
         return Ok(());
     }
-    // Limited per address and account, or switching back and forth would flood a stranger's mailbox.
-    let attempt = Attempt::new(&format!("email changes of {id} from {}", user.email.to_ascii_lowercase()), None);
-    if repository::fail(tx, &attempt, EMAILS).await?.is_none() {
+    // Switching back and forth must not flood a stranger's mailbox. Staff move all of a customer's guests at once.
+    let (key, limit) = if is_own {
+        (format!("email changes of {id} from {old}"), EMAILS)
+    } else {
+        (format!("email changes from {old} to {new}"), Limit { failures: 1, ..EMAILS })
+    };
+    if repository::fail(tx, &Attempt::new(&key, None), limit).await?.is_none() {
         mail::record(tx, &[Mail::to_address(EMAIL_CHANGED, Uuid::now_v7(), &user.email, language, json!({}))]).await?;
     }
     Ok(())
@@ -197,6 +204,7 @@ mod tests {
                 email_verified: false,
                 permissions: service::Permissions::NONE,
                 two_factor_enabled: false,
+                previous_emails: Vec::new(),
                 is_guest: false,
                 created_at: now,
                 updated_at: now,

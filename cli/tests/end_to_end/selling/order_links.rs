@@ -60,6 +60,7 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
         r#"mutation($id: ID) { updateProfile(input: {id: $id, email: "agnes@reader.test"}) { user { id } } }"#;
     admin.graphql(correct, json!({"id": id})).await;
     assert_eq!(view(&order, &confirmed).await, Value::Null, "it went to the wrong address");
+    assert_eq!(mail.next_email().await.to, ["ines@reader.test"], "the previous address is notified");
     admin.graphql("mutation($id: ID!) { shipOrder(input: {id: $id}) { order { id } } }", json!({"id": order})).await;
     let shipped = next_token(&mut mail, &order).await;
     assert_eq!(view(&order, &shipped).await["status"], "SHIPPED");
@@ -74,6 +75,7 @@ async fn the_link_in_an_email_shows_a_guest_that_order_and_no_other() {
     let rated = Box::pin(reviews::a_buyer_reviews_a_shipped_product_once(&shop, &mut mail)).await;
     let mut buyer = digital_goods::Buyer::of(&shop, mail).await;
     Box::pin(buyer.sends_each_recipient_a_gift()).await;
+    Box::pin(buyer.keeps_codes_when_staff_change_the_address()).await;
     Box::pin(buyer.downloads_from_payment_to_refund()).await;
     Box::pin(buyer.loses_test_downloads_in_a_live_shop()).await;
     reviews::test_reviews_leave_a_live_shop(&anonymous, &rated).await;

@@ -57,6 +57,13 @@ impl Client {
         Client { token: Some(token.reveal().to_owned()), ..self.clone() }
     }
 
+    /// Returns a client with the token of an API key that has these permissions.
+    pub fn with_scopes(&self, scopes: &[service::Permission]) -> Client {
+        let keys = TokenKeys::new(JWT_SECRET, None).expect("a valid secret");
+        let (scopes, claims) = (scopes.iter().copied().collect(), Claims::new(UserId::new(), "", "key", Role::User));
+        self.with_token(keys.sign(&Claims { scopes, api_key: true, ..claims }).expect("sign").reveal())
+    }
+
     pub fn with_token(&self, token: &str) -> Client {
         Client { token: Some(token.to_owned()), ..self.clone() }
     }

@@ -18,8 +18,7 @@ use payments_client::accounts::account_of;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, PaymentsClient};
-use products_client::reviews::{EraseReviews, ReviewsApi};
-use service::{Caller, Error, Found};
+use service::Error;
 
 /// How long `markOrderPaid` waits for the orders service to copy the new balance.
 const COPY_TIMEOUT: Duration = Duration::from_secs(3);
@@ -146,15 +145,7 @@ impl TransferMutations {
         let scope = Scope::of_mutation(ctx);
         let mark = async {
             let caller = scope.caller_for(OrdersClient::MARK_ORDER_AS_TEST, input.idempotency_key.as_deref())?;
-            let order = scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await?;
-            let reviews = EraseReviews { user_ids: Vec::new(), order_ids: vec![order.id] };
-            scope
-                .clients
-                .products
-                .erase_reviews(&Caller::of_service("gateway", &scope.keys)?, reviews)
-                .await
-                .found()?;
-            Ok::<_, Error>(order)
+            scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await
         };
         MarkOrderAsTestPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))
     }

@@ -2,7 +2,7 @@
 
 use cart_client::CartApi;
 use events::{CustomerId, OrderId, UserId};
-use orders_client::customers::FormSubmission;
+use orders_client::customers::{Customer, CustomersApi, FormSubmission, OwnRecord};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};
 use orders_client::invoices::{Invoice, InvoicesApi};
@@ -10,9 +10,13 @@ use orders_client::refunds::{OrderRefund, RefundsApi};
 use orders_client::reminders::RemindersApi;
 use orders_client::returns::{Return, ReturnsApi};
 use orders_client::withdrawals::{Withdrawal, WithdrawalsApi};
-use orders_client::{Order, OrderFilter, OrdersApi, Timeline, fulfillments, invoices, refunds, returns};
+use orders_client::{
+    LinkedOrder, OpenLink, Order, OrderFilter, OrderLinksApi, OrdersApi, Timeline, fulfillments, invoices, refunds,
+    returns,
+};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
+use products_client::customer_groups::{CustomerGroupsApi, Membership};
 use products_client::reviews::{Review, ReviewLookup, ReviewsApi};
 use serde::Serialize;
 use service::{Caller, Error, Found, PageQuery, pagination};
@@ -34,6 +38,11 @@ struct OwnData {
     reviews: Vec<Review>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     reminders: Vec<FormSubmission>,
+    customer_group: Option<Membership>,
+    /// This has the newsletter consent. Like the next two, it needs a verified address.
+    customer: Option<Customer>,
+    form_submissions: Vec<FormSubmission>,
+    guest_orders: Vec<LinkedOrder>,
 }
 
 /// Orders, with everything that belongs to them.
@@ -58,9 +67,24 @@ pub struct Purchases {
 /// Errors: 401 for anonymous callers.
 pub async fn own_data(scope: &Scope) -> Result<String, Error> {
     let own = scope.caller.user()?.user_id;
+    // An orders service of the previous release lacks the route.
+    let OwnRecord { customer, mut user_ids, form_submissions } =
+        scope.clients.orders.own_record(&scope.caller).await.found()?.unwrap_or_default();
+    user_ids.retain(|id| *id != own);
+    user_ids.push(own);
     let data = OwnData {
+        customer,
+        form_submissions,
+        guest_orders: guest_orders(scope).await?,
+        customer_group: scope
+            .clients
+            .products
+            .membership(&scope.caller, own)
+            .await
+            .found()?
+            .filter(|it| it.group_id.is_some()),
         purchases: purchases(scope, OrderFilter { user_id: Some(own), ..OrderFilter::default() }).await?,
-        reviews: reviews_by(scope, &[own]).await?,
+        reviews: reviews_by(scope, &user_ids).await?,
         account: scope.clients.users.export(&scope.caller, own).await?,
         withdrawals: scope.clients.orders.own_withdrawals(&scope.caller).await?.items,
         reminders: scope.clients.orders.own_reminders(&scope.caller).await.found()?.unwrap_or_default(),
@@ -189,6 +213,21 @@ async fn imported_orders(scope: &Scope, customer_id: Option<CustomerId>) -> Resu
         // An orders service of the previous release lacks the routes.
         let Some(next) = next.found()? else { return Ok(orders) };
         orders.extend(next.items);
+        check_count(orders.len())?;
+        let Some(cursor) = next.next_cursor else { return Ok(orders) };
+        page.cursor = Some(cursor);
+    }
+}
+
+/// Collects the orders that guests placed with the caller's address, as their links show them.
+async fn guest_orders(scope: &Scope) -> Result<Vec<LinkedOrder>, Error> {
+    let (client, caller) = (&scope.clients.orders, &scope.caller);
+    let (mut orders, mut page) = (Vec::new(), PageQuery::first(pagination::MAX_LIMIT));
+    loop {
+        let Some(next) = client.guest_orders(caller, page.clone()).await.found()? else { return Ok(orders) };
+        for order in next.items {
+            orders.extend(client.open(caller, order.id, OpenLink { token: order.token }).await.found()?);
+        }
         check_count(orders.len())?;
         let Some(cursor) = next.next_cursor else { return Ok(orders) };
         page.cursor = Some(cursor);

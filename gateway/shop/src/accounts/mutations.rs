@@ -7,7 +7,6 @@ use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
 use operations::problems::CheckoutStep;
-use products_client::reviews::{EraseReviews, ReviewsApi};
 use service::{Caller, Error};
 use users_client::totp::TotpApi;
 use users_client::{
@@ -309,7 +308,8 @@ impl UserMutations {
         Ok(LoginUserPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Changes an account's email address or username. The previous address gets an email, unless it is a guest's.
+    /// Changes an account's email address or username. The previous address gets an email, unless a guest changes
+    /// their own.
     async fn update_profile(
         &self,
         ctx: &Context<'_>,
@@ -412,8 +412,8 @@ impl UserMutations {
         Ok(ResetPasswordPayload { user: Some(user), token: Some(token), user_errors })
     }
 
-    /// Permanently closes the caller's account. Personal data is masked, reviews are deleted and all sessions end;
-    /// orders are kept.
+    /// Permanently closes the caller's account. Personal data is masked, all sessions end, and reviews are deleted
+    /// shortly after; orders are kept.
     async fn delete_account(
         &self,
         ctx: &Context<'_>,
@@ -421,14 +421,10 @@ impl UserMutations {
     ) -> Result<DeleteAccountPayload> {
         let scope = Scope::of_mutation(ctx);
         let close = async {
-            let reviews = EraseReviews { user_ids: vec![scope.caller.user()?.user_id], order_ids: Vec::new() };
+            scope.caller.user()?;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let password = input.password.map(Secret::new);
             scope.clients.users.close_account(&caller, CloseAccount { password }).await?;
-            let gateway = Caller::of_service("gateway", &scope.keys)?;
-            if let Err(error) = scope.clients.products.erase_reviews(&gateway, reviews).await {
-                tracing::warn!(?error, "cannot erase a closed account's reviews now; products will find it closed");
-            }
             scope.session.end();
             Ok(true)
         };

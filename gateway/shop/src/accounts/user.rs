@@ -147,6 +147,7 @@ impl UserQueries {
     }
 
     /// Exports all data that the shop stores about the caller, as JSON: account, sessions, orders, payments and cart.
+    /// With a verified address, it also has the newsletter consent, contact messages and guest orders of that address.
     // The whole export is held in memory, so the complexity allows only one per request.
     #[graphql(complexity = "MAX_COMPLEXITY / 2 + 1")]
     async fn export_my_data(&self, ctx: &Context<'_>) -> Result<String> {

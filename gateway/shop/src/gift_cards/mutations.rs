@@ -89,7 +89,8 @@ impl GiftCardCodeMutations {
     }
 
     /// Returns the code of a gift card that an order bought or got as store credit. The caller is the order's customer,
-    /// or has the token of its link.
+    /// or has the token of its link. The userError is GIFT_CARD_ADDRESS_CHANGED if the code stays with the customer's
+    /// previous email address.
     async fn reveal_gift_card(
         &self,
         ctx: &Context<'_>,

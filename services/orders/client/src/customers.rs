@@ -191,6 +191,17 @@ pub struct CustomerData {
     pub form_submissions: Vec<FormSubmission>,
 }
 
+/// The data stored under the caller's verified email address, apart from orders.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct OwnRecord {
+    /// The customer record with the newsletter consent, but without the note, tags and private metadata of staff.
+    pub customer: Option<Customer>,
+    /// The record's account and guests.
+    pub user_ids: Vec<UserId>,
+    /// Contact messages and newsletter sign-ups, oldest first.
+    pub form_submissions: Vec<FormSubmission>,
+}
+
 /// A contact message or a newsletter sign-up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FormSubmission {
@@ -275,6 +286,10 @@ pub trait CustomersApi: Send + Sync {
     /// Get the data under a customer's email address, for an access request ({access}).
     #[get("/customers/{id}/data", staff(CustomersRead))]
     async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error>;
+
+    /// Get the data under the caller's email address. Empty until that address is verified.
+    #[get("/own-customer-record", signed_in)]
+    async fn own_record(&self, caller: &Caller) -> Result<OwnRecord, Error>;
 
     /// List the orders that guests placed with the caller's email address. Empty until that address is verified.
     #[get("/orders/of-guests", signed_in)]

@@ -22,7 +22,9 @@ pub trait OrderGiftCardsApi: Send + Sync {
     async fn send_imported_gift_cards(&self, caller: &Caller) -> Result<(), Error>;
 
     /// Get the code of a gift card that an order bought or got as store credit. For its customer, or with its link's token.
-    #[post("/orders/{id}/gift-card-code", public, ignores_key, errors(409 = "`gift_card_disabled`"))]
+    /// If staff without REFUNDS_WRITE have changed the customer's address since, it takes a link to the previous one.
+    #[post("/orders/{id}/gift-card-code", public, ignores_key,
+        errors(409 = "`gift_card_disabled` or `gift_card_address_changed`"))]
     async fn reveal_gift_card(
         &self,
         caller: &Caller,

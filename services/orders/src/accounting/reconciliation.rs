@@ -20,6 +20,7 @@ use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};
 
 use super::pruning::QUIET_DAYS;
+use super::test_orders::{TestOrders, follow_payments};
 use crate::record::repository::first_id_of;
 use crate::{Orders, SERVICE};
 
@@ -107,22 +108,24 @@ struct Reconciler {
     oldest: Option<OrderId>,
     /// Each mismatch, and whether it was reported.
     differing: BTreeMap<OrderId, (Difference, bool)>,
+    /// The orders that were marked as tests, until their reviews are deleted.
+    marked: Vec<OrderId>,
 }
 
 /// Runs a round of reconciliation immediately and then every [`crate::OrdersConfig::reconcile_interval`], until
 /// shutdown.
-pub fn reconcile(
-    service: Arc<Orders>,
-    payments: Arc<dyn PaymentsApi>,
-    keys: TokenKeys,
-    jobs: Jobs,
-) -> BoxFuture<'static, ()> {
+pub fn reconcile(tests: Arc<TestOrders>, payments: Arc<dyn PaymentsApi>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
+        let TestOrders { orders: service, keys, .. } = &*tests;
         let mut reconciler = Reconciler::default();
         // Safe to cancel at any point: a write in progress completes independently.
         let mut job = jobs.every(service.config.reconcile_interval, "reconcile payments").interruptible();
         while job.is_due().await {
-            job.attempt(reconciler.round(&service, &*payments, &keys)).await;
+            let round = async {
+                reconciler.round(service, &*payments, keys).await?;
+                tests.erase_reviews(&reconciler.marked).await.map(|()| reconciler.marked.clear())
+            };
+            job.attempt(round).await;
         }
     })
 }
@@ -195,7 +198,7 @@ impl Reconciler {
         let found = payments.payments_of_orders(caller, &ids).await?;
         let mut of_order: HashMap<OrderId, Vec<Payment>> = HashMap::new();
         found.into_iter().for_each(|payment| of_order.entry(payment.order_id).or_default().push(payment));
-        super::test_orders::follow_payments(service, &of_order).await?;
+        self.marked.extend(follow_payments(service, &of_order).await?);
 
         let mut settled = Vec::new();
         for (order_id, status) in orders {

@@ -3,26 +3,55 @@
 pub(crate) mod repository;
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use database::audit::Action;
 use events::OrderId;
 use orders_client::test_orders::TestOrdersApi;
 use orders_client::{Order, OrdersClient};
 use payments_client::Payment;
+use products_client::MAX_IDS;
+use products_client::reviews::{EraseReviews, ReviewsApi};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, async_methods};
+use service::{Caller, Error, Found, TokenKeys, async_methods};
 
 use crate::record::invoicing::Reason;
 use crate::record::model::not_found;
 use crate::record::repository::invoice_queue;
 use crate::record::updates::{publish_update, record_audit_entry};
-use crate::{Orders, checkout, record};
+use crate::{Orders, SERVICE, checkout, record};
 
 const MARK_AS_TEST: Action = Action::named("order.mark_as_test");
 
+/// Marks orders as tests, and deletes their reviews.
+pub struct TestOrders {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) reviews: Arc<dyn ReviewsApi>,
+    pub(crate) keys: TokenKeys,
+}
+
 #[async_methods]
-impl TestOrdersApi for Orders {
+impl TestOrdersApi for TestOrders {
     async fn mark_order_as_test(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
+        let order = self.orders.mark_as_test(caller, id).await?;
+        // Also for a repeated request, which finishes an interrupted one.
+        self.erase_reviews(&[id]).await?;
+        Ok(order)
+    }
+}
+
+impl TestOrders {
+    pub(super) async fn erase_reviews(&self, orders: &[OrderId]) -> Result<(), Error> {
+        for some in orders.chunks(MAX_IDS) {
+            let reviews = EraseReviews { user_ids: Vec::new(), order_ids: some.to_vec() };
+            self.reviews.erase_reviews(&Caller::of_service(SERVICE, &self.keys)?, reviews).await.found()?;
+        }
+        Ok(())
+    }
+}
+
+impl Orders {
+    async fn mark_as_test(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
         let operation = Operation::new(OrdersClient::MARK_ORDER_AS_TEST, caller, None, &id)?;
         if let Some(response) = self.stored_responses.to(&operation).await? {
             return response.map(|order| self.with_instructions(order));
@@ -50,16 +79,17 @@ impl TestOrdersApi for Orders {
 }
 
 /// Marks the orders whose test payment an older release did not report, or whose marking by staff was interrupted.
+/// Returns those that were not marked yet.
 pub(super) async fn follow_payments(
     service: &Orders,
     of_order: &HashMap<OrderId, Vec<Payment>>,
-) -> Result<(), database::Error> {
+) -> Result<Vec<OrderId>, database::Error> {
     let select = |wanted: fn(&[Payment]) -> bool| -> Vec<OrderId> {
         of_order.iter().filter(|(_, payments)| wanted(payments)).map(|(id, _)| *id).collect()
     };
     let tests = select(|all| all[0].test || all.iter().any(|it| it.test && !it.captured.is_zero()));
     if tests.is_empty() {
-        return Ok(());
+        return Ok(Vec::new());
     }
     let (mut by_staff, config) = (select(|all| all.iter().any(|it| it.test && it.is_manual())), service.config.clone());
     let mark = service.database.write(move |tx| {
@@ -69,7 +99,7 @@ pub(super) async fn follow_payments(
             if let Some(annul) = invoice_queue::queue(&config, &by_staff, Reason::Test) {
                 tx.run(&annul).await?;
             }
-            Ok(())
+            Ok(marked)
         })
     });
     mark.await

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
 use events::{GIFT_TEXTS, GiftCardId, GiftCardUse, Metadata, Money, OrderId, OrderStatus, UserId, payment_method};
@@ -15,12 +16,14 @@ use payments_client::gift_cards::{
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, TokenKeys, async_methods, email_address};
+use users_client::User;
 use uuid::Uuid;
 
-use super::links::Links;
+use super::links::{self, Links};
 use super::sale::Sale;
 use crate::checkout::emails::GIFT_CARD;
 use crate::checkout::saga::State;
+use crate::record::model::not_found;
 use crate::{Orders, SERVICE};
 
 const SEND: Action = Action::named("gift_card.send");
@@ -159,6 +162,21 @@ impl Orders {
             "replaces": card.replaces, "test": card.test, "gift": { "recipient": to, "sender": from, "lines": Vec::from_iter(text.lines()) } })))
     }
 
+    /// Returns the customer's previous address, if that keeps the code in this email.
+    pub(crate) async fn previous_holder(&self, email: &Due, customer: &User) -> Result<Option<String>, Error> {
+        if customer.previous_emails.is_empty() {
+            return Ok(None);
+        }
+        let Ledger { cards, keys } = self.ledger()?;
+        let id = json::from_value(email.data["gift_card_id"].clone()).map_err(Error::internal)?;
+        let card = cards.gift_card(&Caller::of_service(SERVICE, keys)?, id).await?;
+        let order = match card.order_id {
+            Some(id) => self.by_id.find(id).await?,
+            None => None,
+        };
+        Ok(customer.previous_email_at(order.map_or(card.created_at, |order| order.created_at)).map(str::to_owned))
+    }
+
     /// Returns the buyer's inputs for a gift's email; none for any other email. They are read from the order, so that
     /// its erasure leaves no copy.
     pub(crate) async fn gift_inputs(&self, email: &Due) -> Result<Metadata, Error> {
@@ -206,6 +224,30 @@ pub struct GiftCardDelivery {
     pub(crate) links: Arc<Links>,
 }
 
+impl GiftCardDelivery {
+    /// Allows those who hold an order. Staff who replace its customer's address can get new links, and the account by a
+    /// password reset, so after that it takes proof of the previous address, or a guest's own session.
+    async fn check_holder(&self, caller: &Caller, id: OrderId, token: Option<&str>) -> Result<(), Error> {
+        let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
+        let Some(customer) = self.links.customer(order.user_id).await? else {
+            return self.links.held_order(caller, id, token).await.map(drop);
+        };
+        let previous = customer.previous_email_at(order.created_at);
+        if token.zip(previous).is_some_and(|(token, to)| links::is_valid(&self.links.keys, token, id, to, Utc::now())) {
+            return Ok(());
+        }
+        self.links.held_order(caller, id, token).await?;
+        let is_proved = |address| customer.email_verified && email_address::is_same(&customer.email, address);
+        if previous.is_none_or(is_proved) || token.is_none() && customer.is_guest {
+            return Ok(());
+        }
+        Err(Error::conflict(
+            "gift_card_address_changed",
+            "the code stays with the email address that placed this order; ask the shop to send it",
+        ))
+    }
+}
+
 #[async_methods]
 impl OrderGiftCardsApi for GiftCardDelivery {
     async fn send_gift_card(&self, caller: &Caller, id: GiftCardId, input: SendGiftCard) -> Result<(), Error> {
@@ -249,7 +291,7 @@ impl OrderGiftCardsApi for GiftCardDelivery {
         id: OrderId,
         input: RevealGiftCard,
     ) -> Result<RevealedGiftCard, Error> {
-        self.links.held_order(caller, id, input.token.as_deref()).await?;
+        self.check_holder(caller, id, input.token.as_deref()).await?;
         if self.orders.ledger()?.of_order(id).await?.iter().all(|card| card.id != input.gift_card_id) {
             return Err(Error::not_found("gift_card_not_found", "gift card not found"));
         }

@@ -7,7 +7,9 @@ use chrono::Utc;
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
 use events::{CustomerId, Metadata, UpdateMetadata, UserId};
-use orders_client::customers::{Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder};
+use orders_client::customers::{
+    Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder, OwnRecord,
+};
 use orders_client::{Order, OrdersClient};
 use products_client::reviews::EraseReviews;
 use service::idempotency::{self, Operation};
@@ -165,6 +167,22 @@ impl CustomersApi for Customers {
         form_submissions.sort_by_key(|submission| submission.received_at);
         let customer = Customer { private_metadata: Metadata::default(), ..customer };
         Ok(CustomerData { customer, user_ids, withdrawals, draft_orders, form_submissions })
+    }
+
+    async fn own_record(&self, caller: &Caller) -> Result<OwnRecord, Error> {
+        let Some(User { email, .. }) = self.user(caller.user()?.user_id).await?.filter(|user| user.email_verified)
+        else {
+            return Ok(OwnRecord::default());
+        };
+        let db = self.read_fresh().await?;
+        let mut own =
+            OwnRecord { form_submissions: forms::repository::of_sender(&db, &email).await?, ..OwnRecord::default() };
+        if let Some(id) = repository::id_of_address(&db, &email).await? {
+            let public = |all| Customer { note: None, tags: Vec::new(), private_metadata: Metadata::default(), ..all };
+            own.customer = repository::find(&db, id).await?.map(public);
+            own.user_ids = repository::users(&db, id).await?;
+        }
+        Ok(own)
     }
 
     async fn guest_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<GuestOrder>, Error> {

@@ -22,7 +22,7 @@ use orders_client::{ItemQuantity, OpenLink, OrderLinksApi, OrdersApi, ShipOrder}
 use pricing::{Basket, Line, ShippingTax};
 use serde_json::json;
 use service::{Caller, PageQuery, Role};
-use shop_settings::{CurrentShop, InvoiceSettings, InvoiceTiming, Seller};
+use shop_settings::{CurrentShop, FieldDefinition, FieldOwner, InvoiceSettings, InvoiceTiming, Seller};
 use testkit::eventually;
 use users_client::{ByIds, User};
 
@@ -61,6 +61,7 @@ impl Fixture {
                 email_verified: true,
                 permissions: service::Permissions::NONE,
                 two_factor_enabled: false,
+                previous_emails: Vec::new(),
                 is_guest: false,
                 created_at: Utc::now(),
                 updated_at: Utc::now(),
@@ -339,8 +340,8 @@ async fn the_credit_note_of_a_cancellation_has_the_units_that_were_left() {
         payments.settle(&f.shop, it).await;
     }
     assert_eq!(units(&whole, 1).await, ["3", "1"]);
-    assert_eq!(units(&reduced, 2).await, ["1", "1"], "a partial amount");
-    assert_eq!(units(&reduced, 3).await, ["2", "1"]);
+    assert_eq!(units(&reduced, 2).await, ["0", "0"], "a partial amount");
+    assert_eq!(units(&reduced, 3).await, ["2", "0", "1", "0"], "the units, less that amount");
 }
 
 #[tokio::test]
@@ -558,6 +559,10 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let mut it = priced(&["tea"]);
     it.0.payment_method = "cash_on_delivery".to_owned();
+    it.0.metadata.entries = events::Metadata::from_iter([("po", " R&D 4711.pay.example")]);
+    let field = FieldDefinition::new(FieldOwner::Order, "po", events::FieldType::Text, "Your reference");
+    let fields = vec![FieldDefinition { buyer_reference: true, ..field }];
+    f.settings.set(shop_settings::Shop { fields, ..(*f.settings.get()).clone() });
     let (order_id, payment_id) = (it.id(), events::PaymentId::new());
     let event =
         events::PaymentProcessed { order_id, payment_id, amount: eur("0"), balance_due: Some(eur("11")), test: false };
@@ -566,6 +571,9 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     }
     let xml = f.xml(&it, 0).await;
     assert!(xml.contains("Amount due on delivery: 11.00") && !xml.contains("Advance payment"), "{xml}");
+    assert!(xml.contains("<ram:BuyerReference>R&amp;D 4711.pay.example<"), "{xml}");
+    let withheld = "SELECT count(*) FROM orders.invoices WHERE document #>> '{buyer_reference,printed}' = '…'";
+    assert_eq!(f.shop.number(withheld).await, 1);
     assert_eq!(file(&f.shop, Book::Orders, around(0), &["payment_method"]).await, ["cash_on_delivery"]);
 }
 

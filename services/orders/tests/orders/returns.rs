@@ -44,6 +44,7 @@ pub async fn users() -> Arc<users_client::UsersClient> {
         email_verified: false,
         permissions: service::Permissions::NONE,
         two_factor_enabled: false,
+        previous_emails: Vec::new(),
         is_guest: true,
         created_at: Utc::now(),
         updated_at: Utc::now(),

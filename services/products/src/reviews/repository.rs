@@ -46,7 +46,7 @@ database::statements! {
         ON CONFLICT DO NOTHING RETURNING ", columns!());
     LOCK_REVIEW = concat!("SELECT ", columns!(), " FROM reviews WHERE id = $1 FOR UPDATE");
     UPDATE_REVIEW = "UPDATE reviews SET status = $2, rejection_reason = $3, reply = $4 WHERE id = $1";
-    /// Guests expire after months, so a closure soon after the review was requested.
+    /// 0.4.0 does not record why a guest was closed, but guests expire only after months.
     ANONYMISE_REVIEWS = "UPDATE reviews SET user_id = NULL, author_name = NULL WHERE user_id = ANY($1) AND by_guest AND created_at < now() - interval '30 days'";
     DELETE_REVIEWS = "WITH imported AS (
             UPDATE imported_reviews SET user_id = NULL, reply_hash = NULL WHERE user_id = ANY($1) RETURNING review_id),

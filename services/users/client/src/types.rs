@@ -235,6 +235,10 @@ pub struct User {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[graphql(skip)]
     pub two_factor_enabled: bool,
+    /// The addresses that staff without REFUNDS_WRITE have replaced, oldest first. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
+    pub previous_emails: Vec<PreviousEmail>,
     /// When the account was created.
     pub created_at: DateTime<Utc>,
     /// When the account last changed.
@@ -242,7 +246,21 @@ pub struct User {
     pub updated_at: DateTime<Utc>,
 }
 
+/// A replaced email address. It keeps the gift card codes of earlier orders.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PreviousEmail {
+    /// The address.
+    pub email: String,
+    /// When it was replaced.
+    pub replaced_at: DateTime<Utc>,
+}
+
 impl User {
+    /// Returns the previous address that keeps the gift card codes of an order from this time, if one does.
+    pub fn previous_email_at(&self, time: DateTime<Utc>) -> Option<&str> {
+        self.previous_emails.iter().find(|previous| time < previous.replaced_at).map(|previous| previous.email.as_str())
+    }
+
     /// Returns the name to use in emails: the username, or the email address for a guest, whose username is generated.
     pub fn called(&self) -> &str {
         if self.is_guest { &self.email } else { &self.username }

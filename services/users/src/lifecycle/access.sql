@@ -43,6 +43,9 @@ UPDATE users SET email = id::text, username = id::text WHERE id IN (SELECT id FR
 UPDATE users u SET email = f.email, username = f.username, password_hash = f.password_hash, role = f.role,
         email_verified = f.email_verified, email_changed_at = f.email_changed_at, is_guest = f.is_guest,
         deleted_at = f.deleted_at, updated_at = f.updated_at,
+        -- The replaced shop may lack these columns.
+        previous_emails = coalesce(nullif(to_jsonb(f) -> 'previous_emails', 'null'), u.previous_emails),
+        closed_on_request = to_jsonb(f) @> '{"closed_on_request": true}',
         staff_role_id = (SELECT id FROM staff_roles WHERE id = f.staff_role_id),
         permissions = coalesce((SELECT permissions FROM staff_roles WHERE id = f.staff_role_id), '{}'),
         totp_enabled = f.totp_enabled, totp_secret = f.totp_secret, totp_last_step = greatest(f.totp_last_step, u.totp_last_step),

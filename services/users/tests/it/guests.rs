@@ -9,6 +9,7 @@ use service::{Caller, Quota, Role};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 use users::UsersConfig;
+use users_client::changes::UserChangesApi;
 use users_client::guests::{GuestLimitApi, RecordBuyers};
 use users_client::{CloseAccount, KeepAccount, Refresh, Secret, SetRole, UsersApi};
 
@@ -71,6 +72,7 @@ async fn guests_cannot_use_operations_that_need_a_password_or_a_unique_email_add
     let refused = world.users.close_account(&world.caller(&bob.token), without()).await;
     assert_eq!(code(refused), is(422, "validation_failed"), "an account needs its password");
     world.users.close_account(&as_ada, without()).await.unwrap();
+    assert_eq!(world.users.closed_on_request(&admin, &[ada.user.id, bob.user.id]).await.unwrap(), [ada.user.id]);
     assert_eq!(code(world.users.profile(&as_ada, ada.user.id).await), is(404, "user_not_found"));
 }
 

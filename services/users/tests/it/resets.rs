@@ -143,17 +143,20 @@ async fn a_new_email_address_is_announced_to_the_previous_one_and_a_given_passwo
     let refused = world.users.update_profile(&own, id, to("eve", Some("wrong horse"))).await.unwrap_err();
     assert_eq!(refused.fields[0].field, "current_password");
     world.users.update_profile(&own, id, to("ADA", None)).await.unwrap();
-    world.users.update_profile(&admin, guest.user.id, to("myra", None)).await.unwrap();
+    world.users.update_profile(&world.caller(&guest.token), guest.user.id, to("myra", None)).await.unwrap();
     assert!(world.emails().await.is_empty());
 
     world.users.update_profile(&own, id, to("countess", Some(PASSWORD))).await.unwrap();
     world.users.update_profile(&admin, id, to("lovelace", Some("admin-password"))).await.unwrap();
+    for id in [guest.user.id, world.guest("myra").await.user.id] {
+        world.users.update_profile(&admin, id, to("eve", None)).await.unwrap();
+    }
     let mut addressees = Vec::new();
     for email in world.emails().await {
         assert_eq!(email.template, "email_changed");
         addressees.push(world.users.addressee(&email).await.unwrap().unwrap().email);
     }
-    assert_eq!(addressees, ["countess@example.com", "ADA@example.com"]);
+    assert_eq!(addressees, ["myra@example.com", "countess@example.com", "ADA@example.com"]);
 }
 
 #[tokio::test]

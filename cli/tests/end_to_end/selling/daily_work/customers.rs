@@ -85,10 +85,20 @@ async fn only_a_verified_address_shows_its_guest_orders() {
         assert_eq!(get(&ines, field).await["edges"], json!([]));
     }
 
+    let export =
+        async || -> Value { serde_json::from_str(get(&ines, "exportMyData").await.as_str().unwrap()).unwrap() };
+    let record = desk.list(r#"customers(q: "ines@")"#, "id").await.remove(0);
+    desk.admin.mutate("UpdateCustomer", "", json!({"id": record, "note": "Rude", "newsletterConsent": true})).await;
+    let copy = export().await;
+    assert_eq!((&copy["customer"], &copy["guest_orders"]), (&Value::Null, &json!([])));
+
     ines.mutate("RequestEmailVerification", "", json!({})).await;
     let token = json!({"token": desk.token_in("Confirm your email").await});
     assert_refused(&other, "VerifyEmail", token.clone(), "INVALID_VERIFICATION_TOKEN").await;
     ines.mutate("VerifyEmail", "", token.clone()).await;
+    let copy = export().await;
+    assert!(copy["customer"]["newsletter_consent_at"].is_string() && !copy.to_string().contains("Rude"), "{copy}");
+    assert_eq!(copy["guest_orders"][1]["id"], order);
     let found = get(&ines, list).await["edges"].take();
     assert_eq!(Vec::from_iter(found.as_array().unwrap().iter().map(|edge| &edge["node"]["id"])), [&by_phone, &order]);
     let linked = format!(r#"linkedOrder(id: "{order}", token: {}) {{ status }}"#, found[1]["node"]["token"]);

@@ -1,7 +1,7 @@
 //! Downloads and gifts, which emails deliver.
 
 use serde_json::{Value, json};
-use service::Role;
+use service::{Permission, Role};
 use testkit::{MailServer, ReceivedEmail};
 
 use super::{SOON, VIEW};
@@ -75,6 +75,48 @@ impl Buyer {
             let text = &gifts.iter().find(|gift| gift.to == [to]).expect("an email").text;
             assert!(text.contains(&format!("> For {to}")) && text.contains("25.00"), "{text}");
             assert!(!text.contains("/orders/") && !text.contains("P-1000") && !text.contains(ADDRESS), "{text}");
+        }
+    }
+
+    pub async fn keeps_codes_when_staff_change_the_address(&mut self) {
+        let (admin, anonymous) = (self.admin.clone(), self.anonymous.clone());
+        let (guest, tea) =
+            (anonymous.as_guest("lea@reader.test").await, admin.create_product("Oolong", "6.00", 9).await);
+        let order = guest.checkout(&guest.cart_with(&tea, 2).await, "pm_card_visa").await;
+        let old_link = self.token_of(&order).await;
+
+        let id = guest.graphql("{ me { id } }", json!({})).await["me"]["id"].take();
+        let staff = anonymous.with_scopes(&[Permission::CustomersRead, Permission::CustomersWrite]);
+        staff.mutate("UpdateCustomer", "", json!({"id": id, "email": "sam@staff.test"})).await;
+        assert_eq!(self.email("address was changed").await.to, ["lea@reader.test"]);
+        admin.mutate("ShipOrder", "", json!({"id": order})).await;
+        let new_link = self.token_of(&order).await;
+
+        let items = one_unit(&admin.items_of(&order).await[0]["id"]);
+        admin
+            .mutate("RefundOrderItems", "", json!({"orderId": order, "items": items, "destination": "STORE_CREDIT"}))
+            .await;
+        assert_eq!(self.email("Your store credit").await.to, ["lea@reader.test"]);
+        let query = "query($id: ID!) { order(id: $id) { giftCards { id } } }";
+        let card = admin.graphql(query, json!({"id": order})).await["order"]["giftCards"][0]["id"].take();
+        let reveal = |token: Option<&str>| json!({"orderId": order, "giftCardId": card, "token": token});
+        let refusal =
+            anonymous.try_mutate("RevealGiftCard", "", reveal(Some(&new_link))).await.expect_err("a new link");
+        assert!(refusal.contains("GIFT_CARD_ADDRESS_CHANGED"), "{refusal}");
+        anonymous.mutate("RevealGiftCard", "", reveal(Some(&old_link))).await;
+        guest.mutate("RevealGiftCard", "", reveal(None)).await;
+        // An account's session is no proof, because staff can reset its password.
+        guest.mutate("KeepAccount", "", json!({"password": "a long enough password"})).await;
+        let owner = anonymous.signed_in_as(id.as_str().expect("an id").parse().expect("a user id"), Role::User);
+        owner.try_mutate("RevealGiftCard", "", reveal(None)).await.expect_err("an account");
+    }
+
+    /// Returns the token in the next email that links to this order.
+    async fn token_of(&mut self, order: &str) -> String {
+        loop {
+            if let Some((_, rest)) = self.mail.next_email().await.text.split_once(&format!("{order}/view#token=")) {
+                return rest.split_whitespace().next().expect("a token").to_owned();
+            }
         }
     }
 

@@ -76,6 +76,24 @@ pub async fn a_buyer_reviews_a_shipped_product_once(shop: &Shop, mail: &mut Mail
     admin.mutate("EraseCustomer", "", ida.graphql("{ me { id } }", json!({})).await["me"].take()).await;
     assert_eq!(shown(&anonymous, &tea).await.0, json!({"average": 2.0, "count": 1}));
     admin.mutate("UpdateShop", "", json!({"reviews": {"invite": "NOBODY"}})).await;
+
+    // The services delete reviews, not the gateway. A guest who asks is not treated like one who has expired.
+    let ((eva, fourth), (max, fifth)) = (buy("eva@reader.test").await, buy("max@reader.test").await);
+    for (guest, order) in [(&eva, &fourth), (&max, &fifth)] {
+        admin.mutate("ShipOrder", "", json!({"id": order})).await;
+        let created = guest.mutate("CreateReview", "review { id }", review(order, 5)).await["review"].take();
+        admin.mutate("PublishReview", "", created).await;
+    }
+    let age = "UPDATE catalog.reviews SET created_at = now() - interval '60 days'";
+    shop.database.owner().await.batch_execute(age).await.expect("age the reviews");
+    admin.mutate("MarkOrderAsTest", "", json!({"orderId": fifth})).await;
+    assert_eq!(shown(&anonymous, &tea).await.0["count"], 2);
+    eva.mutate("DeleteAccount", "", json!({})).await;
+    eventually(SOON, || async {
+        let (rating, _) = shown(&anonymous, &tea).await;
+        if rating["count"] == 1 { Ok(()) } else { Err(rating.to_string()) }
+    })
+    .await;
     tea
 }
 
