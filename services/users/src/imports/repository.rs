@@ -83,6 +83,7 @@ pub(super) async fn insert_new(tx: &Transaction, people: &HashMap<Vec<u8>, Perso
 /// Stores a person's current address, and the one that identifies them in the other shop.
 pub(super) async fn readdress(tx: &Transaction, person: &Person, imported: &str) -> Result<(), Error> {
     tx.execute(RELEASE_IMPORTED_KEY, &[&person.id, &key(imported)]).await?;
+    crate::repository::keep_previous_email(tx, person.id, &person.email).await?;
     tx.execute(READDRESS_IMPORTED, &[&person.id, &key(imported), &person.email]).await?;
     Ok(())
 }

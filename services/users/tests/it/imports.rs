@@ -152,6 +152,8 @@ async fn a_changed_address_moves_the_account_unless_it_was_edited_or_belongs_to_
         assert_eq!(change("ada", "new", dry_run).await.user_id, id);
         assert_eq!(world.login("new", OLD).await.is_err(), dry_run);
     }
+    let kept = world.login("new", OLD).await.unwrap().user.previous_emails;
+    assert_eq!(Vec::from_iter(kept.iter().map(|it| &*it.email)), ["ada@example.com"], "it keeps its gift card codes");
     assert_eq!(import_passwords(&world, batch(), &["new"]).await, [Unchanged]);
     assert_ne!(change("new", "bob", false).await.user_id, id);
 
