@@ -291,16 +291,15 @@ impl Account {
     fn refund_everything(&mut self, request: &RefundRequest) -> Result<(), MoneyError> {
         let requested_by = Some(request.requested_by);
         let unpaid = self.balance()?;
-        if self.stage == Stage::Accepted && unpaid.minor() > 0 {
-            self.offset = self.offset.plus(unpaid)?;
-            self.effects.push(Effect::Credit { id: RefundId::new(), amount: unpaid, offset: unpaid });
-        }
+        let is_sold = self.stage == Stage::Accepted;
+        let offset = if is_sold && unpaid.minor() > 0 { unpaid } else { Money::zero(unpaid.currency()) };
+        self.offset = self.offset.plus(offset)?;
         // An overpayment that is still here goes back by itself, to stay out of the books.
         for refund in &mut self.refunds {
             refund.overpayment &= refund.status != RefundStatus::Failed || refund.requested_by == requested_by;
         }
         self.return_overpayment(requested_by)?;
-        let was_requested = requested_by != self.checkout().requested_by;
+        let (was_requested, known) = (requested_by != self.checkout().requested_by, self.refunds.len());
         for payment in self.payments.iter_mut().filter(|it| !it.has_failed() && (it.is_settled() || it.is_manual())) {
             payment.refund_request = Some(request.clone());
             let attempt = (payment.id, requested_by, RefundStatus::Failed);
@@ -308,6 +307,13 @@ impl Account {
             if !was_refused && let RefundPlan::Begin(amount) = payment.refund_all()? {
                 self.refunds.push(Refund { requested_by, ..Refund::new(payment.id, amount, request.reason.clone()) });
             }
+        }
+        // Orders sees these as one refund, so that one credit note has the cancelled units.
+        let parts = &mut self.refunds[known..];
+        if !offset.is_zero() || is_sold && parts.len() > 1 {
+            let (id, paid_out) = (RefundId::new(), Money::sum(offset.currency(), parts.iter().map(|it| it.amount))?);
+            parts.iter_mut().for_each(|part| part.part_of = Some(id));
+            self.effects.push(Effect::Credit { id, amount: offset.plus(paid_out)?, offset });
         }
         let is_done = |it: &Payment| if it.is_settled() { it.is_all_back() || it.is_manual() } else { it.processing };
         if !self.payments.iter().all(is_done) {

@@ -95,6 +95,15 @@ async fn an_edit_moves_only_the_difference_and_a_refund_is_split() {
     assert_eq!(standing(&all), ["20.00 20.00", "2.00 2.00", "10.00 0.00"]);
     all[2].refunds[0].status = RefundStatus::Failed;
     assert_eq!(standing(&all), ["20.00 20.00", "2.00 2.00", "7.00 0.00"]);
+
+    refund(&shop, &order, "50.00", "1.00").await;
+    let paid = ["partially_refunded 20.00 7.00", "failed 5.00 0.00", "refunded 3.00 3.00", "pending 4.00 0.00"];
+    reaches(&shop, &order, "4.00", &paid).await;
+    shop.service.pay_test_page(&admin(), &page_token(&shop, &order).await).await.unwrap();
+    reaches(&shop, &order, "0.00", &[paid[0], paid[1], paid[2], "captured 4.00 0.00"]).await;
+    shop.request_refund(&order).await;
+    let all = reaches(&shop, &order, "0.00", &["refunded 20.00 20.00", paid[1], paid[2], "refunded 4.00 4.00"]).await;
+    assert_eq!(standing(&all)[3..], ["1.00 1.00", "17.00 0.00"], "cancelling two payments is one refund");
 }
 
 #[tokio::test]
