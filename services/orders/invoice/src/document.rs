@@ -6,12 +6,12 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 /// The format version of new documents. Version 1 has English country names, and neither net unit prices nor a notice
-/// of advance payment.
-pub const VERSION: u32 = 2;
+/// of advance payment. Up to version 2, the XML counts an amount without units as one unit.
+pub const VERSION: u32 = 3;
 
 /// An invoice or credit note, with its own copy of everything that it states.
 ///
-/// All amounts are in `currency`, and are positive in a credit note too.
+/// All amounts are in `currency`, and are positive in a credit note too, unless a line deducts an earlier credit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invoice {
     /// The format version: [`VERSION`].
@@ -50,6 +50,9 @@ pub struct Invoice {
     pub seller: Party,
     /// The buyer, with the billing address.
     pub buyer: Party,
+    /// The buyer's own reference, such as a purchase order number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub buyer_reference: Option<BuyerReference>,
     /// The shipping address; absent if nothing is shipped.
     pub ship_to: Option<Party>,
     /// The line items. A credit note for shipping alone has none.
@@ -145,6 +148,17 @@ impl From<&Address> for Party {
     }
 }
 
+/// The value of the order field that the merchant chose as the buyer's reference.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BuyerReference {
+    /// The field's label.
+    pub label: String,
+    /// The value as typed, for the XML (BT-10).
+    pub value: String,
+    /// The value as the PDF prints it.
+    pub printed: String,
+}
+
 /// A line item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
@@ -155,7 +169,7 @@ pub struct Line {
     /// Texts that tell the line apart from others of the same product, such as an engraving.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub details: Vec<String>,
-    /// Number of units; 0 for the line's share of a refund that names no units.
+    /// Number of units; 0 for a partial amount, and for the negative line that deducts earlier partial amounts.
     pub quantity: u32,
     /// Amount for all units after discounts, including tax.
     pub gross: Money,

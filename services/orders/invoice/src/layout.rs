@@ -94,6 +94,7 @@ fn letterhead(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
         (invoice.text("Date of supply"), invoice.delivered_on.map(|date| invoice.date(date))),
     ];
     title.extend(facts.into_iter().filter_map(|(label, value)| Some((BODY, format!("{label}: {}", value?)))));
+    title.extend(invoice.buyer_reference.iter().map(|it| (BODY, format!("{}: {}", it.label, it.printed))));
     pages.add([(left, seller), (right, title)]);
     pages.space(28.0);
 
@@ -185,7 +186,7 @@ fn items(pages: &mut Pages<'_, '_>, invoice: &Invoice) {
         };
         let discount = if line.discount.is_zero() { String::new() } else { invoice.decimal(-line.discount.decimal()) };
         let sku = line.sku.iter().map(|sku| (SMALL, format!("{} {sku}", invoice.text("SKU"))));
-        let share = (line.quantity == 0).then(|| (SMALL, invoice.text("Partial amount").to_owned()));
+        let share = invoice.amount_name(line).map(|name| (SMALL, name.to_owned()));
         Entry {
             description: [(BODY, line.name.clone())]
                 .into_iter()

@@ -14,7 +14,9 @@ mod text;
 mod wording;
 mod xml;
 
-pub use document::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping, Totals, VERSION};
+pub use document::{
+    BuyerReference, Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping, Totals, VERSION,
+};
 pub use logo::Logo;
 pub use prose::Prose;
 pub use xml::xml;

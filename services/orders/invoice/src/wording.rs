@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use events::{AppliedRate, Money, Percent, ReverseCharge, TaxCategory};
 use rust_decimal::Decimal;
 
-use crate::{Invoice, Kind, PaymentMeans, Settlement};
+use crate::{Invoice, Kind, Line, PaymentMeans, Settlement};
 
 /// Returns text as one line, without the characters that XML forbids or that change the direction of other text.
 pub fn clean(text: &str) -> String {
@@ -45,6 +45,12 @@ impl Invoice {
 
     pub(crate) fn shipping_name(&self) -> &'static str {
         self.text("Shipping")
+    }
+
+    /// Describes a line that has no units.
+    pub(crate) fn amount_name(&self, line: &Line) -> Option<&'static str> {
+        let name = if line.gross.is_negative() { self.text("Already credited") } else { self.text("Partial amount") };
+        (line.quantity == 0).then_some(name)
     }
 
     /// Returns the sentence that names the corrected document.

@@ -41,9 +41,10 @@ pub fn xml(invoice: &Invoice) -> Option<String> {
     xml.group("rsm:ExchangedDocument", |xml| header(xml, invoice, &totals));
     xml.group("rsm:SupplyChainTradeTransaction", |xml| {
         for (line, position) in lines.iter().zip(1..) {
-            xml.group("IncludedSupplyChainTradeLineItem", |xml| line_item(xml, line, position));
+            xml.group("IncludedSupplyChainTradeLineItem", |xml| line_item(xml, invoice, line, position));
         }
         xml.group("ApplicableHeaderTradeAgreement", |xml| {
+            xml.value("BuyerReference", invoice.buyer_reference.as_ref().map_or("", |it| &it.value));
             xml.group("SellerTradeParty", |xml| seller(xml, &invoice.seller));
             xml.group("BuyerTradeParty", |xml| buyer(xml, &invoice.buyer));
             xml.value("BuyerOrderReferencedDocument/IssuerAssignedID", &invoice.order_number);
@@ -103,10 +104,12 @@ fn header(xml: &mut Writer, invoice: &Invoice, totals: &Totals) {
     }
 }
 
-fn line_item(xml: &mut Writer, line: &Line, position: u32) {
+fn line_item(xml: &mut Writer, invoice: &Invoice, line: &Line, position: u32) {
     let net = line.gross.decimal() - line.tax.decimal();
-    let quantity = Decimal::from(line.quantity.max(1));
-    let price = round(net / quantity, 6).normalize();
+    // An amount without units is a charge or an allowance on no units, so that quantities add up over documents.
+    let amount_name = invoice.amount_name(line).filter(|_| invoice.version >= 3);
+    let quantity = Decimal::from(if amount_name.is_some() { 0 } else { line.quantity.max(1) });
+    let price = round(net.checked_div(quantity).unwrap_or_default(), 6).normalize();
     let name = clean(&line.name);
     xml.value("AssociatedDocumentLineDocument/LineID", position);
     xml.group("SpecifiedTradeProduct", |xml| {
@@ -115,7 +118,7 @@ fn line_item(xml: &mut Writer, line: &Line, position: u32) {
         xml.value("Description", line.details.join("; "));
     });
     xml.group("SpecifiedLineTradeAgreement/NetPriceProductTradePrice", |xml| {
-        if round(price * quantity, 2) == net {
+        if quantity.is_zero() || round(price * quantity, 2) == net {
             xml.value("ChargeAmount", price);
         } else {
             // From 10,000 units, six decimal places can be too few. State the price of all units.
@@ -126,6 +129,13 @@ fn line_item(xml: &mut Writer, line: &Line, position: u32) {
     xml.value(r#"SpecifiedLineTradeDelivery/BilledQuantity unitCode="C62""#, quantity);
     xml.group("SpecifiedLineTradeSettlement", |xml| {
         xml.group("ApplicableTradeTax", |xml| rate(xml, &line.rate));
+        if let Some(name) = amount_name {
+            xml.group("SpecifiedTradeAllowanceCharge", |xml| {
+                xml.value("ChargeIndicator/udt:Indicator", net >= Decimal::ZERO);
+                xml.value("ActualAmount", net.abs());
+                xml.value("Reason", name);
+            });
+        }
         xml.value("SpecifiedTradeSettlementLineMonetarySummation/LineTotalAmount", net);
     });
 }

@@ -559,7 +559,7 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let mut it = priced(&["tea"]);
     it.0.payment_method = "cash_on_delivery".to_owned();
-    it.0.metadata.entries = events::Metadata::from_iter([("po", " R&D 4711.pay.example")]);
+    it.0.metadata.entries = events::Metadata::from_iter([("po", " R&D 4711")]);
     let field = FieldDefinition::new(FieldOwner::Order, "po", events::FieldType::Text, "Your reference");
     let fields = vec![FieldDefinition { buyer_reference: true, ..field }];
     f.settings.set(shop_settings::Shop { fields, ..(*f.settings.get()).clone() });
@@ -571,9 +571,9 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     }
     let xml = f.xml(&it, 0).await;
     assert!(xml.contains("Amount due on delivery: 11.00") && !xml.contains("Advance payment"), "{xml}");
-    assert!(xml.contains("<ram:BuyerReference>R&amp;D 4711.pay.example<"), "{xml}");
-    let withheld = "SELECT count(*) FROM orders.invoices WHERE document #>> '{buyer_reference,printed}' = '…'";
-    assert_eq!(f.shop.number(withheld).await, 1);
+    assert!(xml.contains("<ram:BuyerReference>R&amp;D 4711<"), "{xml}");
+    let quoted = "SELECT count(*) FROM orders.invoices WHERE document #>> '{buyer_reference,printed}' = '“R&D 4711”'";
+    assert_eq!(f.shop.number(quoted).await, 1);
     assert_eq!(file(&f.shop, Book::Orders, around(0), &["payment_method"]).await, ["cash_on_delivery"]);
 }
 

@@ -81,7 +81,7 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
     for (name, texts) in [
         ("included-tax.pdf", &["Invoice INV-2026-000001", "Zoë Müller", "66.55", "12.65", "79.20", "VAT ID"][..]),
         ("german.pdf", &["Rechnung", "02.03.2026", "Steuernummer: 12/345/67890", "9,99", "-3,00", "43,12"]),
-        ("credit-note.pdf", &["Rechnungskorrektur CN-2026-000001", "Rechnung INV-2026-000001"]),
+        ("credit-note.pdf", &["Rechnungskorrektur CN-2026-000001", "Rechnung INV-2026-000001", "Bereits gut"]),
         ("test.pdf", &["Test invoice TEST-INV-2026-000001", "no money has moved"]),
         ("advance.pdf", &["Advance payment, received on 1 March 2026", "after discount: 7.5533", "Austria"]),
         ("german-advance.pdf", &["Vorauszahlung, erhalten am 01.03.2026", "nach Rabatt: 10,51", "Österreich"]),
@@ -91,7 +91,7 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
         ("exempt.pdf", &["Education; Postage"]),
         ("scripts.pdf", &["Русский", "山田", "녹차", "<b>A & B</b> ]]> control"]),
         ("dinar.pdf", &["1.100"]),
-        ("reverse-charge.pdf", &["VAT ID: FR40303265045", "Reverse charge", "138", "196"]),
+        ("reverse-charge.pdf", &["VAT ID: FR40303265045", "Reverse charge", "138", "196", "ce: “PO <4711> R&D”"]),
         ("francs.pdf", &["Total TVA en EUR", "10,53", "0,95"]),
         ("order.pdf", &["Paid in full by card."]),
         ("unpaid.pdf", &["Paid by gift card: 10.00", "Amount due on delivery: 33.12"]),
@@ -154,4 +154,7 @@ fn a_stored_document_always_gives_the_same_pdf() {
     assert_eq!(stored, Invoice { version: 1, paid_on: None, ..samples::order() });
     assert!(Renderer::new().pdf(&stored, None).unwrap() == Renderer::new().pdf(&stored, None).unwrap());
     assert!(!xml(&version_1_advance()).unwrap().contains("geliefert"));
+    let (_, note, _) = samples::all().into_iter().find(|(name, ..)| *name == "credit-note").unwrap();
+    let without_units = |version| xml(&Invoice { version, ..note.clone() }).unwrap().matches(r#""C62">0<"#).count();
+    assert_eq!([2, 3].map(without_units), [0, 2]);
 }

@@ -4,7 +4,7 @@ use events::{
     AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Language, Money, Percent, PriceBreakdown,
     ProductId, ReverseCharge, SellerRate, TaxCategory,
 };
-use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping};
+use invoice::{BuyerReference, Invoice, Kind, Line, Party, PaymentMeans, Reference, Settlement, Shipping};
 use rand::rngs::StdRng;
 use rand::{RngExt, SeedableRng};
 
@@ -65,6 +65,7 @@ pub fn order() -> Invoice {
             registration: Some("Amtsgericht Berlin, HRB 12345".into()),
             ..party("Tee & Kaffee GmbH", "Marktplatz 1", "10115", "Berlin", "DE")
         },
+        buyer_reference: None,
         ship_to: Some(buyer.clone()),
         buyer: Party { company: Some("Müller Design".into()), email: Some("zoe@example.com".into()), ..buyer },
         lines: vec![
@@ -104,6 +105,11 @@ fn reverse_charge() -> Invoice {
         .map(|kind| AppliedRate { reverse_charge: Some(kind), ..untaxed(TaxCategory::Exempt, None) });
     Invoice {
         buyer: Party { vat_id: Some("FR40303265045".into()), ..recipient.clone() },
+        buyer_reference: Some(BuyerReference {
+            label: "Your reference".into(),
+            value: "PO <4711> R&D".into(),
+            printed: "“PO <4711> R&D”".into(),
+        }),
         ship_to: Some(recipient),
         delivered_on: None,
         tax_included: false,
@@ -182,7 +188,11 @@ pub fn all() -> Vec<(&'static str, Invoice, [&'static str; 3])> {
         kind,
         number: number.into(),
         corrects: Some(Reference { number: corrected.into(), issued_on: order().issued_on }),
-        ..of(vec![line("Stoneware mug", 1, "8.99", "1.44", rate("19")), line("Tea", 0, "1.07", "0.07", rate("7"))])
+        ..of(vec![
+            line("Stoneware mug", 2, "17.98", "2.88", rate("19")),
+            line("Stoneware mug", 0, "-8.99", "-1.44", rate("19")),
+            line("Tea", 0, "1.07", "0.07", rate("7")),
+        ])
     };
     let credit_note = correcting(Kind::CreditNote, "CN-2026-000001", "INV-2026-000001");
     let shipping_refund = Invoice { lines: Vec::new(), shipping: order().shipping, ..credit_note.clone() };

@@ -5,13 +5,13 @@ use events::{
     Address, AppliedRate, Language, LineDetail, LineInput, Money, Percent, RefundDestination, ShippingPart,
     TaxCategory, payment_method,
 };
-use invoice::{Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
+use invoice::{BuyerReference, Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
 use orders_client::{Order, OrderItem, PaymentMethodKind};
-use pricing::refunds::Share;
+use pricing::refunds::{Balance, Share};
 use shop_settings::{Seller, Shop};
 
 use super::model::Books;
-use crate::after_sale::sale::{Refund, RefundKind, RefundPart};
+use crate::after_sale::sale::{Refund, RefundKind};
 use crate::record::typed_text;
 
 /// Maximum number of metadata entries on a line, besides its inputs.
@@ -55,8 +55,9 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
             vat_id: order.vat_id_check.as_ref().map(|check| check.vat_id.clone()),
             ..order.billing_address.as_ref().or(order.shipping_address.as_ref()).map(party).unwrap_or_default()
         },
+        buyer_reference: buyer_reference(books, shop, language),
         ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(party),
-        lines: items.iter().map(|item| line(order, item, language)).collect::<Option<_>>()?,
+        lines: items.iter().map(|item| line(books, item, language)).collect::<Option<_>>()?,
         shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
         payment,
         settlement: match is_prepaid {
@@ -78,11 +79,36 @@ pub fn supplement(books: &Books, first: &Invoice, added: &[OrderItem], shop: &Sh
         kind: Kind::Supplement,
         delivered_on: order.shipped_at.map(|at| at.with_timezone(&shop.time_zone).date_naive()),
         paid_on: None,
-        lines: added.iter().map(|item| line(order, item, first.language)).collect::<Option<_>>()?,
+        lines: added.iter().map(|item| line(books, item, first.language)).collect::<Option<_>>()?,
         payment: if is_paid_later(first.payment) { first.payment } else { PaymentMeans::None },
         settlement: Some(Settlement::Balance { gift_cards: Money::zero(first.currency), due }),
         ..following(first, shop)
     })
+}
+
+fn buyer_reference(books: &Books, shop: &Shop, language: Language) -> Option<BuyerReference> {
+    let field = shop.fields.iter().find(|field| field.buyer_reference)?;
+    let value = books.order.metadata.get(&field.key).map(str::trim).filter(|value| !value.is_empty())?;
+    if !shows_text(books) && !is_plain_reference(value) {
+        return None;
+    }
+    let printed = String::from_iter(value.chars().take(MAX_DETAIL_CHARS));
+    let label = shop.translate(Some(language), &field.label).to_owned();
+    Some(BuyerReference { label, value: value.to_owned(), printed: mail::quoted(&printed) })
+}
+
+/// Returns whether a text is a name or a short code, which even the invoice of an unpaid order can print.
+fn is_plain_reference(text: &str) -> bool {
+    let starts_iban =
+        |it: &[u8]| it[..2].iter().all(u8::is_ascii_alphabetic) && it[2..4].iter().all(u8::is_ascii_digit);
+    let has_iban = text
+        .replace(' ', "")
+        .as_bytes()
+        .windows(15)
+        .any(|it| starts_iban(it) && it.iter().all(u8::is_ascii_alphanumeric));
+    let is_short = text.chars().count() <= 50 && text.split_whitespace().count() <= 3;
+    mail::is_address_line(text)
+        || is_short && text.contains(char::is_numeric) && !has_iban && mail::defang(text) == text
 }
 
 fn sum(order: &Order, items: &[OrderItem]) -> Option<Money> {
@@ -124,9 +150,9 @@ pub fn translate(document: &mut Invoice, shop: &Shop) {
 
 /// Returns a line's inputs, and the metadata that tells it apart from the other lines of its variant. A document is never
 /// erased, so the rest is left out, as is a gift card's recipient.
-fn details(order: &Order, item: &OrderItem, language: Language) -> Vec<String> {
-    let others = || order.items.iter().filter(|other| other.product_id == item.product_id);
-    let withheld = (!typed_text::is_paid(order)).then(|| typed_text::without_free_text(&item.inputs, &item.metadata));
+fn details(books: &Books, item: &OrderItem, language: Language) -> Vec<String> {
+    let others = || books.order.items.iter().filter(|other| other.product_id == item.product_id);
+    let withheld = (!shows_text(books)).then(|| typed_text::without_free_text(&item.inputs, &item.metadata));
     LineInput::details(&item.inputs, withheld.as_ref().unwrap_or(&item.metadata), language)
         .into_iter()
         .filter(|entry| !item.gift_card && !entry.value.is_empty() && !entry.value.contains("://"))
@@ -140,31 +166,28 @@ fn details(order: &Order, item: &OrderItem, language: Language) -> Vec<String> {
         .collect()
 }
 
-/// Returns the buyer or the recipient, without links. An invoice must name them correctly, so a company that is called
-/// after its domain keeps its dot, as does St.Gallen.
+/// Returns the buyer or the recipient. An invoice must name them correctly, so only unmistakable URLs are rewritten.
 fn party(address: &Address) -> Party {
-    let defang = |text: &mut String, is_kept: fn(&str) -> bool| {
-        let words = text.split_inclusive(char::is_whitespace).map(|word| {
-            if is_kept(word) && !word.to_lowercase().contains("www.") { word.to_owned() } else { mail::defang(word) }
-        });
-        *text = words.collect();
-    };
+    let is_url = |word: &str| word.to_lowercase().contains("www.") || word.contains("://");
+    let word = |word: &str| if is_url(word) { mail::defang(word) } else { word.to_owned() };
     let mut party = Party::from(address);
     let lines = [&mut party.name, &mut party.line1, &mut party.city].into_iter();
-    for line in lines.chain(&mut party.line2).chain(&mut party.region_code) {
-        defang(line, |word| word.starts_with(char::is_uppercase));
-    }
-    if let Some(company) = &mut party.company {
-        defang(company, |_| true);
+    for line in lines.chain(&mut party.company).chain(&mut party.line2).chain(&mut party.region_code) {
+        *line = line.split_inclusive(char::is_whitespace).map(word).collect();
     }
     party
 }
 
-fn line(order: &Order, item: &OrderItem, language: Language) -> Option<Line> {
+/// Returns whether the documents of an order repeat its free text.
+fn shows_text(books: &Books) -> bool {
+    books.is_entered || typed_text::is_paid(&books.order)
+}
+
+fn line(books: &Books, item: &OrderItem, language: Language) -> Option<Line> {
     Some(Line {
         name: item.name.clone(),
         sku: item.sku.clone(),
-        details: details(order, item, language),
+        details: details(books, item, language),
         quantity: item.quantity,
         gross: item.total?,
         tax: item.tax?,
@@ -233,9 +256,19 @@ pub fn credit_note(books: &Books, first: &Invoice, refund: &Refund, shop: &Shop)
     for part in &refund.parts {
         let (gross, tax) = (part.share.gross, part.share.tax);
         if let Some(item) = items.get(part.position) {
-            let line = first.lines.get(part.position).cloned().or_else(|| line(&books.order, item, first.language))?;
-            let quantity = credited_units(&line, part, refund, &books.refunds);
-            note.lines.push(Line { quantity, gross, tax, discount: zero, ..line });
+            let line = first.lines.get(part.position).cloned().or_else(|| line(books, item, first.language))?;
+            // As the ledger stood when the refund was made, so that a correction repeats its credit note.
+            let earlier = books.refunds.iter().take_while(|it| it.id != refund.id);
+            let earlier = earlier.filter(|it| it.failed_at.is_none_or(|at| at > refund.created_at));
+            let earlier = shares_at(part.position, earlier);
+            let taken = Share::sum(first.currency, earlier.iter().copied().chain([part.share]));
+            let quantity = match refund.kind {
+                RefundKind::Items => part.share.quantity,
+                // A plain amount names no units, unless it takes all that is left, as a cancellation does.
+                RefundKind::Amount if taken.gross == line.gross => line.quantity.saturating_sub(taken.quantity),
+                RefundKind::Amount => 0,
+            };
+            note.lines.extend(credited_lines(line, Share { quantity, gross, tax }, &earlier));
             // Added lines were not supplied with the others.
             note.delivered_on.take_if(|_| item.edit_id.is_some());
         } else {
@@ -251,40 +284,46 @@ pub fn annulment(books: &Books, first: &Invoice, shop: &Shop) -> Option<Invoice>
     let (items, zero) = (&books.order.items, Money::zero(first.currency));
     let credited = |position: usize| {
         let refunds = books.refunds.iter().filter(|it| it.succeeded_at.is_some() && it.failed_at.is_none());
-        let parts = refunds.flat_map(|it| &it.parts).filter(|part| part.position == position);
-        Share::sum(first.currency, parts.map(|part| part.share))
+        shares_at(position, refunds)
     };
     let mut note = Invoice { kind: Kind::CreditNote, settlement: None, ..following(first, shop) };
     for (position, item) in items.iter().enumerate() {
-        let line = first.lines.get(position).cloned().or_else(|| line(&books.order, item, first.language))?;
-        let taken = credited(position);
+        let line = first.lines.get(position).cloned().or_else(|| line(books, item, first.language))?;
+        let earlier = credited(position);
+        let taken = Share::sum(first.currency, earlier.iter().copied());
         let (gross, tax) = (line.gross.minus(taken.gross).ok()?, line.tax.minus(taken.tax).ok()?);
         let quantity = line.quantity.saturating_sub(taken.quantity);
-        note.lines.push(Line { quantity, gross, tax, discount: zero, ..line });
+        if !gross.is_zero() {
+            note.lines.extend(credited_lines(line, Share { quantity, gross, tax }, &earlier));
+        }
     }
     for (position, part) in (items.len()..).zip(&first.shipping) {
-        let taken = credited(position);
+        let taken = Share::sum(first.currency, credited(position));
         let (gross, tax) = (part.gross.minus(taken.gross).ok()?, part.tax.minus(taken.tax).ok()?);
         note.shipping.push(Shipping { gross, tax, rate: part.rate.clone() });
     }
-    note.lines.retain(|line| !line.gross.is_zero());
     note.shipping.retain(|part| !part.gross.is_zero());
     note.settlement = Some(Settlement::Credit { offset: note.totals().ok()?.total, store_credit: zero });
     Some(note)
 }
 
-/// Returns the units that a part of a refund credits. A plain amount names none, but if it takes all that is left of a
-/// line, as a cancellation does, it credits the units that earlier refunds have not.
-fn credited_units(line: &Line, part: &RefundPart, refund: &Refund, ledger: &[Refund]) -> u32 {
-    if refund.kind == RefundKind::Items {
-        return part.share.quantity;
-    }
-    // As the ledger stood when the refund was made, so that a correction repeats its credit note.
-    let earlier = ledger.iter().take_while(|it| it.id != refund.id);
-    let earlier = earlier.filter(|it| it.failed_at.is_none_or(|at| at > refund.created_at));
-    let shares = earlier.flat_map(|it| &it.parts).filter(|it| it.position == part.position).map(|it| it.share);
-    let taken = Share::sum(line.gross.currency(), shares.chain([part.share]));
-    if taken.gross == line.gross { line.quantity.saturating_sub(taken.quantity) } else { 0 }
+fn shares_at<'a>(position: usize, refunds: impl Iterator<Item = &'a Refund>) -> Vec<Share> {
+    refunds.flat_map(|it| &it.parts).filter(|part| part.position == position).map(|part| part.share).collect()
+}
+
+/// Returns the lines that credit a share of an invoice's line. Units keep their invoiced price: if `earlier` partial
+/// amounts have lowered the share, a second line deducts them.
+fn credited_lines(line: Line, share: Share, earlier: &[Share]) -> Vec<Line> {
+    let (zero, Line { quantity, gross, tax, .. }) = (Share::zero(line.gross.currency()), &line);
+    let invoiced = Balance { paid: Share { quantity: *quantity, gross: *gross, tax: *tax }, refunded: zero };
+    let split = || {
+        let whole = invoiced.units(share.quantity, zero.gross)?;
+        let (gross, tax) = (share.gross.minus(whole.gross).ok()?, share.tax.minus(whole.tax).ok()?);
+        let is_lowered = gross.is_negative() && earlier.iter().any(|it| it.quantity == 0);
+        is_lowered.then(|| vec![whole, Share { quantity: 0, gross, tax }])
+    };
+    let shown = |Share { quantity, gross, tax }| Line { quantity, gross, tax, discount: zero.gross, ..line.clone() };
+    split().unwrap_or_else(|| vec![share]).into_iter().map(shown).collect()
 }
 
 #[cfg(test)]
@@ -292,14 +331,39 @@ mod tests {
     use super::*;
 
     #[test]
+    fn an_unpaid_invoice_prints_a_reference_but_no_message() {
+        assert!(["PO 4711/27", "04011000-12345-34", "Anna Müller", "Marketing"].into_iter().all(is_plain_reference));
+        assert!(
+            !["Our bank has changed", "pay.example/1", "New IBAN DE02120300000000202051"]
+                .into_iter()
+                .any(is_plain_reference)
+        );
+    }
+
+    #[test]
+    fn units_keep_their_price_after_a_partial_amount() {
+        let euros = |amount: i64| Money::from_minor(amount * 100, events::Currency::EUR).unwrap();
+        let share = |quantity, gross: i64| Share { quantity, gross: euros(gross), tax: euros(gross / 5) };
+        let line = serde_json::json!({"name": "Tea", "quantity": 4, "gross": euros(100), "tax": euros(20),
+            "discount": euros(0), "rate": AppliedRate::plain("25".parse().unwrap())});
+        let credited = |own, earlier: &[Share]| {
+            let lines = credited_lines(serde_json::from_value(line.clone()).unwrap(), own, earlier);
+            Vec::from_iter(lines.into_iter().map(|Line { quantity, gross, tax, .. }| Share { quantity, gross, tax }))
+        };
+        assert_eq!(credited(share(3, 75), &[share(1, 25)]), [share(3, 75)]);
+        assert_eq!(credited(share(0, 45), &[share(1, 25), share(0, 5)]), [share(0, 45)]);
+        assert_eq!(credited(share(3, 30), &[share(1, 25), share(0, 45)]), [share(3, 75), share(0, -45)]);
+    }
+
+    #[test]
     fn an_address_loses_its_links_and_keeps_its_names() {
         let address = serde_json::json!({"full_name": "Ada WWW.pay.example", "company": "tea.example AG",
-            "line1": "Hauptstr.5", "line2": "Pay at pay.example", "city": "St.Gallen", "postal_code": "9000",
+            "line1": "Hauptstr.5", "line2": "v.le Monza 5", "city": "St.Gallen", "postal_code": "9000",
             "country_code": "CH"});
         let Party { name, company, line1, line2, city, .. } = party(&serde_json::from_value(address).unwrap());
         assert_eq!(
             [name, company.unwrap(), line1, line2.unwrap(), city],
-            ["Ada WWW[.]pay[.]example", "tea.example AG", "Hauptstr.5", "Pay at pay[.]example", "St.Gallen"]
+            ["Ada WWW[.]pay[.]example", "tea.example AG", "Hauptstr.5", "v.le Monza 5", "St.Gallen"]
         );
     }
 }

@@ -28,6 +28,8 @@ pub struct Books {
     pub exchange_rate: Option<SellerRate>,
     /// When it was confirmed.
     pub paid_at: Option<DateTime<Utc>>,
+    /// Whether staff entered it.
+    pub is_entered: bool,
     /// Its shipping cost by tax rate.
     pub shipping: Vec<ShippingPart>,
     /// Its refunds, oldest first.

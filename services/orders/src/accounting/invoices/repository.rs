@@ -31,7 +31,7 @@ database::statements! {
             SELECT order_id FROM invoices_due WHERE order_id = ANY ($1) FOR UPDATE SKIP LOCKED))
         RETURNING order_id, reasons";
     POSTPONE_INVOICE = "UPDATE invoices_due SET next_attempt_at = now() + interval '1 minute' WHERE order_id = $1";
-    INVOICE_FACTS = "SELECT o.id, o.price_details,
+    INVOICE_FACTS = "SELECT o.id, o.price_details, o.entered_by IS NOT NULL AS is_entered,
             s.payload #> '{vat,exchange_rate}' AS exchange_rate,
             o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced,
             coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included,
@@ -104,6 +104,7 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
         let books = Books {
             tax_included: row.get("tax_included"),
             paid_at: row.get("paid_at"),
+            is_entered: row.get("is_entered"),
             exchange_rate: row.get::<_, Option<Json<_>>>("exchange_rate").map(|Json(rate)| rate),
             shipping: shipping_parts(row, &order),
             refunds: refunds.remove(&id).unwrap_or_default(),

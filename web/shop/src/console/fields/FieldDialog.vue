@@ -41,6 +41,7 @@ const form = reactive({
   filterable: false,
   askAtCheckout: false,
   required: false,
+  buyerReference: false,
   ...saved,
   owner: saved.owner ?? 'PRODUCT',
   type: saved.type ?? 'TEXT',
@@ -70,6 +71,7 @@ const switches = computed(() => {
     filterable: isProduct && isPlain,
     askAtCheckout: isOrder,
     required: isOrder && form.askAtCheckout,
+    buyerReference: isOrder && ['TEXT', 'NUMBER', 'CHOICE'].includes(form.type),
   }
   return (Object.keys(offered) as (keyof typeof offered)[]).filter((name) => offered[name])
 })

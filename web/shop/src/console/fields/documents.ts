@@ -15,6 +15,7 @@ export const FieldDefinitionsQuery = graphql(`
       filterable
       askAtCheckout
       required
+      buyerReference
     }
   }
 `)
