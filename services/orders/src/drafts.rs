@@ -11,11 +11,12 @@ use cart_client::order_checks::{OrderCheck, OrderSource, OrderSummary};
 use cart_client::staff_orders::{PriceDraft, PricedOrder, StaffOrdersApi};
 use database::audit::{Action, Operator, Subject};
 use database::{Database, Transaction};
-use events::{CartCheckoutInitiated, DraftOrderId, OrderId};
+use events::{CartCheckoutInitiated, DraftOrderId, Metadata, OrderId};
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrder, DraftOrdersApi};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, Page, PageQuery, async_methods};
+use shop_settings::FieldOwner;
 
 use self::buyer::Buyer;
 use crate::checkout::model::Step;
@@ -153,13 +154,18 @@ impl Drafts {
     }
 
     async fn price(&self, caller: &Caller, buyer: Buyer, content: &DraftContent) -> Result<PricedOrder, Error> {
+        let (shop, empty) = (self.orders.config.shop.get(), Metadata::default());
+        let entries = empty.apply_within("metadata", &content.metadata, shop.order_metadata_limit())?;
+        shop.check_fields(FieldOwner::Order, "metadata", &empty, &content.metadata)?;
         let (caller, user_id) = (caller.with_idempotency_key(None), buyer.user());
         let request = PriceDraft { user_id, email: content.email.clone(), terms: content.terms.clone(), saved: None };
-        match self.pricing.price_draft(&caller, request).await.found()? {
-            Some(priced) => Ok(priced),
+        let mut priced = match self.pricing.price_draft(&caller, request).await.found()? {
+            Some(priced) => priced,
             // A cart service of the previous release lacks the route.
-            None => self.pricing.price_order(&caller, user_id, content.terms.clone()).await,
-        }
+            None => self.pricing.price_order(&caller, user_id, content.terms.clone()).await?,
+        };
+        priced.snapshot.metadata.entries = entries;
+        Ok(priced)
     }
 
     /// Builds the snapshot of a draft's order at the saved price, and redeems its discounts.
@@ -179,7 +185,8 @@ impl Drafts {
             false => self.pricing.price_order(&caller, buyer.user(), model::agreed_terms(&draft)?).await?,
         };
         let rates = current.rates.clone();
-        let checkout = model::at_saved_price(&draft.priced, current, input.expected_total)?;
+        let mut checkout = model::at_saved_price(&draft.priced, current, input.expected_total)?;
+        checkout.metadata.entries.clone_from(&draft.priced.snapshot.metadata.entries);
         // Otherwise a paid draft would create gift cards without the permission for that.
         if !checkout::model::gift_cards_sold(&checkout).is_empty() {
             caller.require(service::Permission::RefundsWrite)?;

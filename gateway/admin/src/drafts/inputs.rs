@@ -39,6 +39,8 @@ pub struct OrderTermsInput {
     currency_code: Option<String>,
     /// The customer's note on the order, up to 1,000 characters.
     note: Option<String>,
+    /// The order's public metadata, which holds its custom fields. Staff may leave out required ones.
+    metadata: Option<Vec<MetadataInput>>,
 }
 
 /// A line of a draft order: a product, or a custom line with a name and a price.
@@ -109,6 +111,7 @@ impl OrderTermsInput {
             note: self.note,
         };
         let customer_id = self.customer_id.map(|id| id_of(&id, "customer_id")).transpose()?;
-        Ok(DraftContent { email: self.email.unwrap_or_default(), customer_id, language, terms })
+        let metadata = metadata::changes(self.metadata);
+        Ok(DraftContent { email: self.email.unwrap_or_default(), customer_id, language, terms, metadata })
     }
 }

@@ -51,6 +51,8 @@ pub struct DraftOrder {
     currency_code: Option<String>,
     /// The customer's note on the order.
     note: Option<String>,
+    /// The order's public metadata, which holds its custom fields.
+    metadata: Vec<MetadataItem>,
     /// The amount to pay.
     total: Money,
     /// The parts of the total, as of the last save.
@@ -185,6 +187,7 @@ impl From<drafts::DraftOrder> for DraftOrder {
             vat_id: terms.vat_id,
             currency_code: terms.currency_code.map(|currency| currency.code().to_owned()),
             note: terms.note,
+            metadata: metadata::items(&lists.entries),
             total: draft.priced.breakdown.total,
             prices: draft.priced.into(),
             order_id: draft.order_id.map(Into::into),

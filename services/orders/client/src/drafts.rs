@@ -2,7 +2,7 @@
 
 use cart_client::staff_orders::{OrderTerms, PricedOrder};
 use chrono::{DateTime, Utc};
-use events::{CustomerId, DraftOrderId, Language, Money, OrderId, OrderStatus};
+use events::{CustomerId, DraftOrderId, Language, MetadataChange, Money, OrderId, OrderStatus};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -23,6 +23,10 @@ pub struct DraftContent {
     pub language: Option<Language>,
     /// Items, addresses and prices.
     pub terms: OrderTerms,
+    /// The order's public metadata, which holds its custom fields.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 100)]
+    pub metadata: Vec<MetadataChange>,
 }
 
 /// An order that staff are entering. It reserves no stock.

@@ -2,7 +2,7 @@
 
 use cart_client::staff_orders::PricedOrder;
 use database::{Connection, Error, OldRows, Row, Transaction};
-use events::{DraftOrderId, OrderId, UserId};
+use events::{DraftOrderId, MetadataChange, OrderId, UserId};
 use json::Json;
 use orders_client::drafts::{DraftContent, DraftOrder};
 
@@ -82,7 +82,9 @@ pub async fn save(
     content: &DraftContent,
     priced: &PricedOrder,
 ) -> Result<DraftOrder, Error> {
-    draft(&tx.query_one(SAVE_DRAFT, &[&id, &customer_key, &Json(content), &Json(priced)]).await?)
+    // Release 0.4.0 cannot read a content with metadata, so only the priced snapshot has it.
+    let content = DraftContent { metadata: Vec::new(), ..content.clone() };
+    draft(&tx.query_one(SAVE_DRAFT, &[&id, &customer_key, &Json(&content), &Json(priced)]).await?)
 }
 
 /// Records a draft's order, and who entered it.
@@ -116,10 +118,13 @@ pub async fn delete(tx: &Transaction, id: DraftOrderId) -> Result<bool, Error> {
 }
 
 fn draft(row: &Row) -> Result<DraftOrder, Error> {
+    let Json(priced) = row.try_get::<_, Json<PricedOrder>>("priced")?;
+    let entries = priced.snapshot.metadata.entries.items().iter();
+    let metadata = entries.map(|it| MetadataChange::set(&it.key, &it.value)).collect();
     Ok(DraftOrder {
         id: row.get("id"),
-        content: row.try_get::<_, Json<_>>("content")?.0,
-        priced: row.try_get::<_, Json<_>>("priced")?.0,
+        content: DraftContent { metadata, ..row.try_get::<_, Json<DraftContent>>("content")?.0 },
+        priced,
         order_id: row.get("order_id"),
         order_number: row.get("order_number"),
         order_status: row.get::<_, Option<&str>>("order_status").and_then(|status| status.parse().ok()),

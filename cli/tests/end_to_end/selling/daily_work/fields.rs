@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Desk, assert_refused, get};
-use crate::support::drafts::address_of;
+use crate::support::drafts::{address_of, draft_input};
 
 pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
     let (admin, guest) = (desk.admin.clone(), desk.shop.client().as_guest("fields@example.com").await);
@@ -41,6 +41,14 @@ pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
             assert_refused(&admin, "UpdateCustomerMetadata", json!({"id": id, list: day("x")}), wrong).await;
         }
     }
+
+    let draft = |value: &str| draft_input("", json!({"metadata": day(value)}));
+    assert_refused(&admin, "CreateDraftOrder", draft("x"), wrong).await;
+    let saved = admin.mutate("CreateDraftOrder", "draftOrder { id metadata { key value } }", draft("2031-12-06")).await;
+    assert_eq!(saved["draftOrder"]["metadata"], day("2031-12-06"));
+    let entered = admin.complete(&saved["draftOrder"]["id"], "paid").await;
+    let read = format!("order(id: {entered:?}) {{ fields {{ text }} }}");
+    assert_eq!(desk.get(&read).await, json!({"fields": [{"text": "2031-12-06"}]}));
 
     admin.mutate("RemoveField", "", json!({"owner": "ORDER", "key": "day"})).await;
     let read = format!("order(id: {}) {{ fields {{ key }} metadata {{ key value }} }}", order["id"]);

@@ -10,6 +10,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useCustomers } from '../customers/useCustomers'
 import type { Customer } from '../customers/useCustomers'
+import FieldValueControl from '../fields/FieldValueControl.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import EmailLanguage from '../parts/forms/EmailLanguage.vue'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
@@ -116,6 +117,13 @@ function pick(customer: Customer) {
     <p v-if="vatCheck && !vatCheck.verified" role="status" class="text-sm text-warning">
       {{ $t('consoleDrafts.vatUnverified') }}
     </p>
+    <FieldValueControl
+      v-for="field in editor.fields"
+      :key="field.key"
+      v-model="form.values[field.key]"
+      :field="field"
+      :hint="$t('ui.optional')"
+    />
     <UFormField name="note" :label="$t('consoleDrafts.note')" :hint="$t('ui.optional')">
       <UTextarea v-model="form.note" :rows="2" autoresize maxlength="1000" class="w-full" />
     </UFormField>

@@ -28,6 +28,10 @@ export const DraftFields = graphql(
       vatId
       currencyCode
       note
+      metadata {
+        key
+        value
+      }
       items {
         productId
         name

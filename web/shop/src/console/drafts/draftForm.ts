@@ -51,6 +51,8 @@ export function formOf(draft: Draft | null, locale: string) {
     vatId: draft?.vatId ?? '',
     currencyCode: draft?.currencyCode ?? '',
     note: draft?.note ?? '',
+    /** The order's metadata by key, which holds its custom fields. */
+    values: Object.fromEntries((draft?.metadata ?? []).map(({ key, value }) => [key, value])),
     discountCodes: [...(draft?.discountCodes ?? [])],
     automaticDiscounts: draft?.automaticDiscounts ?? true,
     language: draft?.language ?? '',
@@ -136,10 +138,11 @@ export const termsOf = (form: DraftForm, currency: string) => ({
 })
 
 /** The text of each field by its name, as `FieldForm` takes it. */
-export function stateOf({ lines, discountCodes, automaticDiscounts, ...fields }: DraftForm): Record<string, string> {
+export function stateOf({ lines, discountCodes, automaticDiscounts, values, ...fields }: DraftForm): Record<string, string> {
   const ofLines = lines.flatMap((line) => (['name', 'quantity', 'price'] as const).map((field) => [`${field}-${line.key}`, line[field]]))
+  const custom = Object.entries(values).map(([key, value]) => [`fields.${key}`, value])
   const discounts = { discountCodes: discountCodes.join(), automaticDiscounts: String(automaticDiscounts) }
-  return { ...fields, ...discounts, items: JSON.stringify(lines.map(({ metadata }) => metadata)), ...Object.fromEntries(ofLines) }
+  return { ...fields, ...discounts, items: JSON.stringify(lines.map(({ metadata }) => metadata)), ...Object.fromEntries([...ofLines, ...custom]) }
 }
 
 export function statusOf({ orderId, orderStatus }: Pick<Draft, 'orderId' | 'orderStatus'>) {

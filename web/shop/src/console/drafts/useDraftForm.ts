@@ -3,8 +3,10 @@ import { useI18n } from 'vue-i18n'
 import { emptyAddress, toForm, toInput } from '@/checkout/address/address'
 import type { Address } from '@/checkout/address/address'
 import { useAddressForm } from '@/checkout/address/useAddressForm'
+import { fieldProblem } from '@/fields/fieldValue'
 import { useShop } from '@/shop/useShop'
 import type { Customer } from '../customers/useCustomers'
+import { useFieldDefinitions } from '../fields/useFieldDefinitions'
 import { useProblemTexts } from '../parts/forms/problems'
 import { formOf, problemsOf, stateOf, termsOf } from './draftForm'
 import type { Draft } from './draftForm'
@@ -47,8 +49,17 @@ export function useDraftForm(draft: Draft | null, customer: Customer | null) {
   const terms = computed(() => ({ ...termsOf(form, currency.value), shippingAddress: toInput(shipping.result()), billingAddress: billingAddress.value }))
   const termErrors = () => [...shipping.faults(), ...textsOf(problemsOf(form, currency.value))]
 
+  const { definitions } = useFieldDefinitions('ORDER')
+  const fields = computed(() => definitions.value.filter(({ type }) => type !== 'RICH_TEXT' && type !== 'PAGE'))
+  const fieldErrors = () =>
+    fields.value.flatMap((field) => {
+      const message = fieldProblem({ ...field, required: false }, form.values[field.key] ?? '')
+      return message ? [{ name: `fields.${field.key}`, message }] : []
+    })
+
   return reactive({
     form,
+    fields,
     shipping,
     billing,
     hasBilling,
@@ -63,9 +74,10 @@ export function useDraftForm(draft: Draft | null, customer: Customer | null) {
       ...terms.value,
       billingAddress: hasBilling.value ? toInput(billing.result()) : null,
       note: form.note.trim() || null,
+      metadata: Object.entries(form.values).flatMap(([key, value]) => (value ? [{ key, value }] : [])),
       language: form.language || null,
     })),
-    rules: () => [...termErrors(), ...(hasBilling.value ? billing.faults() : [])],
+    rules: () => [...termErrors(), ...fieldErrors(), ...(hasBilling.value ? billing.faults() : [])],
   })
 }
 
