@@ -68,15 +68,18 @@ pub struct TaxReportRow {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]
     pub reverse_charge: Option<ReverseCharge>,
-    /// The name of the tax, e.g. GST, where several taxes add up; otherwise null. The same sale counts in the `net` of
-    /// each of its taxes.
+    /// The name of the tax, e.g. GST, where several taxes add up; otherwise null.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Goods and shipping after discounts and refunds, without tax.
+    /// The net amount on which this tax was charged. A sale with several taxes counts in that of each.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taxable: Option<Money>,
+    /// Goods and shipping after discounts and refunds, without tax. A sale with several taxes counts only with its
+    /// first, so that the rows add up.
     pub net: Money,
     /// The tax.
     pub tax: Money,
-    /// Goods and shipping after discounts and refunds, with tax.
+    /// The sum of `net` and `tax`.
     pub gross: Money,
     /// The number of orders. An order with several rates counts in each of their rows.
     pub orders: i64,

@@ -302,10 +302,10 @@ async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
 
     let today = Utc::now().date_naive();
     let (from, to) = (today - Days::new(1), today + Days::new(1));
-    let expected = "country,region,tax_percent,vat_category,currency,net,tax,gross,orders,tax_name\n\
-                    GB,,19,S,EUR,50.96,9.68,60.64,2,\n\
-                    GB,,7,S,EUR,23.92,1.68,25.60,2,\n\
-                    GB,,,,EUR,19.40,1.94,21.34,1,\n";
+    let expected = "country,region,tax_percent,vat_category,currency,net,tax,gross,orders,tax_name,taxable\n\
+                    GB,,19,S,EUR,50.96,9.68,60.64,2,,50.96\n\
+                    GB,,7,S,EUR,23.92,1.68,25.60,2,,23.92\n\
+                    GB,,,,EUR,19.40,1.94,21.34,1,,19.40\n";
     let (content_type, csv) = shop.csv(&format!("/tax-report?from={from}&to={to}")).await;
     assert_eq!((content_type.as_str(), csv.as_str()), ("text/csv; charset=utf-8", expected));
     let http = shop.client().await;

@@ -367,7 +367,9 @@ async fn the_order_and_the_tax_report_state_each_tax_and_its_refunds() {
     let report = async || {
         let period = TaxPeriod { from: today.pred_opt().unwrap(), to: today.succ_opt().unwrap() };
         let rows = shop.client().await.tax_report(&shop.admin, period).await.unwrap().rows;
-        Vec::from_iter(rows.iter().rev().map(|row| stated(&row.name, row.percent.unwrap(), row.net, row.tax)))
+        let (pst, gst) = (&rows[0], &rows[1]);
+        assert_eq!((Some(gst.net), pst.net.minor(), pst.gross), (gst.taxable, 0, pst.tax), "each sale counts once");
+        [gst, pst].map(|row| stated(&row.name, row.percent.unwrap(), row.taxable.unwrap(), row.tax)).to_vec()
     };
     let order = shop.order(&sale.it).await;
     assert_eq!(order.items[0].tax_rate.as_ref(), Some(&rates[0]));

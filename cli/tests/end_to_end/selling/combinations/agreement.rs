@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use chrono::{Days, Utc};
 use serde_json::{Value, json};
 
-use super::cases::{Afterwards, Book};
+use super::cases::{Afterwards, Book, Payment};
 use super::order::Order;
 use super::store::{FILE, Store};
 use super::{amounts, get, list, minor, sum, tax, text, until};
@@ -49,9 +49,10 @@ pub async fn of_order(order: &Order<'_>) {
     .await;
 }
 
-/// The file is offered exactly while the order has the download and nothing is due.
+/// The file is offered exactly while the order has the download and its checkout is paid. The balance of an
+/// edit does not close it.
 async fn of_downloads(order: &Order<'_>, current: &Value) {
-    let is_due = minor(&current["due"]) > 0;
+    let is_due = order.case.payment == Payment::Later && minor(&current["due"]) > 0;
     let has_access = order.case.book != Book::Paper && !list(&current["items"]).is_empty() && !is_due;
     let read = order.read("downloads { url }").await;
     assert_eq!(list(&read["downloads"]).len(), usize::from(has_access), "{read} for {current}");
@@ -117,7 +118,7 @@ pub async fn of_books(store: &Store, orders: &[Order<'_>]) {
         }
         let summary = get(admin, &format!("salesSummary({period}) {{ gross: total {figures} }}")).await;
         same("the sales summary", &Sums::of_report(&summary), &by_currency)?;
-        let report = get(admin, &format!("taxReport({period}) {{ rows {{ name gross {figures} }} }}")).await;
+        let report = get(admin, &format!("taxReport({period}) {{ rows {{ gross {figures} }} }}")).await;
         same("the tax report", &Sums::of_report(&report["rows"]), &by_currency)
     })
     .await;
@@ -145,9 +146,7 @@ impl Sums {
     fn of_report(rows: &Value) -> Sums {
         let mut sums = Sums::default();
         for row in list(rows) {
-            // Each part of a rate has a row with the whole net amount.
-            let gross = if row["name"] == "City" { &row["tax"] } else { &row["gross"] };
-            sums.add(text(&row["gross"]["currencyCode"]), [minor(gross), minor(&row["tax"])]);
+            sums.add(text(&row["gross"]["currencyCode"]), [minor(&row["gross"]), minor(&row["tax"])]);
         }
         sums
     }

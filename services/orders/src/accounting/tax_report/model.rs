@@ -20,13 +20,14 @@ pub fn to_csv(rows: &[TaxReportRow]) -> String {
     let mut file = CsvWriter::new(b',');
     let heading =
         ["country", "region", "tax_percent", "vat_category", "currency", "net", "tax", "gross", "orders", "tax_name"];
-    file.texts(heading).end_row();
+    file.texts(heading).texts(["taxable"]).end_row();
     for row in rows {
         file.shopper_texts([row.country_code.as_deref(), row.region_code.as_deref()].map(Option::unwrap_or_default))
             .numbers([row.percent.map(String::from).unwrap_or_default()])
             .texts([row.category_code().unwrap_or_default(), row.gross.currency().code()])
             .numbers([row.net.amount(), row.tax.amount(), row.gross.amount(), row.orders.to_string()])
             .shopper_texts([row.name.as_deref().unwrap_or_default()])
+            .numbers([row.taxable.unwrap_or(row.net).amount()])
             .end_row();
     }
     file.finish()

@@ -11,11 +11,13 @@ use crate::accounting::books::repository::{is_counted, is_revenue, refund_moveme
 
 database::statements! {
     /// An order without valid tax lines counts as one line without a rate. A rate with components gives a row for each,
-    /// split per sale or refund as in `TaxLine::per_tax`, so that the report agrees with the documents.
+    /// split per sale or refund as in `TaxLine::per_tax`, so that the report agrees with the documents. Only the
+    /// first has the net amount.
     TAX_REPORT = concat!("SELECT currency::text AS currency, coalesce(owed_to ->> 'country_code', country_code) AS country_code,
                CASE WHEN owed_to IS NULL THEN region_code ELSE owed_to ->> 'region_code' END AS region_code,
                coalesce(component.percent, entry.percent) AS percent, category, component.name,
-               sum(sign * net) AS net, sum(sign * coalesce(component.tax, entry.tax)) AS tax, sum(orders) AS orders
+               sum(CASE WHEN nth > 1 THEN 0 ELSE sign * net END) AS net, sum(sign * net) AS taxable,
+               sum(sign * coalesce(component.tax, entry.tax)) AS tax, sum(orders) AS orders
         FROM (
             SELECT currency, country_code, region_code, (tax_line #>> '{rate,percent}')::numeric AS percent,
                    CASE coalesce(tax_line #>> '{rate,reverse_charge}', tax_line #>> '{rate,category}')
@@ -40,7 +42,7 @@ database::statements! {
                        sum(gross - tax) AS net, sum(tax) AS tax
                 FROM order_refund_parts WHERE refund_id = movement.id AND gross > 0 AND ", is_revenue!(), " GROUP BY 1, 2, 3, 4, 5) AS part) AS entry
         LEFT JOIN LATERAL (
-            SELECT name, percent,
+            SELECT name, percent, nth,
                    CASE WHEN nth = jsonb_array_length(components) THEN entry.tax ELSE least(entry.tax, sum(own) OVER upto) END
                        - least(entry.tax, sum(own) OVER upto - own) AS tax
             FROM (SELECT listed ->> 'name' AS name, (listed ->> 'percent')::numeric AS percent, nth,
@@ -69,6 +71,7 @@ fn row_from(row: &Row) -> Result<TaxReportRow, Error> {
         category: code.and_then(TaxCategory::from_code).or(reverse_charge.and(Some(TaxCategory::Exempt))),
         reverse_charge,
         name: row.get("name"),
+        taxable: Some(money("taxable")?),
         net,
         tax,
         gross: net.plus(tax).map_err(Error::internal)?,

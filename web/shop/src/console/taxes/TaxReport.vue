@@ -83,7 +83,13 @@ function download() {
       </span>
     </template>
     <template #orders="{ row }">{{ row.orders }}</template>
-    <template #net="{ row }"><MoneyText :value="row.net" /></template>
+    <template #net="{ row }">
+      <MoneyText :value="row.net" />
+      <span v-if="row.taxable && row.taxable.amount !== row.net.amount" class="block text-muted">
+        {{ $t('consoleTaxes.report.taxable') }}
+        <MoneyText :value="row.taxable" />
+      </span>
+    </template>
     <template #tax="{ row }"><MoneyText :value="row.tax" /></template>
     <template #gross="{ row }"><MoneyText :value="row.gross" /></template>
   </DataTable>

@@ -54,6 +54,7 @@ export const TaxReportQuery = graphql(`
         categoryCode
         name
         orders
+        taxable { ...MoneyFields }
         net { ...MoneyFields }
         tax { ...MoneyFields }
         gross { ...MoneyFields }
