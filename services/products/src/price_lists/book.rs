@@ -97,6 +97,21 @@ impl Book {
         PriceMarkets { revision: self.revision, lists: lists.collect() }
     }
 
+    /// Returns the foreign currencies in which some shopper can buy, now or from a list's start, without a rate for invoices.
+    pub fn without_invoice_rate(self: &Arc<Book>, shop: Currency, now: DateTime<Utc>) -> BTreeSet<&'static str> {
+        let lacks_rate = |List { terms, .. }: &&List| {
+            let (now, everywhere) = (now.max(terms.starts_at.unwrap_or(now)), terms.country_codes.is_empty());
+            terms.country_codes.iter().cloned().map(Some).chain(everywhere.then_some(None)).any(|country| {
+                let selection =
+                    Selection { currency: terms.currency_code, country, group: None, now, book: self.clone() };
+                selection.exchange_rate(shop).is_none()
+            })
+        };
+        let open = self.current.iter().filter(|list| list.opens_market() && !list.terms.has_ended(now));
+        let foreign = open.filter(|list| list.terms.currency_code != shop);
+        foreign.filter(lacks_rate).map(|list| list.terms.currency_code.code()).collect()
+    }
+
     /// Returns the currency that the shopper chose, else that of a list that names the country, else the shop's.
     pub fn currency(&self, market: &Market, shop: Currency, now: DateTime<Utc>) -> Currency {
         let of_country =

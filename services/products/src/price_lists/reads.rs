@@ -181,6 +181,16 @@ impl Products {
         Box::pin(async { Ok(self.prices.reload(&self.database.read().await?).await?) }).await
     }
 
+    /// Returns the problem's detail if the shop issues invoices in a currency without an exchange rate.
+    pub(crate) async fn missing_invoice_rates(self: Arc<Self>) -> Result<Option<String>, Error> {
+        let shop = self.config.shop.get();
+        if !shop.issues_invoices() {
+            return Ok(None);
+        }
+        let codes = Vec::from_iter(self.price_book().await?.without_invoice_rate(shop.currency, Utc::now()));
+        Ok((!codes.is_empty()).then(|| format!("No rate for invoices: {}", codes.join(", "))))
+    }
+
     pub(crate) async fn cached_membership(&self, user: UserId) -> Result<Membership, Error> {
         let load = || async {
             let mut found = memberships(&self.database.read().await?, &[user]).await?;

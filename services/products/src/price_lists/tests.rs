@@ -127,6 +127,23 @@ fn fixed_sale_prices_reach_every_currency_that_has_none_of_its_own() {
 }
 
 #[test]
+fn a_currency_that_some_shopper_gets_without_a_rate_is_reported() {
+    let shop = Shop::new(json!([
+        {"currency_code": "CHF", "country_codes": ["CH"], "invoice_rate": "0.94"},
+        {"currency_code": "CHF", "country_codes": ["LI"]},
+        {"currency_code": "SEK", "exchange_rate": "11"},
+        {"currency_code": "SEK", "country_codes": ["SE"]},
+        {"currency_code": "GBP", "starts_at": day(9), "invoice_rate": "0.9"},
+        {"currency_code": "USD", "starts_at": day(9)},
+        {"currency_code": "JPY", "ends_at": day(2)},
+        {"fixed": "5"},
+    ]));
+    let book = Arc::new(Book::new(1, shop.lists));
+    assert_eq!(Vec::from_iter(book.without_invoice_rate(EUR, day(3))), ["CHF", "USD"]);
+    assert!(book.without_invoice_rate("DKK".parse().unwrap(), day(3)).contains("SEK"), "a rate from a former currency");
+}
+
+#[test]
 fn rounding_keeps_the_advertised_saving_and_adds_little_to_it() {
     for (base, list, expected) in [
         ("3", json!({"percent_off": "20", "price_ending": "0.90"}), "2.40 EUR"),

@@ -23,6 +23,7 @@ const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   backups_off: CONNECTIONS,
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
+  invoice_rate_missing: { text: 'consoleStatus.links.review', to: { name: 'console-price-lists' } },
   vat_checks_refused: { text: 'consoleStatus.links.review', to: { name: 'console-settings' } },
   apps_failing: { text: 'consoleApps.open', to: { name: 'console-apps' } },
   webhooks_failing: { text: 'consoleStatus.links.webhooks', to: { name: 'console-webhooks' } },
