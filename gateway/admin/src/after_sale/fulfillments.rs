@@ -27,6 +27,8 @@ pub struct CreateFulfillmentInput {
     /// The `Order.addressStamp` of the address on the shipping label. If the address has changed since, nothing is
     /// shipped and the userError is ADDRESS_CHANGED.
     expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
+    ship_anyway: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -70,6 +72,8 @@ pub struct OrderToShipInput {
     /// The `Order.addressStamp` of the address on the shipping label. If the address has changed since, this order is
     /// not shipped and its userError is ADDRESS_CHANGED.
     expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
+    ship_anyway: Option<bool>,
 }
 
 /// The result of `createFulfillment`.
@@ -139,6 +143,7 @@ impl FulfillmentMutations {
                 items: input.items.map(|items| item_quantities(items, "items")).transpose()?,
                 tracking: input.tracking,
                 expected_address_stamp: input.expected_address_stamp,
+                ship_anyway: input.ship_anyway.unwrap_or_default(),
             };
             scope.clients.orders.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
         };
@@ -211,5 +216,6 @@ fn order_to_ship((at, input): (usize, OrderToShipInput)) -> Result<OrderToShip, 
         order_id: id_of(&input.order_id, &format!("orders[{at}].order_id"))?,
         tracking: input.tracking,
         expected_address_stamp: input.expected_address_stamp,
+        ship_anyway: input.ship_anyway.unwrap_or_default(),
     })
 }

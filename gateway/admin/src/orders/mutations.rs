@@ -7,7 +7,7 @@ use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
-use orders_client::{OrdersApi, OrdersClient, ShipOrder};
+use orders_client::{DeliverOrder, OrdersApi, OrdersClient, ShipOrder};
 use payments_client::{CreateRefund, PaymentsApi, PaymentsClient, TakeBackRefund};
 
 /// Input for `shipOrder`.
@@ -20,6 +20,8 @@ pub struct ShipOrderInput {
     /// The `Order.addressStamp` of the address on the shipping label. If the address has changed since, the order is
     /// not shipped and the userError is ADDRESS_CHANGED.
     expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
+    ship_anyway: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -29,6 +31,8 @@ pub struct ShipOrderInput {
 pub struct DeliverOrderInput {
     /// The order's id.
     id: ID,
+    /// Confirms the pickup of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
+    ship_anyway: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -123,7 +127,11 @@ impl StaffOrderMutations {
         let scope = Scope::of_mutation(ctx);
         let ship = async {
             let caller = scope.caller_for(OrdersClient::SHIP, input.idempotency_key.as_deref())?;
-            let ship = ShipOrder { tracking: input.tracking, expected_address_stamp: input.expected_address_stamp };
+            let ship = ShipOrder {
+                tracking: input.tracking,
+                expected_address_stamp: input.expected_address_stamp,
+                ship_anyway: input.ship_anyway.unwrap_or_default(),
+            };
             scope.clients.orders.ship(&caller, id_of(&input.id, "id")?, ship).await
         };
         ShipOrderPayload::new(ship.await.map(|order| Order::new(order, scope.caller.clone())))
@@ -138,7 +146,8 @@ impl StaffOrderMutations {
         let scope = Scope::of_mutation(ctx);
         let deliver = async {
             let caller = scope.caller_for(OrdersClient::DELIVER, input.idempotency_key.as_deref())?;
-            scope.clients.orders.deliver(&caller, id_of(&input.id, "id")?).await
+            let delivery = DeliverOrder { ship_anyway: input.ship_anyway.unwrap_or_default() };
+            scope.clients.orders.deliver(&caller, id_of(&input.id, "id")?, delivery).await
         };
         DeliverOrderPayload::new(deliver.await.map(|order| Order::new(order, scope.caller.clone())))
     }

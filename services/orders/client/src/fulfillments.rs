@@ -122,6 +122,10 @@ pub struct CreateFulfillment {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub ship_anyway: bool,
 }
 
 /// A new fulfilment and its order.
@@ -168,6 +172,10 @@ pub struct OrderToShip {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub ship_anyway: bool,
 }
 
 /// The results of a bulk shipment.
@@ -202,7 +210,7 @@ pub trait FulfillmentsApi: Send + Sync {
 
     /// Ship some or all unshipped units of a confirmed order as one parcel ({access}).
     // The order becomes `SHIPPED` when no unit is left. Errors: `order_not_found`, `order_not_shippable`,
-    // `address_changed`, `too_many_fulfillments`; an error for items that are unknown or have too few unshipped units.
+    // `address_changed`, `payment_disputed`, `too_many_fulfillments`; an error for unknown items or too few units.
     #[post("/orders/{id}/fulfillments", staff(OrdersWrite), status = 201, errors(409))]
     async fn create_fulfillment(
         &self,

@@ -97,14 +97,14 @@ pub trait OrdersApi: Send + Sync {
     /// Ship all unshipped units of a confirmed order, or update the tracking of a shipped order's newest parcel
     /// ({access}).
     // If the order is already shipped, only updates the `tracking` of its newest parcel. Errors: `order_not_shippable`;
-    // 422 for invalid tracking data.
+    // `payment_disputed`; 422 for invalid tracking data.
     #[post("/orders/{id}/ship", staff(OrdersWrite), errors(409))]
     async fn ship(&self, caller: &Caller, id: OrderId, #[optional] input: ShipOrder) -> Result<Order, Error>;
 
     /// Mark a shipped order as delivered ({access}).
-    // Errors: `order_not_deliverable`.
+    // Errors: `order_not_deliverable`, `payment_disputed`.
     #[post("/orders/{id}/deliver", staff(OrdersWrite), errors(409))]
-    async fn deliver(&self, caller: &Caller, id: OrderId) -> Result<Order, Error>;
+    async fn deliver(&self, caller: &Caller, id: OrderId, #[optional] input: DeliverOrder) -> Result<Order, Error>;
 
     /// Get an order's timeline of events from all services.
     #[get("/orders/{id}/timeline", signed_in)]

@@ -104,6 +104,18 @@ pub struct ShipOrder {
     #[garde(skip)]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
+    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[garde(skip)]
+    pub ship_anyway: bool,
+}
+
+/// Request to mark an order as delivered or picked up.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct DeliverOrder {
+    /// Confirms the pickup of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub ship_anyway: bool,
 }
 
 /// Filter for listing orders.

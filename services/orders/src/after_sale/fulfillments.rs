@@ -17,6 +17,8 @@ use orders_client::fulfillments::{
     ShipResult, ShippedOrders, UpdateFulfillment,
 };
 use orders_client::{Order, OrdersClient, ShipOrder};
+use payments_client::PaymentFlag;
+use payments_client::PaymentsApi;
 use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
@@ -44,6 +46,29 @@ impl Fulfillments {
     }
 }
 
+impl Orders {
+    /// Returns those of these orders that have a disputed payment.
+    pub(crate) async fn disputed(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
+        self.flagged(caller, ids, |flag| *flag == PaymentFlag::Disputed).await
+    }
+
+    /// Returns those of these orders whose payments have such a flag. Fails while the payments service is unreachable.
+    async fn flagged(
+        &self,
+        caller: &Caller,
+        ids: &[OrderId],
+        counts: fn(&PaymentFlag) -> bool,
+    ) -> Result<Vec<OrderId>, Error> {
+        let (caller, mut flagged) = (caller.with_idempotency_key(None), Vec::new());
+        let Some(payments) = &self.payments else { return Ok(flagged) };
+        for some in ids.chunks(payments_client::MAX_ORDERS) {
+            let found = payments.payments_of_orders(&caller, some).await?;
+            flagged.extend(found.iter().filter(|it| it.flags().iter().any(counts)).map(|it| it.order_id));
+        }
+        Ok(flagged)
+    }
+}
+
 #[async_methods]
 impl FulfillmentsApi for Fulfillments {
     async fn fulfillments(&self, caller: &Caller, orders: &[OrderId]) -> Result<Vec<Fulfillment>, Error> {
@@ -61,9 +86,10 @@ impl FulfillmentsApi for Fulfillments {
     ) -> Result<CreatedFulfillment, Error> {
         validate(&input)?;
         let operation = Operation::new(OrdersClient::CREATE_FULFILLMENT, caller, None, &(order, &input))?;
+        let disputed = self.orders.disputed(caller, (!input.ship_anyway).then_some(order).as_slice()).await?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { create(tx, &config, &caller, Sale::lock(tx, order).await?, input).await })
+            Box::pin(async move { create(tx, &config, &caller, Sale::lock(tx, order).await?, input, &disputed).await })
         })
         .await
     }
@@ -96,9 +122,11 @@ impl FulfillmentsApi for Fulfillments {
         validate(&input)?;
         model::check_distinct(&input.orders)?;
         let operation = Operation::new(OrdersClient::SHIP_ORDERS, caller, None, &input)?;
+        let unconfirmed = Vec::from_iter(input.orders.iter().filter(|it| !it.ship_anyway).map(|it| it.order_id));
+        let disputed = self.orders.disputed(caller, &unconfirmed).await?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { ship_each(tx, &config, &caller, input.orders).await })
+            Box::pin(async move { ship_each(tx, &config, &caller, input.orders, &disputed).await })
         })
         .await
     }
@@ -111,12 +139,13 @@ pub(crate) async fn ship_order(
     caller: &Caller,
     id: OrderId,
     input: ShipOrder,
+    disputed: &[OrderId],
 ) -> Result<Order, Error> {
     let sale = Sale::lock(tx, id).await?;
-    let ShipOrder { tracking, expected_address_stamp } = input;
+    let ShipOrder { tracking, expected_address_stamp, ship_anyway } = input;
     let Some(new) = tracking.as_ref().filter(|_| sale.order.status == OrderStatus::Shipped) else {
-        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp };
-        return Ok(create(tx, config, caller, sale, parcel).await?.order);
+        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway };
+        return Ok(create(tx, config, caller, sale, parcel, disputed).await?.order);
     };
     model::check_label(&sale.order, expected_address_stamp.as_deref())?;
     if sale.order.tracking.as_ref() == Some(new) {
@@ -132,18 +161,21 @@ pub(crate) async fn ship_order(
     Ok(order)
 }
 
-/// Ships one parcel. Every client error arises before the first write, which [`ship_each`] relies on.
+/// Ships one parcel, unless its order is `disputed`. Every client error arises before the first write, which
+/// [`ship_each`] relies on.
 async fn create(
     tx: &Transaction,
     config: &OrdersConfig,
     caller: &Caller,
     mut sale: Sale,
     input: CreateFulfillment,
+    disputed: &[OrderId],
 ) -> Result<CreatedFulfillment, Error> {
     let id = sale.order.id;
     let earlier = repository::of_orders(tx, &[id], None).await?;
     let has_new_tracking = sale.order.tracking != input.tracking;
     let fulfillment = model::ship(&mut sale, earlier.len(), input)?;
+    model::check_undisputed(id, disputed)?;
     let email = config.sends_email.get().then(|| model::email(&sale, &fulfillment, &config.shop.get()));
     repository::insert(tx, &sale.order, &fulfillment).await?;
     Box::pin(sale.save(tx, config)).await?;
@@ -170,8 +202,7 @@ pub(crate) async fn save_and_complete(tx: &Transaction, config: &OrdersConfig, s
     if !sale.state.is_sold() || earlier >= MAX_FULFILLMENTS {
         return Ok(());
     }
-    let rest = CreateFulfillment { items: None, tracking: None, expected_address_stamp: None };
-    let fulfillment = model::ship(&mut sale, earlier, rest)?;
+    let fulfillment = model::ship(&mut sale, earlier, CreateFulfillment::default())?;
     sale.order.tracking = tracking;
     repository::insert(tx, &sale.order, &fulfillment).await?;
     Box::pin(sale.save(tx, config)).await?;
@@ -186,15 +217,18 @@ async fn ship_each(
     config: &OrdersConfig,
     caller: &Caller,
     orders: Vec<OrderToShip>,
+    disputed: &[OrderId],
 ) -> Result<ShippedOrders, Error> {
     // All locks are taken at once and in key order, so that concurrent batches cannot deadlock.
     let ids: Vec<OrderId> = orders.iter().map(|order| order.order_id).collect();
     let locked = checkout::repository::lock(tx, &ids).await?;
     let mut results = Vec::with_capacity(orders.len());
-    for OrderToShip { order_id, tracking, expected_address_stamp } in orders {
-        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp };
+    for OrderToShip { order_id, tracking, expected_address_stamp, ship_anyway } in orders {
+        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway };
         let shipped = match locked.get(&order_id) {
-            Some(Ok(_)) => Box::pin(create(tx, config, caller, Sale::read(tx, order_id).await?, parcel)).await,
+            Some(Ok(_)) => {
+                Box::pin(create(tx, config, caller, Sale::read(tx, order_id).await?, parcel, disputed)).await
+            }
             Some(Err(_)) => Err(Error::conflict("order_not_shippable", "the saga of this order cannot be read")),
             None => Err(not_found()),
         };

@@ -5,11 +5,11 @@ use std::slice;
 use cart_client::CheckoutCart;
 use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
-use events::{Address, CartCheckoutInitiated, CartId, OrderDeleted, OrderId, UserId};
+use events::{Address, CartCheckoutInitiated, CartId, OrderDeleted, OrderId, OrderStatus, UserId};
 use orders_client::summaries::is_tag;
 use orders_client::{
-    CancelOrder, CorrectAddress, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi, OrdersClient,
-    OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
+    CancelOrder, CorrectAddress, DeliverOrder, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi,
+    OrdersClient, OrdersOfUser, PlaceOrder, Saga, SagaDetail, SagaFilter, ShipOrder, Timeline, TimelineEntry,
 };
 use service::idempotency::{self, Operation};
 use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
@@ -187,14 +187,21 @@ impl OrdersApi for Orders {
             (Some(tracking), None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
             (_, Some(_)) => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
         }?;
+        let disputed = self.disputed(caller, (!input.ship_anyway).then_some(id).as_slice()).await?;
         let (caller, config) = (caller.clone(), self.config.clone());
         idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { fulfillments::ship_order(tx, &config, &caller, id, input).await })
+            Box::pin(async move { fulfillments::ship_order(tx, &config, &caller, id, input, &disputed).await })
         })
         .await
     }
 
-    async fn deliver(&self, caller: &Caller, id: OrderId) -> Result<Order, Error> {
+    async fn deliver(&self, caller: &Caller, id: OrderId, input: DeliverOrder) -> Result<Order, Error> {
+        // A pickup order's goods leave the shop only now.
+        let is_waiting =
+            |it: Order| it.status == OrderStatus::Shipped && it.shipping_method.is_some_and(|it| it.pickup);
+        if !input.ship_anyway && self.by_id.find(id).await?.is_some_and(is_waiting) {
+            fulfillments::model::check_undisputed(id, &self.disputed(caller, &[id]).await?)?;
+        }
         let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be marked as delivered");
         self.step(caller, DELIVER_ORDER, OrdersClient::DELIVER, id, Step::of(id, Input::Deliver), refusal).await
     }

@@ -81,7 +81,11 @@ async fn only_confirmed_orders_ship_and_only_shipped_orders_are_delivered() {
         }
         let it = shop.order_in(status).await;
         if status != OrderStatus::Shipped {
-            assert_eq!(refusal(shop.orders.deliver(admin, it.id()).await), "order_not_deliverable", "{status}");
+            assert_eq!(
+                refusal(shop.orders.deliver(admin, it.id(), Default::default()).await),
+                "order_not_deliverable",
+                "{status}"
+            );
         }
         if status != OrderStatus::Confirmed {
             assert_eq!(
@@ -93,7 +97,7 @@ async fn only_confirmed_orders_ship_and_only_shipped_orders_are_delivered() {
         }
         let shipped = shop.orders.ship(admin, it.id(), ShipOrder::default()).await.unwrap();
         assert!(shipped.status == OrderStatus::Shipped && shipped.shipped_at.is_some());
-        let delivered = shop.orders.deliver(admin, it.id()).await.unwrap();
+        let delivered = shop.orders.deliver(admin, it.id(), Default::default()).await.unwrap();
         assert!(delivered.status == OrderStatus::Delivered && delivered.delivered_at.is_some());
         assert_eq!((delivered.shipped_at, delivered.version), (shipped.shipped_at, 6));
         assert_eq!(shop.event_types(&it).await[3..], ["OrderShipped", "OrderDelivered"]);
@@ -110,7 +114,7 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
     );
     let admin = &shop.admin;
     shop.orders.ship(admin, sent.id(), ShipOrder::default()).await.unwrap();
-    shop.orders.deliver(admin, sent.id()).await.unwrap();
+    shop.orders.deliver(admin, sent.id(), Default::default()).await.unwrap();
     let lost = CancelOrder { reason: Some("lost in the post".to_owned()) };
     shop.orders.cancel(admin, returned.id(), lost).await.unwrap();
     shop.cancel(&own, Some("changed my mind")).await.unwrap();
@@ -161,13 +165,13 @@ async fn shipping_an_order_is_idempotent() {
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let keyed = with_key(&shop.admin, "ship-1");
     let shipped = shop.orders.ship(&keyed, it.id(), ShipOrder::default()).await.unwrap();
-    shop.orders.deliver(&shop.admin, it.id()).await.unwrap();
+    shop.orders.deliver(&shop.admin, it.id(), Default::default()).await.unwrap();
     assert_eq!(
         shop.orders.ship(&keyed, it.id(), ShipOrder::default()).await.unwrap(),
         shipped,
         "the stored response is replayed"
     );
-    assert_eq!(refusal(shop.orders.deliver(&keyed, it.id()).await), "idempotency_key_reused");
+    assert_eq!(refusal(shop.orders.deliver(&keyed, it.id(), Default::default()).await), "idempotency_key_reused");
 }
 
 #[tokio::test]

@@ -32,7 +32,7 @@ async fn an_order_is_fulfilled_once_no_goods_are_left_to_ship() {
         let parcel = CreateFulfillment {
             items: Some(units(&shipped, 0, quantity)),
             tracking: None,
-            expected_address_stamp: None,
+            ..CreateFulfillment::default()
         };
         assert_eq!(parcels.create_fulfillment(&shop.admin, shipped.id(), parcel).await.unwrap().order.status, status);
     }

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use axum::routing::get;
+use axum::{Json, Router};
 use events::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders::after_sale::fulfillments::Fulfillments;
@@ -10,9 +12,12 @@ use orders_client::fulfillments::{
 };
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
 use orders_client::notes::{AddOrderNote, OrderNotesApi};
-use orders_client::{CorrectAddress, ItemQuantity, Order, OrdersApi, ShipOrder};
+use orders_client::{CorrectAddress, DeliverOrder, ItemQuantity, Order, OrdersApi, ShipOrder};
+use payments_client::PaymentsApi;
+use serde_json::json;
 use service::Error;
 
+use crate::payments::FakePayments;
 use crate::support::{Checkout, Shop, refusal, with_key};
 
 async fn open(config: OrdersConfig) -> (Shop, Arc<Fulfillments>) {
@@ -30,7 +35,7 @@ fn tracking(number: &str) -> Tracking {
 async fn ship_coffee(shop: &Shop, it: &Checkout, quantity: u32, number: &str) -> Result<Fulfillment, Error> {
     let item_id = shop.order(it).await.items[0].id.unwrap();
     let items = Some(vec![ItemQuantity { item_id, quantity }]);
-    let input = CreateFulfillment { items, tracking: Some(tracking(number)), expected_address_stamp: None };
+    let input = CreateFulfillment { items, tracking: Some(tracking(number)), ..Default::default() };
     let api = Fulfillments::new(shop.orders.clone());
     Ok(api.create_fulfillment(&shop.admin, it.id(), input).await?.fulfillment)
 }
@@ -54,7 +59,7 @@ async fn an_order_ships_in_parcels_with_one_email_each() {
     assert_eq!(order.fulfillment_status, Some(FulfillmentStatus::PartiallyFulfilled));
     assert_eq!(counts(&order), [(1, 1), (0, 1)]);
     assert_eq!(refusal(ship_coffee(&shop, &it, 2, "2").await), "quantity_unavailable");
-    assert_eq!(refusal(shop.orders.deliver(&shop.admin, it.id()).await), "order_not_deliverable");
+    assert_eq!(refusal(shop.orders.deliver(&shop.admin, it.id(), Default::default()).await), "order_not_deliverable");
 
     let rest = ShipOrder { tracking: Some(tracking("2")), ..ShipOrder::default() };
     let order = shop.orders.ship(&shop.admin, it.id(), rest).await.unwrap();
@@ -125,7 +130,7 @@ async fn a_fulfillment_cancelled_twice_counts_once() {
     assert_eq!((order.cancellable, order.tracking), (true, None));
     let third = api.create_fulfillment(&shop.admin, it.id(), CreateFulfillment::default()).await.unwrap().fulfillment;
     assert_eq!(third.number, 3);
-    shop.orders.deliver(&shop.admin, it.id()).await.unwrap();
+    shop.orders.deliver(&shop.admin, it.id(), Default::default()).await.unwrap();
     assert_eq!(refusal(cancel(third.id).await), "fulfillment_not_cancellable");
     assert_eq!(refusal(cancel(FulfillmentId::new()).await), "fulfillment_not_found");
 }
@@ -180,7 +185,12 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
     let (shop, api) = open(OrdersConfig::default()).await;
     let (good, moved) = (shop.order_in(OrderStatus::Confirmed).await, shop.order_in(OrderStatus::Confirmed).await);
     let unpaid = shop.order_in(OrderStatus::Pending).await;
-    let entry = |order_id| OrderToShip { order_id, tracking: Some(tracking("1")), expected_address_stamp: None };
+    let entry = |order_id| OrderToShip {
+        order_id,
+        tracking: Some(tracking("1")),
+        expected_address_stamp: None,
+        ship_anyway: false,
+    };
     let twice = ShipOrders { orders: vec![entry(good.id()), entry(good.id())] };
     assert_eq!(refusal(api.ship_orders(&shop.admin, twice).await), "validation_failed");
 
@@ -193,6 +203,33 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
     assert_eq!(api.ship_orders(&keyed, input).await.unwrap(), shipped);
     assert_eq!((shop.status(&good).await, shop.status(&moved).await), (OrderStatus::Shipped, OrderStatus::Confirmed));
     assert_eq!(shop.number("SELECT count(*) FROM orders.fulfillments").await, 1);
+    a_disputed_order_is_handed_over_only_if_confirmed(&shop).await;
+}
+
+async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
+    let mut it = crate::prices::discounted(shop, "10", "0");
+    it.0.breakdown.as_mut().unwrap().shipping_method.as_mut().unwrap().pickup = true;
+    crate::prices::confirm(shop, &it).await;
+    let (admin, id) = (&shop.admin, it.id());
+    let mut payments = FakePayments::of(shop).payments_of_orders(admin, &[id]).await.unwrap();
+    let dispute = json!([{"reference": "dp_1", "amount": payments[0].amount, "status": "open", "reason": "fraudulent",
+        "created_at": payments[0].created_at}]);
+    payments[0].disputes = serde_json::from_value(dispute).unwrap();
+    let routes = Router::new().route("/payments/by-orders", get(move || std::future::ready(Json(payments.clone()))));
+    let orders = shop.replica_with_payments(routes).await;
+    let api = Fulfillments::new(orders.clone());
+    assert_eq!(refusal(orders.ship(admin, id, ShipOrder::default()).await), "payment_disputed");
+    assert_eq!(refusal(api.create_fulfillment(admin, id, CreateFulfillment::default()).await), "payment_disputed");
+    assert!(shop.replica_with_payments(Router::new()).await.ship(admin, id, ShipOrder::default()).await.is_err());
+    for (ship_anyway, expected) in [(false, Some("payment_disputed")), (true, None)] {
+        let orders = vec![OrderToShip { order_id: id, tracking: None, expected_address_stamp: None, ship_anyway }];
+        let result = api.ship_orders(admin, ShipOrders { orders }).await.unwrap().results.remove(0);
+        assert_eq!(result.error.as_ref().map(|it| &*it.error), expected);
+    }
+    orders.ship(admin, id, ShipOrder { tracking: Some(tracking("2")), ..ShipOrder::default() }).await.unwrap();
+
+    assert_eq!(refusal(orders.deliver(admin, id, DeliverOrder::default()).await), "payment_disputed");
+    orders.deliver(admin, id, DeliverOrder { ship_anyway: true }).await.unwrap();
 }
 
 #[tokio::test]

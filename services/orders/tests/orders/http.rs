@@ -303,7 +303,7 @@ async fn the_http_client_behaves_like_the_service() {
         shop.deliver_events(vec![word(&it)]).await;
     }
     assert_eq!(http.ship(admin, it.id(), ShipOrder::default()).await.unwrap().status, OrderStatus::Shipped);
-    assert_eq!(http.deliver(admin, it.id()).await.unwrap().status, OrderStatus::Delivered);
+    assert_eq!(http.deliver(admin, it.id(), Default::default()).await.unwrap().status, OrderStatus::Delivered);
     assert_eq!(refusal(http.ship(&owner, it.id(), ShipOrder::default()).await), "forbidden");
     let reason = CancelOrder { reason: Some("too late".to_owned()) };
     assert_eq!(refusal(http.cancel(&owner, it.id(), reason.clone()).await), "order_not_cancellable");

@@ -24,7 +24,7 @@ use http_body_util::BodyExt;
 use messaging::{Relay, Transport};
 use orders::{Orders, OrdersConfig};
 use orders_client::{CancelOrder, Order, OrdersApi, PlaceOrder, SagaDetail, ShipOrder};
-use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
+use payments_client::hosted::ProviderStatus;
 use serde_json::{Value, json};
 use service::jobs::Jobs;
 use service::server::{AppConfig, app};
@@ -178,8 +178,12 @@ impl Shop {
     /// Creates an instance of the service whose payments service reports `status`, or an error if there is none.
     pub async fn replica_with_provider(&self, status: Option<ProviderStatus>) -> Arc<Orders> {
         let respond = move || async move { status.map(Json).ok_or(StatusCode::SERVICE_UNAVAILABLE) };
-        let url = listen(Router::new().route("/payment-provider", get(respond))).await;
-        let payments: Arc<dyn HostedPaymentsApi> = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
+        self.replica_with_payments(Router::new().route("/payment-provider", get(respond))).await
+    }
+
+    /// Creates an instance of the service whose payments service has only these routes.
+    pub async fn replica_with_payments(&self, routes: Router) -> Arc<Orders> {
+        let payments = Arc::new(payments_client::PaymentsClient::http(&listen(routes).await).unwrap());
         let cart = Arc::new(cart_client::CartClient::http(&self.cart_url).unwrap());
         Orders::with_payments(
             self.test.database("orders", "orders"),
@@ -309,7 +313,7 @@ impl Shop {
             }
             OrderStatus::Delivered => {
                 self.orders.ship(&self.admin, it.id(), ShipOrder::default()).await.unwrap();
-                self.orders.deliver(&self.admin, it.id()).await.map(drop).unwrap();
+                self.orders.deliver(&self.admin, it.id(), Default::default()).await.map(drop).unwrap();
             }
             _ => {}
         }

@@ -47,7 +47,7 @@ async fn the_customer_sees_the_tracking_number_and_staff_can_correct_it() {
     let entries = "SELECT count(*) FROM orders.operator_acts WHERE action = 'order.ship'";
     assert_eq!(shop.number(entries).await, 2);
 
-    shop.orders.deliver(admin, it.id()).await.unwrap();
+    shop.orders.deliver(admin, it.id(), Default::default()).await.unwrap();
     assert_eq!(refusal(ship(&shop, admin, &it, "1Z-LATE").await), "order_not_shippable");
     assert_eq!(shop.order(&it).await.tracking, Some(parcel("1Z-RIGHT")));
 }

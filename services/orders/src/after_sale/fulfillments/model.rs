@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use events::{FulfillmentId, Money};
+use events::{FulfillmentId, Money, OrderId};
 use mail::Mail;
 use orders_client::fulfillments::{CreateFulfillment, Fulfillment, FulfillmentItem, MAX_FULFILLMENTS, OrderToShip};
 use orders_client::{ItemQuantity, Order, OrderItem};
@@ -18,7 +18,7 @@ use crate::record::occasions;
 /// Ships units of a sale that has `earlier` fulfilments, and returns the new one. The last goods take along the units
 /// that need no shipping.
 pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result<Fulfillment, Error> {
-    let CreateFulfillment { items, tracking, expected_address_stamp } = input;
+    let CreateFulfillment { items, tracking, expected_address_stamp, .. } = input;
     let mut items = items.unwrap_or_else(|| sale.unshipped());
     sale.ship(&items, tracking.clone())?;
     let has_goods = sale.positions(&items)?.iter().any(|(at, _)| sale.order.items[*at].requires_shipping);
@@ -53,6 +53,12 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
         sale.note("ParcelShipped", None);
     }
     Ok(parcel)
+}
+
+/// Refuses to hand over the goods of an order that is among the `disputed` ones.
+pub fn check_undisputed(id: OrderId, disputed: &[OrderId]) -> Result<(), Error> {
+    let message = "a payment of this order is disputed; check it, and confirm with ship_anyway";
+    if disputed.contains(&id) { Err(Error::conflict("payment_disputed", message)) } else { Ok(()) }
 }
 
 /// Returns whether units are left to fulfil, and none of them needs shipping.

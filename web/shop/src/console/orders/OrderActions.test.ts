@@ -37,6 +37,11 @@ it('ships a flagged order only after an explicit confirmation', async () => {
   expect(dialog.attributes('data-disabled')).toBe('true')
   await dialog.get('#anyway').trigger('click')
   expect(dialog.attributes('data-disabled')).toBe('false')
+  executeMutation.mockResolvedValue({})
+  await dialog.trigger('submit')
+  await flushPromises()
+  expect(executeMutation.mock.lastCall?.[0].input.shipAnyway).toBe(true)
+  executeMutation.mockClear()
 })
 
 it('asks before shipping with a balance, unless it is collected on delivery', async () => {

@@ -65,7 +65,8 @@ const toCollect = computed(() => {
   return asked.value === 'ship' ? props.order.current.amountToCollect : props.order.balanceDue
 })
 const shipsAnyway = ref(false)
-const needsConsent = computed(() => asked.value === 'ship' && shippingFlagsOf(props.order).length > 0)
+const isHandover = computed(() => asked.value === 'ship' || (asked.value === 'deliver' && isPickup.value))
+const needsConsent = computed(() => isHandover.value && shippingFlagsOf(props.order).length > 0)
 
 /** Cancelling moves no money for an order that is unpaid, or was paid to staff. */
 function textOf(act: Act) {
@@ -93,8 +94,9 @@ function ask(act: Act) {
 async function confirm(act: Act) {
   const items = isPartial.value ? chosen.value : null
   clearErrors()
-  const isDone = await acts[act](props.order, { reason: reason.value.trim(), tracking: tracking.value, items })
-  if (!isDone) return
+  const details = { reason: reason.value.trim(), tracking: tracking.value, items, shipAnyway: shipsAnyway.value }
+  // A refusal may be due to a flag that the page does not show yet.
+  if (!(await acts[act](props.order, details))) return emit('opened')
   toast.add({ title: t(`${keyOf(act)}.${items ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
   asked.value = null
   emit('done')
@@ -134,7 +136,10 @@ async function confirm(act: Act) {
     </p>
     <template v-if="needsConsent">
       <PaymentFlags :flags="shippingFlagsOf(order)" />
-      <UCheckbox v-model="shipsAnyway" :label="$t('consoleOrders.flags.shipAnyway')" />
+      <UCheckbox
+        v-model="shipsAnyway"
+        :label="$t(`consoleOrders.flags.${isPickup ? 'handOverAnyway' : 'shipAnyway'}`)"
+      />
     </template>
     <template v-if="asked === 'ship'">
       <TrackingInputs v-if="!isPickup" v-model="typed" />

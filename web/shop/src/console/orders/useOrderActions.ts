@@ -14,6 +14,8 @@ interface Details {
   tracking: ReturnType<typeof parseTracking>
   /** The units to ship, or null for all that are left. */
   items: { itemId: string; quantity: number }[] | null
+  /** Whether staff have confirmed the order's flags. */
+  shipAnyway: boolean
 }
 
 /** The actions on an order, and the errors of the last one. Each returns whether it succeeded. */
@@ -29,12 +31,12 @@ export function useOrderActions() {
 
   const acts: Record<Act, (order: ConsoleOrder, details: Details) => Promise<boolean>> = {
     retry: async ({ id }) => (await actions.retry.run({ id })) !== null,
-    ship: async (order, { tracking, items }) => {
-      const parcel = { tracking, expectedAddressStamp: expectedStamp(order) }
+    ship: async (order, { tracking, items, shipAnyway }) => {
+      const parcel = { tracking, shipAnyway, expectedAddressStamp: expectedStamp(order) }
       const shipped = items ? actions.shipSome.run({ orderId: order.id, items, ...parcel }) : actions.ship.run({ id: order.id, ...parcel })
       return (await shipped) !== null
     },
-    deliver: async ({ id }) => (await actions.deliver.run({ id })) !== null,
+    deliver: async ({ id }, { shipAnyway }) => (await actions.deliver.run({ id, shipAnyway })) !== null,
     cancel: async ({ id }, { reason }) => (await actions.cancel.run({ id, reason: reason || null })) !== null,
   }
 
