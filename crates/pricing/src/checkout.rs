@@ -141,7 +141,7 @@ pub(crate) fn on_agreed_terms(lines: &[OrderLine], agreed: PriceBreakdown) -> Re
     };
     let lines: Vec<Line> = lines.iter().zip(agreed.lines).map(taxed).collect();
     let (currency, due) = (agreed.total.currency(), agreed.charges);
-    let variants = variants(&lines);
+    let variants = variants(&lines, &agreed.discounts);
     let mut cart = Discounting::new(currency, &lines, &variants)?;
     for discount in agreed.discounts {
         cart.repeat(discount)?;

@@ -113,7 +113,7 @@ pub struct Priced {
 pub fn price(basket: &Basket<'_>) -> Result<Priced, MoneyError> {
     let method = basket.shipping.filter(|_| basket.lines.iter().any(|line| line.requires_shipping));
     let lines = shipping::with_shipping_rates(basket.lines, basket.shipping_tax);
-    let variants = variants::variants(&lines);
+    let variants = variants::variants(&lines, &[]);
     let (combinable, exclusive): (Vec<_>, Vec<_>) =
         Candidate::sorted(basket.discounts, &variants).into_iter().partition(|it| it.discount.combinable);
 

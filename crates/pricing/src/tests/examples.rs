@@ -217,6 +217,18 @@ fn a_total_beyond_the_range_of_money_is_an_error() {
 }
 
 #[test]
+fn reverse_charge_gives_no_automatic_discount_to_a_staff_price_that_equals_the_listed_one() {
+    let listed = line(2, euros("120"), rate("20"));
+    let lines = vec![Line { priced_by_staff: true, ..listed.clone() }, listed];
+    let free_unit = Discount { buy_x_get_y: Some(offer(1, 1)), ..percent(Product, "100") };
+    for discount in [percent(Product, "50"), percent(Order, "50"), fixed(Order, "120"), free_unit] {
+        let case = Case { discounts: vec![discount], tax_included: true, ..Case::of(lines.clone()) };
+        let net = reverse_charge::apply(&case.checkout().lines, case.price().breakdown, reverse_charge::ALL).unwrap();
+        assert_eq!(amounts(&net.lines, |line| line.gross), ["200.00", "100.00"]);
+    }
+}
+
+#[test]
 fn a_fallen_price_keeps_the_agreed_discounts() {
     let lines = vec![line(1, euros("60"), None), line(1, euros("40"), None)];
     let second = Discount { selection: only(&lines[1..]), ..percent(Product, "10") };

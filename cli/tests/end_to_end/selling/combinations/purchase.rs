@@ -73,6 +73,9 @@ impl<'a> Purchase<'a> {
         let placed = get(&store.admin, &format!("order(id: {id}) {{ {} }}", amounts(TOTALS))).await;
         assert_eq!(placed, price, "the order does not cost what was quoted");
         self.assert_features_apply(&id, &price).await;
+        if case.tax == Tax::ReverseCharge {
+            self.assert_a_staff_price_gets_no_automatic_discount().await;
+        }
         Order { store, case, shelf, id, email: self.email, gift_card }
     }
 
@@ -119,6 +122,21 @@ impl<'a> Purchase<'a> {
             "vatId": self.vat_id(), "currencyCode": self.case.currency.code()});
         let fields = format!("draftOrder {{ id prices {{ {} }} }}", amounts(TOTALS));
         self.store.admin.mutate("CreateDraftOrder", &fields, with(input, self.delivery())).await["draftOrder"].take()
+    }
+
+    /// The staff price is the catalogue's, so only its origin tells the two lines apart.
+    async fn assert_a_staff_price_gets_no_automatic_discount(&self) {
+        let shirt = &self.store.shelves[&(Price::Regular, Discount::ByCategoryRule)][0].medium;
+        let listed = json!({"productId": shirt, "quantity": 1});
+        let saving = async |items: Value| {
+            let input = json!({"email": self.email, "items": items, "vatId": self.vat_id(), "currencyCode": "EUR"});
+            let fields = format!("draftOrder {{ prices {{ {} }} }}", amounts(TOTALS));
+            let draft = self.store.admin.mutate("CreateDraftOrder", &fields, with(input, self.delivery())).await;
+            let prices = &draft["draftOrder"]["prices"];
+            minor(&prices["itemsTotal"]) - minor(&prices["subtotal"])
+        };
+        let by_staff = with(listed.clone(), json!({"unitPrice": eur("19.99")}));
+        assert_eq!(saving(json!([listed, by_staff])).await, saving(json!([listed])).await, "a staff price");
     }
 
     /// Returns the id of the confirmed order, and that of its gift card.
