@@ -90,11 +90,8 @@ pub(super) struct Funds {
     pub kept: Decimal,
     /// The refunds that became store credit.
     pub credited: Decimal,
-    /// The balance due.
-    pub due: Decimal,
     /// Whether the order was cancelled or has failed.
     pub has_ended: bool,
-    pub is_charged_back: bool,
 }
 
 impl Funds {
@@ -103,11 +100,10 @@ impl Funds {
         self.has_ended || self.kept <= Decimal::ZERO
     }
 
-    /// Returns the most that the order's cards and store credit may be worth, spent or not. A refund falls on unpaid
-    /// goods before it falls on cards, but a customer who took their money back is not expected to pay for those.
+    /// Returns the most that the order's cards and store credit may be worth, spent or not. A balance due covers
+    /// nothing, as it may never be paid.
     pub fn cover(&self) -> Decimal {
-        let due = if self.is_charged_back { Decimal::ZERO } else { self.due };
-        let money = if self.is_lost() { self.kept.min(Decimal::ZERO) } else { self.kept + due };
+        let money = if self.is_lost() { self.kept.min(Decimal::ZERO) } else { self.kept };
         (money + self.credited).max(Decimal::ZERO)
     }
 }

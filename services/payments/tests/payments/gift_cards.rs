@@ -272,13 +272,13 @@ async fn a_reverted_refund_gives_the_value_back_and_keeps_a_stolen_card_disabled
 }
 
 #[tokio::test]
-async fn a_plain_refund_falls_on_unpaid_goods_before_the_card_and_a_later_edit_gives_nothing_back() {
+async fn unpaid_goods_do_not_cover_a_card_and_a_later_edit_gives_nothing_back() {
     let (shop, order) = (Shop::open().await, Order::new("pm_card_visa", "62.50"));
     pay(&shop, &order, &[], &[card_line("50")]).await;
     let payment = shop.shown(&order).await.id;
     // An edit replaces goods of 10.00 with goods of 40.00.
     refund_lines(&shop, &order, json!({"amount": euro("10"), "order_total": euro("102.50")})).await;
-    for (amount, left) in [("42.50", "50.00"), ("5", "45.00")] {
+    for (amount, left) in [("12.50", "50.00"), ("5", "45.00")] {
         shop.service.refund(&admin(), payment, plain_refund(amount)).await.unwrap();
         assert_eq!(balances(&shop, &order).await, [left]);
     }

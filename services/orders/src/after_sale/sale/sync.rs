@@ -86,6 +86,8 @@ impl Sale {
         if view.revision != self.refunds_revision {
             return false;
         }
+        // A refund that is new to the ledger may be older than the payment of the balance.
+        let due = self.order.amount_due();
         self.follow_account(view);
         if !self.was_confirmed {
             // After a short transfer, the order can wait for days.
@@ -98,7 +100,7 @@ impl Sale {
         view.refunds.iter().for_each(|(actual, offset)| self.follow(actual, *offset));
         let mut is_complete = true;
         for (actual, offset) in view.refunds.iter().filter(|(actual, _)| actual.status != RefundStatus::Failed) {
-            is_complete &= self.refunds.iter().any(|refund| refund.id == actual.id) || self.adopt(actual, *offset);
+            is_complete &= self.refunds.iter().any(|refund| refund.id == actual.id) || self.adopt(actual, *offset, due);
         }
         let is_pending = self.refunds.iter().any(|refund| refund.status == RefundStatus::Pending);
         if is_complete && !is_pending && !self.has_pending_requests() {
@@ -156,8 +158,9 @@ impl Sale {
 
     /// Adds a refund that started in the payments service. Returns `false` if it does not fit: payments will then refuse
     /// a pending refund by line, which makes room.
-    fn adopt(&mut self, actual: &payments_client::Refund, offset: Money) -> bool {
-        let Some(shares) = self.split_part(actual).or_else(|| self.split_plain(actual.amount)) else { return false };
+    fn adopt(&mut self, actual: &payments_client::Refund, offset: Money, due: Money) -> bool {
+        let shares = self.split_part(actual).or_else(|| self.split_plain(actual.amount, due));
+        let Some(shares) = shares else { return false };
         let refund = self.new_refund(actual.id, RefundKind::Amount, shares);
         self.refunds.push(Refund {
             reason: Some(actual.reason.clone()),
@@ -183,18 +186,20 @@ impl Sale {
         Some(shares)
     }
 
-    /// Splits a plain amount. It falls on gift card lines last, as the payments service reduces the cards only then.
-    fn split_plain(&self, amount: Money) -> Option<Vec<Share>> {
+    /// Splits a plain amount. What exceeds the paid goods falls on gift card lines, as the payments service takes it
+    /// off the cards.
+    fn split_plain(&self, amount: Money, due: Money) -> Option<Vec<Share>> {
         let (mut goods, mut cards) = (self.balances(), self.balances());
         for (position, (good, card)) in goods.iter_mut().zip(&mut cards).enumerate() {
             let left_out = if self.is_gift_card_at(position) { good } else { card };
             left_out.refunded = left_out.paid;
         }
-        split(amount, &goods).or_else(|| {
-            let (currency, all_goods) = (amount.currency(), goods.iter().map(Balance::rest));
-            let rest = amount.minus(Share::sum(currency, all_goods.clone()).gross).ok()?;
-            Some(all_goods.zip(split(rest, &cards)?).map(|(good, card)| Share::sum(currency, [good, card])).collect())
-        })
+        let currency = amount.currency();
+        let left = |parts: &[Balance]| Share::sum(currency, parts.iter().map(Balance::rest)).gross.minor();
+        let paid_goods = (left(&goods) - due.minor()).max(0);
+        let on_cards = Money::from_minor((amount.minor() - paid_goods).clamp(0, left(&cards)), currency).ok()?;
+        let shares = split(amount.minus(on_cards).ok()?, &goods)?.into_iter().zip(split(on_cards, &cards)?);
+        Some(shares.map(|(good, card)| Share::sum(currency, [good, card])).collect())
     }
 
     /// Returns whether a refund last changed before the upgrade that entered the sale in the books.

@@ -42,6 +42,22 @@ fn explore(start: World, budget: u8) -> usize {
     seen.len()
 }
 
+#[test]
+fn a_plain_refund_falls_on_a_gift_card_before_unpaid_goods() {
+    use Action::{EditArrives, PayBalance, Provider, ReadPayment, RefundAmount, Sync};
+    // The balance may be paid before the ledger has the refund.
+    for meanwhile in [Vec::new(), vec![PayBalance]] {
+        let mut world = World::new(&[(1, 5000, "0"), (1, 1000, "19")], 0, 0, true);
+        world.sale.order.items[0].gift_card = true;
+        let refund =
+            [Action::Edit(Edit::Add, 1, 4000), EditArrives(0), RefundAmount(50), Provider(0, RefundStatus::Succeeded)];
+        for action in refund.into_iter().chain(meanwhile).chain([ReadPayment, Sync]) {
+            world.apply(action).unwrap();
+        }
+        assert_eq!(world.sale.balances()[0].rest().gross.amount(), "10.00");
+    }
+}
+
 /// `STAFF_ACTIONS=3` explores further, which takes minutes.
 #[test]
 fn no_interleaving_loses_or_doubles_money_or_stock() {

@@ -18,14 +18,12 @@ database::statements! {
         WHERE id = $1 AND (excess IS NOT NULL OR cardinality($2::text[]) > 0)";
     /// An overpayment whose refund was refused belongs to the customer.
     FUNDS = "SELECT sum(captured - promised - refused - (SELECT coalesce(sum(value::numeric), 0) FROM jsonb_each(excess))) AS kept,
-            sum(credited) AS credited, balance_due, bool_or(refund_requested_by IS NOT NULL) AS has_ended,
-            bool_or(chargebacks > 0) AS is_charged_back
+            sum(credited) AS credited, bool_or(refund_requested_by IS NOT NULL) AS has_ended
         FROM accounts a, payments p, LATERAL (
             SELECT coalesce(sum(r.amount) FILTER (WHERE r.overpayment AND r.status = 'failed'), 0) AS refused,
-                coalesce(sum(r.amount) FILTER (WHERE r.provider_ref = $2), 0) AS credited,
-                count(*) FILTER (WHERE r.origin = 'dispute' AND r.status <> 'failed') AS chargebacks
+                coalesce(sum(r.amount) FILTER (WHERE r.provider_ref = $2), 0) AS credited
             FROM refunds r WHERE r.payment_id = p.id) AS sums
-        WHERE a.order_id = $1 AND a.stage = 'accepted' AND (p.order_id = $1 OR p.added_to = $1) GROUP BY balance_due";
+        WHERE a.order_id = $1 AND a.stage = 'accepted' AND (p.order_id = $1 OR p.added_to = $1) GROUP BY a.order_id";
     /// A refund from the provider gets a new id after a restore, but keeps its reference.
     CAUSES = "WITH paid AS (SELECT id, excess FROM payments WHERE order_id = $1 OR added_to = $1),
         parts (key, amount, has_failed, is_by_line, at) AS (
@@ -101,9 +99,7 @@ pub(super) async fn funds(db: &Connection, order_id: OrderId) -> Result<Option<F
     Ok(db.query_opt(FUNDS, &[&order_id, &STORE_CREDIT]).await?.map(|row| Funds {
         kept: row.get("kept"),
         credited: row.get("credited"),
-        due: row.get("balance_due"),
         has_ended: row.get("has_ended"),
-        is_charged_back: row.get("is_charged_back"),
     }))
 }
 
