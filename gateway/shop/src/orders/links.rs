@@ -178,8 +178,8 @@ impl LinkedOrder {
         self.read_payments(Scope::of(ctx)).await.is_ok_and(|payments| payments.iter().any(|payment| payment.processing))
     }
 
-    /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
-    /// order in a live shop. Null if a service is unavailable.
+    /// The files of the lines that are paid and not refunded. The balance of an edit holds back only the files that it
+    /// added. Empty for a test order in a live shop. Null if a service is unavailable.
     #[graphql(complexity = "10 + child_complexity")]
     async fn downloads(&self, ctx: &Context<'_>) -> Option<Vec<Download>> {
         downloads::of_order(ctx, &Scope::of(ctx).caller, self.0.id, &self.0.items, Some(self.1.token.clone())).await

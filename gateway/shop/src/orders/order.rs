@@ -226,8 +226,8 @@ impl Order {
         Scope::of(ctx).loaders.edits(&self.caller, self.order.id).await.map_err(fault)
     }
 
-    /// The files that the customer can download. Empty until the order is paid in full, after a refund, and for a test
-    /// order in a live shop. Null if a service is unavailable.
+    /// The files of the lines that are paid and not refunded. The balance of an edit holds back only the files that it
+    /// added. Empty for a test order in a live shop. Null if a service is unavailable.
     #[graphql(complexity = "10 + child_complexity")]
     async fn downloads(&self, ctx: &Context<'_>) -> Option<Vec<Download>> {
         downloads::of_order(ctx, &self.caller, self.order.id, &self.order.items, None).await

@@ -6,7 +6,7 @@ import { fileSize } from '@/ui/fileSize'
 import { useFormat } from '@/ui/useFormat'
 import type { AfterSale } from './afterSale'
 import { SetDownloadConsentMutation } from './documents'
-import { takesConsent } from './downloads'
+import { hasUnpaidFiles, takesConsent } from './downloads'
 import OrderSection from './OrderSection.vue'
 
 /** An order's files. Until it is paid, it asks for the consent, which an order that staff entered lacks. */
@@ -39,6 +39,7 @@ async function decide(consent: unknown) {
     <li v-if="!order.downloads?.length" class="py-3 text-muted">
       {{ $t(order.downloads ? 'orders.downloads.unpaid' : 'orders.downloads.unavailable') }}
     </li>
+    <li v-else-if="hasUnpaidFiles(order)" class="py-3 text-muted">{{ $t('orders.downloads.further') }}</li>
     <template #below>
       <UCheckbox
         v-if="needsConsent && order.awaitingPayment"

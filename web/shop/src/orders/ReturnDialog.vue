@@ -14,7 +14,7 @@ import { isFinal } from './downloads'
 import { lineName } from './lineName'
 
 const props = defineProps<{
-  order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue'>
+  order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue' | 'downloads'>
   token?: string
 }>()
 const emit = defineEmits<{ tried: [] }>()

@@ -29,7 +29,9 @@ fn access_lasts_while_the_order_is_paid_and_the_line_has_a_unit_and_money_left()
         (1000, of_amount(100), 0),
         (1000, [of_amount(100), vec![Provider(0, Failed), ReadPayment, Sync]].concat(), 1),
         (1000, vec![CancelOrder], 0),
-        (1000, vec![add], 0),
+        (1000, vec![add], 1),
+        (0, vec![add], 1),
+        (1000, [vec![add, Action::EditArrives(0)], of_amount(50)].concat(), 1),
         (1000, vec![add, Action::EditArrives(0), Action::PayBalance, ReadPayment, Sync], 1),
         (0, of_amount(50), 1),
         (0, of_amount(100), 0),
@@ -40,6 +42,41 @@ fn access_lasts_while_the_order_is_paid_and_the_line_has_a_unit_and_money_left()
         }
         assert_eq!(world.sale.downloadable().len(), expected, "{cents}: {actions:?}");
     }
+}
+
+#[test]
+fn a_balance_closes_only_the_files_that_it_is_due_for() {
+    let [add, swap] = [Edit::Add, Edit::Swap].map(|edit| move |line, cents| Action::Edit(edit, line, cents));
+    let pay = |edit| vec![Action::EditArrives(edit), Action::PayBalance, ReadPayment, Sync];
+    let refund_all =
+        vec![add(1, 1000), Action::EditArrives(0), RefundAmount(80), Provider(0, Succeeded), ReadPayment, Sync];
+    for (actions, expected) in [
+        (vec![add(0, 300)], &[0][..]),
+        ([vec![add(0, 300)], pay(0), vec![add(1, 500)]].concat(), &[0, 2]),
+        (vec![add(1, 500), add(0, 0)], &[0, 3]),
+        (vec![add(1, 500), swap(0, 1005)], &[0, 3]),
+        (vec![swap(0, 1006)], &[0]),
+        (vec![add(0, 300), swap(2, 300)], &[0]),
+        (refund_all, &[]),
+    ] {
+        let mut world = book_and_mug(1005);
+        for action in &actions {
+            world.apply(*action).unwrap();
+        }
+        let items = &mut world.sale.order.items;
+        let book = items[0].product_id;
+        items.iter_mut().for_each(|item| item.download = item.product_id == book);
+        let open = Vec::from_iter(expected.iter().map(|at: &usize| &world.sale.order.items[*at]));
+        assert_eq!(world.sale.downloadable(), open, "{actions:?}");
+    }
+}
+
+#[test]
+fn an_edit_does_not_open_the_files_of_an_unpaid_order() {
+    let mut world = book_and_mug(1000);
+    world.sale.order.balance_due = Some(world.sale.order.total);
+    world.apply(Action::Edit(Edit::Swap, 1, 9000)).unwrap();
+    assert!(world.sale.downloadable().is_empty());
 }
 
 #[test]
