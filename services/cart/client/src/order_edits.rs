@@ -105,6 +105,10 @@ pub struct EditPrices {
     pub variants: Vec<VariantPrice>,
     /// True if no zone serves the order's place any more, so that the tax rates are unknown.
     pub lacks_zone: bool,
+    /// With a tax app, one entry for each line of `versions`: its prices if the app rates it differently from its
+    /// variant's last line, and otherwise null.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lines: Vec<Option<VariantPrice>>,
 }
 
 /// The prices of one variant for an edit.

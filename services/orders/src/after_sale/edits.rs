@@ -137,7 +137,8 @@ impl Edits {
         };
         let summary = |sale: &Sale| apps::summary(sale, &checkout, email.as_deref());
         let (units, prices) = (model::added_units(&sale.order, &input.add), EditPrices::default());
-        let mut plan = Plan { id, order_id, admin, input, view, prices, taxed_by_app: active.tax, units };
+        let own_prices = Default::default();
+        let mut plan = Plan { id, order_id, admin, input, view, prices, own_prices, taxed_by_app: active.tax, units };
         if !plan.input.add.is_empty() {
             sale.require_room(plan.input.add.len())?;
             let mut terms = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
@@ -154,12 +155,15 @@ impl Edits {
                 // The app's rates can depend on the prices of the added lines, so those are found first.
                 let estimate = EditTerms { versions: Some(Vec::new()), ..terms.clone() };
                 plan.prices = self.pricing.edit_prices(&in_language, estimate).await?;
-                let (mut edited, addition) = (sale.clone(), plan.addition(&sale.order, &stored, &credit)?);
-                edited.edit(id, addition.as_ref(), &removal, plan.refund_options())?;
+                let (addition, origins) = plan.pricing(&sale.order, &stored).addition(&plan.input.add, &credit)?;
+                let mut edited = sale.clone();
+                edited.edit(id, Some(&addition), &removal, plan.refund_options())?;
                 let before = (!credit.is_empty()).then_some(&sale);
                 terms.versions = Some(before.into_iter().chain([&edited]).map(summary).collect::<Result<_, _>>()?);
+                plan.set_prices(self.pricing.edit_prices(&in_language, terms).await?, before, origins);
+            } else {
+                plan.prices = self.pricing.edit_prices(&in_language, terms).await?;
             }
-            plan.prices = self.pricing.edit_prices(&in_language, terms).await?;
         }
         let addition = plan.addition(&sale.order, &stored, &credit)?;
         let preview = plan.apply(&mut sale, addition.as_ref(), &removal)?;

@@ -38,6 +38,18 @@ pub struct OrderDetails {
     /// By position, the percentage that a price list took off each line that an edit added.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) percents_off: BTreeMap<usize, Percent>,
+    /// By position, the shortfalls of swapped lines.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) shortfalls: BTreeMap<usize, Shortfall>,
+}
+
+/// How far a swap would have taken a line below zero, in minor units. The next swap deducts it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
+pub struct Shortfall {
+    /// Of the unit price.
+    pub unit_price: i64,
+    /// Of the whole line, after discounts.
+    pub amount: i64,
 }
 
 impl OrderDetails {

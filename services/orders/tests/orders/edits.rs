@@ -78,7 +78,7 @@ impl EditPricesApi for Catalogue {
             rate: Some(rate.clone()),
             offer: Some(offer.clone()),
         };
-        Ok(EditPrices { variants: terms.variants.iter().map(variant).collect(), lacks_zone: false })
+        Ok(EditPrices { variants: terms.variants.iter().map(variant).collect(), ..EditPrices::default() })
     }
 }
 
@@ -278,7 +278,7 @@ async fn an_exchange_makes_a_delivered_order_shippable_again() {
     // The second round sends the replacement back too.
     for (quantities, difference) in [([1, 0, 0], "2.01"), ([0, 0, 1], "0")] {
         shop.orders.ship(admin, it.id(), ShipOrder::default()).await.unwrap();
-        shop.orders.deliver(admin, it.id()).await.unwrap();
+        shop.orders.deliver(admin, it.id(), Default::default()).await.unwrap();
         let items = desk.units(&it, &quantities).await;
         let request =
             RequestReturn { items, reason: ReturnReason::Damaged, comment: None, token: None, notify_customer: None };

@@ -91,6 +91,7 @@ async fn a_fixed_amount_is_kept_and_not_given_again(desk: &Desk) {
     assert_eq!(desk.edit(&order, &[(1, 1)], &[units(&small, 2)]).await, "-60.00");
     assert_eq!(desk.edit(&order, &[(3, 1)], &[]).await, "-20.00");
     assert_eq!(desk.edit(&order, &[(2, 1)], &[units(&tiny, 1)]).await, "-10.00", "no price falls below zero");
+    assert_eq!(desk.edit(&order, &[(4, 1)], &[units(&small, 1)]).await, "10.00", "the whole code applies again");
 }
 
 async fn free_units_swap_evenly(desk: &Desk) {

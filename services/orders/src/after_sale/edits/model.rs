@@ -1,9 +1,9 @@
 //! The request for an edit, its preview and its email. No I/O.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use cart_client::MAX_QUANTITY;
-use cart_client::order_edits::EditPrices;
+use cart_client::order_edits::{EditPrices, VariantPrice};
 use events::{Money, OrderEditId, OrderId, ProductId, RefundDestination, UserId};
 use mail::Mail;
 use orders_client::Order;
@@ -14,7 +14,7 @@ use serde_json::json;
 use service::{Error, validate};
 use shop_settings::Shop;
 
-use super::price::{Pricing, Stored};
+use super::price::{Origin, Origins, Pricing, Stored};
 use crate::after_sale::sale::{Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};
 use crate::record::occasions::{self, Occasion};
 
@@ -26,6 +26,8 @@ pub struct Plan {
     pub input: EditOrder,
     pub view: PaymentView,
     pub prices: EditPrices,
+    /// [`EditPrices::lines`], by the units that they are for.
+    pub own_prices: HashMap<Origin, VariantPrice>,
     /// Whether the tax rates in `prices` are an app's.
     pub taxed_by_app: bool,
     /// The stock to take.
@@ -74,8 +76,26 @@ pub fn credit(sale: &mut Sale, view: &PaymentView, removal: &Removal, admin: Use
 impl Plan {
     /// Prices the added units, if there are any.
     pub fn addition(&self, order: &Order, stored: &Stored, credit: &[RefundPart]) -> Result<Option<Addition>, Error> {
-        let pricing = Pricing { order, stored, prices: &self.prices, taxed_by_app: self.taxed_by_app };
-        (!self.input.add.is_empty()).then(|| pricing.addition(&self.input.add, credit)).transpose()
+        let add = &self.input.add;
+        (!add.is_empty()).then(|| Ok(self.pricing(order, stored).addition(add, credit)?.0)).transpose()
+    }
+
+    /// Returns the order with the plan's prices.
+    pub fn pricing<'a>(&'a self, order: &'a Order, stored: &'a Stored) -> Pricing<'a> {
+        Pricing { order, stored, prices: &self.prices, own_prices: &self.own_prices, taxed_by_app: self.taxed_by_app }
+    }
+
+    /// Takes the prices for the versions of an order that a tax app has seen. `origins` are those of the added lines.
+    pub fn set_prices(&mut self, mut prices: EditPrices, before: Option<&Sale>, origins: Origins) {
+        let balances = before.iter().flat_map(|sale| sale.balances()).enumerate();
+        let kept = balances.filter(|(_, it)| it.refunded.quantity < it.paid.quantity);
+        let removed = kept.map(|(at, _)| vec![Origin { entry: None, position: Some(at) }]);
+        // The versions begin with the lines before the edit, and end with the added ones.
+        let added = prices.lines.split_off(prices.lines.len().saturating_sub(origins.len()));
+        for (origins, price) in removed.zip(&prices.lines).chain(origins.into_iter().zip(&added)) {
+            self.own_prices.extend(origins.into_iter().filter_map(|origin| Some((origin, price.clone()?))));
+        }
+        self.prices = prices;
     }
 
     /// Describes the prices that staff set, for the audit log.

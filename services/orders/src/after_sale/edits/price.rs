@@ -1,6 +1,8 @@
 //! The lines that an edit adds, from the cart service's prices and the credit for the removed units. No I/O.
 
-use cart_client::order_edits::{EditPrices, VariantOffer};
+use std::collections::HashMap;
+
+use cart_client::order_edits::{EditPrices, VariantOffer, VariantPrice};
 use events::{
     AppliedDiscount, GIFT_CARD_TAX_CLASS, LineInput, Metadata, MetadataWithLines, Money, MoneyError, OrderLine,
     Percent, PricedLine, ProductId, ProductInput, StaffLine,
@@ -27,13 +29,27 @@ pub struct Pricing<'a> {
     pub order: &'a Order,
     pub stored: &'a Stored,
     pub prices: &'a EditPrices,
+    /// The prices of units that a tax app rates differently from others of their variant.
+    pub own_prices: &'a HashMap<Origin, VariantPrice>,
     /// An app can tax two variants of one class differently.
     pub taxed_by_app: bool,
 }
 
+/// Identifies units of an edit that have one price.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Origin {
+    /// Their entry in `add`; `None` for removed units.
+    pub entry: Option<usize>,
+    /// The position of the line that they leave or replace.
+    pub position: Option<usize>,
+}
+
+/// The origins of each line's units.
+pub type Origins = Vec<Vec<Origin>>;
+
 /// The units of one entry of `add` that replace one line, or none.
 struct Part {
-    entry: usize,
+    origin: Origin,
     added: AddedLine,
     /// In minor units. `None` until it is computed, unless a swap has passed it on.
     tax: Option<i64>,
@@ -41,7 +57,7 @@ struct Part {
 
 impl Pricing<'_> {
     /// Prices the added units. Errors: 422 for an entry that cannot be added; `order_not_editable`.
-    pub fn addition(&self, add: &[AddedItem], credit: &[RefundPart]) -> Result<Addition, Error> {
+    pub fn addition(&self, add: &[AddedItem], credit: &[RefundPart]) -> Result<(Addition, Origins), Error> {
         let removed = Vec::from_iter(credit.iter().filter_map(|part| self.removed(part)));
         let entries = add.iter().enumerate().map(|(entry, input)| self.added(entry, input, &removed));
         let (added, offers): (Vec<_>, Vec<_>) = entries.collect::<Result<_, Error>>()?;
@@ -57,21 +73,23 @@ impl Pricing<'_> {
             }
         }
         self.add_tax(&mut parts)?;
-        let lines = self.lines(parts).map_err(Error::internal)?;
-        Ok(Addition { lines, tax_included: self.stored.details.tax_included })
+        let (origins, lines) = self.lines(parts).map_err(Error::internal)?.into_iter().unzip();
+        Ok((Addition { lines, tax_included: self.stored.details.tax_included }, origins))
     }
 
     /// `None` for a custom line, which is not in the catalogue.
     fn removed(&self, &RefundPart { position, share, .. }: &RefundPart) -> Option<Removed<'_>> {
         let item = self.order.items.get(position)?;
         let variant = self.prices.variants.iter().find(|variant| variant.product_id == item.product_id)?;
+        let variant = self.own_prices.get(&Origin { entry: None, position: Some(position) }).unwrap_or(variant);
         let percent_off = match self.stored.details.percents_off.get(&position) {
             Some(recorded) => *recorded,
             // Release 0.3.0 put all savings of an added line into its unit price.
             None if item.edit_id.is_some() => saving(item.unit_price, variant.base_price).unwrap_or(Percent::ZERO),
             None => variant.percent_off_at_checkout,
         };
-        Some(Removed { position, item, variant, percent_off, credit: share })
+        let shortfall = self.stored.details.shortfalls.get(&position).copied().unwrap_or_default();
+        Some(Removed { position, item, variant, percent_off, shortfall, credit: share })
     }
 
     fn added<'b>(
@@ -122,7 +140,10 @@ impl Pricing<'_> {
         quantity: u32,
         old: Option<&Removed<'_>>,
     ) -> Result<Part, Error> {
-        let currency = self.order.total.currency();
+        let origin = Origin { entry: Some(entry), position: old.map(|old| old.position) };
+        let variant = self.own_prices.get(&origin).unwrap_or(new.variant);
+        let new = &Added { input: new.input, variant, metadata: new.metadata.clone() };
+        let (offer, currency) = (variant.offer.as_ref().unwrap_or(offer), self.order.total.currency());
         let no_price = || {
             let message = format!("{} has no price in {currency}; enter a unit price", offer.name);
             Error::invalid(format!("add[{entry}].unit_price"), "required", message)
@@ -148,7 +169,7 @@ impl Pricing<'_> {
             (None, None) if offer.unit_price.currency() != currency => return Err(no_price()),
             (None, None) => self.at_offer(offer, &mut added).map_err(Error::internal)?,
         }
-        Ok(Part { entry, added, tax })
+        Ok(Part { origin, added, tax })
     }
 
     fn at_offer(&self, offer: &VariantOffer, added: &mut AddedLine) -> Result<(), MoneyError> {
@@ -201,23 +222,25 @@ impl Pricing<'_> {
     }
 
     /// Completes the parts, and joins those of one entry that have the same terms.
-    fn lines(&self, parts: Vec<Part>) -> Result<Vec<AddedLine>, MoneyError> {
-        let mut lines: Vec<(usize, AddedLine)> = Vec::new();
-        for Part { entry, mut added, tax } in parts {
+    fn lines(&self, parts: Vec<Part>) -> Result<Vec<(Vec<Origin>, AddedLine)>, MoneyError> {
+        let mut lines: Vec<(Vec<Origin>, AddedLine)> = Vec::new();
+        for Part { origin, mut added, tax } in parts {
             let tax = tax.unwrap_or(0);
             let on_top = if self.stored.details.tax_included { 0 } else { tax };
             (added.price.gross, added.price.tax) = (self.money(amount(&added) + on_top)?, self.money(tax)?);
             // Tax lines must cover all of an order or none of it.
             added.price.rate.take_if(|_| !has_rates(self.order));
-            if let Some((_, line)) = lines.iter_mut().find(|(of, line)| *of == entry && have_same_terms(line, &added)) {
+            let same = lines.iter_mut().find(|(of, line)| of[0].entry == origin.entry && have_same_terms(line, &added));
+            if let Some((origins, line)) = same {
+                origins.push(origin);
                 join(line, &added)?;
                 continue;
             }
             let is_repeated = lines.iter().any(|(_, other)| other.line.product_id == added.line.product_id);
             added.line.line_key = is_repeated.then(ProductId::new);
-            lines.push((entry, added));
+            lines.push((vec![origin], added));
         }
-        Ok(lines.into_iter().map(|(_, line)| line).collect())
+        Ok(lines)
     }
 
     fn money(&self, minor: i64) -> Result<Money, MoneyError> {
@@ -291,14 +314,15 @@ fn amount(added: &AddedLine) -> i64 {
 
 fn have_same_terms(one: &AddedLine, other: &AddedLine) -> bool {
     let terms = |discount: &AppliedDiscount| (discount.id, discount.percent);
-    (one.line.unit_price, one.percent_off, &one.price.rate)
-        == (other.line.unit_price, other.percent_off, &other.price.rate)
+    (one.line.unit_price, one.percent_off, &one.price.rate, one.shortfall.unit_price)
+        == (other.line.unit_price, other.percent_off, &other.price.rate, other.shortfall.unit_price)
         && (&one.metadata, &one.private_metadata) == (&other.metadata, &other.private_metadata)
         && one.discounts.iter().map(terms).eq(other.discounts.iter().map(terms))
 }
 
 fn join(line: &mut AddedLine, other: &AddedLine) -> Result<(), MoneyError> {
     line.line.quantity += other.line.quantity;
+    line.shortfall.amount += other.shortfall.amount;
     line.price.discount = line.price.discount.plus(other.price.discount)?;
     line.price.gross = line.price.gross.plus(other.price.gross)?;
     line.price.tax = line.price.tax.plus(other.price.tax)?;

@@ -89,7 +89,10 @@ pub(super) async fn add_lines(
         .tax_lines()
         .and_then(|taxes| details.extend(&order.discounts, &taxes))
         .map_err(service::Error::internal)?;
-    details.percents_off.extend((earlier.len()..).zip(addition.lines.iter().map(|line| line.percent_off)));
+    for (position, line) in (earlier.len()..).zip(&addition.lines) {
+        details.percents_off.insert(position, line.percent_off);
+        details.shortfalls.extend((line.shortfall.amount > 0).then_some((position, line.shortfall)));
+    }
     let allocated = Command::new(STORE_ALLOCATED)
         .with(order.id)
         .column(earlier, |item| item.product_id)

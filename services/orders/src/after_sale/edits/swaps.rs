@@ -9,7 +9,7 @@ use pricing::{HUNDRED_PERCENT, allocate, share};
 use uuid::Uuid;
 
 use crate::after_sale::sale::AddedLine;
-use crate::record::prices;
+use crate::record::prices::{self, Shortfall};
 
 /// The id of the discount with which a swapped line keeps an amount that was refunded on the old one.
 const EARLIER_REFUND: DiscountId = DiscountId(Uuid::max());
@@ -30,6 +30,8 @@ pub struct Removed<'a> {
     pub variant: &'a VariantPrice,
     /// The percentage that a price list took off the line.
     pub percent_off: Percent,
+    /// The line's shortfall from an earlier swap.
+    pub shortfall: Shortfall,
     /// The units, and the amount that the ledger credits for them.
     pub credit: Share,
 }
@@ -143,8 +145,17 @@ impl Removed<'_> {
             weights.push(refunded.max(1));
             new.discounts.push(earlier_refund(money(0)?));
         }
-        let amount = (paid + extra).max(0);
-        let unit_price = (item.unit_price.minor() + unit_step).max((amount + units - 1) / units);
+        let before = Shortfall { amount: of_units(self.shortfall.amount), ..self.shortfall };
+        let (amount, unit_price) =
+            (paid + extra - before.amount, item.unit_price.minor() + unit_step - before.unit_price);
+        new.shortfall = Shortfall { unit_price: (-unit_price).max(0), amount: (-amount).max(0) };
+        // Only a fixed amount can exceed the price, so it shrinks and grows with the shortfall.
+        let unused = |it: Shortfall| it.amount - it.unit_price * units;
+        if let Some(at) = new.discounts.iter().rposition(|applied| applied.percent.is_none()) {
+            weights[at] = (weights[at] + unused(before) - unused(new.shortfall)).max(weights[at].min(1));
+        }
+        let amount = amount.max(0);
+        let unit_price = unit_price.max((amount + units - 1) / units);
         let discount = unit_price * units - amount;
         for (applied, part) in new.discounts.iter_mut().zip(allocate(discount, &weights)) {
             applied.amount = money(part)?;

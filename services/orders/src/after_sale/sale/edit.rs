@@ -9,7 +9,7 @@ use service::Error;
 
 use super::{Line, Refund, RefundOptions, RefundPart, Sale};
 use crate::checkout::saga::State;
-use crate::record::prices;
+use crate::record::prices::{self, Shortfall};
 
 /// Maximum number of lines after an edit, including removed ones.
 const MAX_LINES: usize = 100;
@@ -34,6 +34,8 @@ pub struct AddedLine {
     pub discounts: Vec<AppliedDiscount>,
     /// The percentage that a price list took off its unit price.
     pub percent_off: Percent,
+    /// The part of a swap's saving that did not fit.
+    pub shortfall: Shortfall,
     /// Its public metadata.
     pub metadata: Metadata,
     /// Its private metadata.
@@ -43,8 +45,8 @@ pub struct AddedLine {
 impl AddedLine {
     /// Returns a line without discounts and metadata.
     pub fn new(line: OrderLine, price: PricedLine) -> AddedLine {
-        let (metadata, private_metadata) = (Metadata::default(), Metadata::default());
-        AddedLine { line, price, discounts: Vec::new(), percent_off: Percent::ZERO, metadata, private_metadata }
+        let (discounts, shortfall, metadata, private_metadata) = Default::default();
+        AddedLine { line, price, discounts, percent_off: Percent::ZERO, shortfall, metadata, private_metadata }
     }
 }
 

@@ -86,6 +86,14 @@ async fn added_units_are_taxed_at_their_own_price(desk: &Desk) {
     assert_refused(&desk.admin, "EditOrder", more.clone(), "No edit.").await;
     assert_eq!(desk.edit(&order, &[(2, 1)], &[]).await, "-120.00");
     desk.admin.mutate("EditOrder", "", more).await;
+
+    // One variant at two prices: added in either order, and then swapped.
+    let order = desk.order(&small, 1, None, "AT").await;
+    let reduced = json!({"productId": large, "quantity": 1, "unitPrice": eur("80")});
+    assert_eq!(desk.edit(&order, &[], &[reduced.clone(), units(&large, 1)]).await, "208.00");
+    assert_eq!(desk.edit(&order, &[(1, 1), (2, 1)], &[]).await, "-208.00");
+    assert_eq!(desk.edit(&order, &[], &[units(&large, 1), reduced]).await, "208.00");
+    assert_eq!(desk.edit(&order, &[(3, 1)], &[units(&small, 1)]).await, "-65.00");
 }
 
 async fn a_new_address_keeps_the_rules_the_tax_and_the_rate(desk: &Desk) {

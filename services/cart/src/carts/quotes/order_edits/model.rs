@@ -29,6 +29,9 @@ use crate::pricing::shipping::tariff::{AppMethod, AppTerms, seller_place};
 use crate::pricing::shipping::zones::plain_method;
 use crate::pricing::taxes::LineRates;
 
+/// The tax app's rates for one line: the order's, and those at the seller's address.
+type AppRates = [Option<LineRates>; 2];
+
 /// An edit, with the data that its prices depend on.
 pub struct EditPricer<'a> {
     pub terms: &'a EditTerms,
@@ -43,15 +46,15 @@ pub struct EditPricer<'a> {
     /// Today's terms of the order's discounts.
     pub stored_discounts: Vec<Rule>,
     /// The result of [`EditPricer::rates_of_app`].
-    pub app_rates: [HashMap<ProductId, LineRates>; 2],
+    pub app_rates: Vec<(Option<ProductId>, AppRates)>,
     pub now: DateTime<Utc>,
 }
 
 impl EditPricer<'_> {
-    /// Returns the tax app's rates for each variant's last line: the order's, and those at the seller's address.
+    /// Returns each line of the order's versions, as its variant and the tax app's rates.
     ///
     /// Errors: 409 `tax_unavailable`; [`Pending`].
-    pub fn rates_of_app(&self, replies: &Replies) -> Result<[HashMap<ProductId, LineRates>; 2], Error> {
+    pub fn rates_of_app(&self, replies: &Replies) -> Result<Vec<(Option<ProductId>, AppRates)>, Error> {
         let Sources { shop, rules, .. } = self.sources;
         let Some((app, tax)) = rules.apps_with(Capability::Tax).next().zip(self.terms.tax.as_ref()) else {
             return Ok(Default::default());
@@ -65,27 +68,38 @@ impl EditPricer<'_> {
             let own = app.rates(&purchase, &order.shipping, &place, tax.pickup.then_some(&place), tax.billing.as_ref());
             Pending::join([own, app.home_rates(&purchase, &order.shipping, &place)])
         }))?;
-        Ok([0_usize, 1].map(|at| {
-            let lines = versions.iter().zip(&found).flat_map(|(order, rates)| order.lines.iter().zip(&rates[at]));
-            lines.filter_map(|(line, rates)| line.product_id.zip(rates.clone())).collect()
-        }))
+        let lines = versions.iter().zip(&found).flat_map(|(order, rates)| {
+            let of_line = move |at: usize| [0_usize, 1].map(|place| rates[place].get(at).cloned().flatten());
+            order.lines.iter().enumerate().map(move |(at, line)| (line.product_id, of_line(at)))
+        });
+        Ok(lines.collect())
     }
 
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
     pub fn price(&self) -> Result<EditPrices, Error> {
         let choices = self.discount_choices()?;
-        let price_with = |tax: Option<&OrderTax>| -> Result<Vec<VariantPrice>, Error> {
-            let price = |units: &EditedVariant| {
+        let last = |id: ProductId| self.app_rates.iter().rfind(|(of, _)| *of == Some(id)).map(|(_, rates)| rates);
+        let price_with = |tax: Option<&OrderTax>| -> Result<EditPrices, Error> {
+            let price = |units: &EditedVariant, rates: Option<&AppRates>| {
                 let regular = self.regular.iter().find(|it| it.product_id == units.product_id)?;
-                Some(self.variant(units, regular, &choices, tax))
+                Some(self.variant(units, regular, &choices, tax, rates))
             };
-            self.terms.variants.iter().filter_map(price).collect()
+            let line = |(id, rates): &(Option<ProductId>, AppRates)| {
+                let units = self.terms.variants.iter().find(|it| Some(it.product_id) == *id);
+                units.filter(|it| last(it.product_id) != Some(rates)).and_then(|it| price(it, Some(rates))).transpose()
+            };
+            let variants = self.terms.variants.iter().filter_map(|it| price(it, last(it.product_id)));
+            Ok(EditPrices {
+                variants: variants.collect::<Result<_, _>>()?,
+                lacks_zone: false,
+                lines: self.app_rates.iter().map(line).collect::<Result<_, _>>()?,
+            })
         };
         match price_with(self.terms.tax.as_ref()) {
             Err(error) if error.code == "destination_not_served" => {
-                Ok(EditPrices { variants: price_with(None)?, lacks_zone: true })
+                Ok(EditPrices { lacks_zone: true, ..price_with(None)? })
             }
-            variants => Ok(EditPrices { variants: variants?, lacks_zone: false }),
+            prices => prices,
         }
     }
 
@@ -95,11 +109,12 @@ impl EditPricer<'_> {
         regular: &RegularPrice,
         choices: &[Vec<Discount>],
         tax: Option<&OrderTax>,
+        app_rates: Option<&AppRates>,
     ) -> Result<VariantPrice, Error> {
         let (product_id, currency) = (units.product_id, self.prices.found.currency);
         let in_order_terms = |price: Money| match tax.filter(|_| price.currency() == currency) {
             Some(tax) => {
-                let line = self.taxed(regular, price, tax)?;
+                let line = self.taxed(regular, price, tax, app_rates)?;
                 if tax.included { Ok(line.gross) } else { line.gross.minus(line.tax).map_err(Error::internal) }
             }
             None => Ok(price),
@@ -124,7 +139,7 @@ impl EditPricer<'_> {
             })
         };
         let at_checkout = self.at_checkout.iter().find(|it| it.product_id == product_id);
-        let taxed = tax.map(|tax| self.taxed(regular, Money::zero(currency), tax)).transpose()?;
+        let taxed = tax.map(|tax| self.taxed(regular, Money::zero(currency), tax, app_rates)).transpose()?;
         Ok(VariantPrice {
             product_id,
             group_id: regular.group_id,
@@ -209,7 +224,13 @@ impl EditPricer<'_> {
     }
 
     /// Taxes one unit at a catalogue price, as the order's checkout would today.
-    fn taxed(&self, variant: &RegularPrice, price: Money, tax: &OrderTax) -> Result<PricedLine, Error> {
+    fn taxed(
+        &self,
+        variant: &RegularPrice,
+        price: Money,
+        tax: &OrderTax,
+        app_rates: Option<&AppRates>,
+    ) -> Result<PricedLine, Error> {
         let id = variant.product_id;
         let mut cart = StoredCart::new(CartId::new(), None, price.currency());
         let needs_no_shipping = self.products.get(&id).is_some_and(|(_, details)| details.needs_no_shipping);
@@ -245,7 +266,7 @@ impl EditPricer<'_> {
         let shipped = tax.shipping_method_id.filter(|_| !tax.pickup);
         let stand_in = |id| AppMethod { method: plain_method(id, place.country_code, price), option_id: String::new() };
         let [rates, home_rates] =
-            self.app_rates.each_ref().map(|all| Vec::from_iter(all.get(&id).map(|rates| (id, rates.clone()))));
+            app_rates.cloned().unwrap_or_default().map(|rates| Vec::from_iter(rates.map(|rates| (id, rates))));
         let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), rates, home_rates };
         let mut priced = match pricer.price(&apps, &place, tax.shipping_method_id) {
             Err(error) if error.code == "shipping_method_unavailable" => pricer.price(&apps, &place, None)?,
