@@ -168,9 +168,12 @@ class Order:
         if form.get("outcome"):
             event = "RESOLVED"
             dispute.update(status="RESOLVED", dispute_outcome={"outcome_code": form["outcome"]})
-        if form.get("outcome") == "RESOLVED_BUYER_FAVOUR":
+        if form.get("outcome") == "RESOLVED_BUYER_FAVOUR" and form.get("amount") != "0":
             lost = dispute["dispute_outcome"]["amount_refunded"] = {**amount, "value": form.get("amount", str(self.net()))}
-            self.refund({"amount": lost}, "PAYMENT.CAPTURE.REVERSED")
+            payout = self.refund({"amount": lost}, "PAYMENT.CAPTURE.REVERSED")
+            dispute["refund_details"] = {"transactions": [{"id": payout["id"], "gross_amount": lost}]}
+            moves = ("SELLER", "DEBIT", "DISPUTE_SETTLEMENT"), ("BUYER", "CREDIT", "DISPUTE_SETTLEMENT"), ("SELLER", "DEBIT", "DISPUTE_FEE")
+            dispute["fund_movements"] = [{"party": party, "type": kind, "reason": why, "amount": lost} for party, kind, why in moves]
         if settings["dispute_events"] == "on":
             notify("CUSTOMER.DISPUTE." + event, "dispute", dispute)
 

@@ -25,6 +25,7 @@ const SDK: [&str; 1] = ["@paypal/paypal-server-sdk@2.5.0"];
 /// - `settle` (`id`, `outcome`: `succeeded` or `failed`) ends an order's pending capture or refunds.
 /// - `refund` (`id`, `amount`) refunds as the merchant does at PayPal.
 /// - `dispute` (`id`, optionally `stage`, an `outcome` code and the `amount` lost) opens or changes an order's dispute.
+///   The amount `0` resolves it by a replacement.
 /// - `delivery` (`id`) returns an order's shipping `preference`, `name`, `address` and `parcels`.
 /// - `books` (optionally `id`) returns the `net` amount in cents, the `stalled` requests and the `delivered` events.
 /// - `traffic` returns all requests, responses and events so far, for [`PayPalPeer::misfits`].

@@ -79,6 +79,10 @@ pub struct Dispute {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]
     pub updated_at: Option<DateTime<Utc>>,
+    /// The provider's ids of the refunds that pay the dispute out, if it reports them.
+    #[serde(skip)]
+    #[graphql(skip)]
+    pub refund_references: Vec<String>,
 }
 
 /// A reason for staff to review a payment before its order ships.

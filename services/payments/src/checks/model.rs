@@ -48,8 +48,7 @@ impl Books {
         }
     }
 
-    /// Removes the overlap of disputes and the refunds that pay them out, which nothing links but their times. Whichever
-    /// of the two was recorded first stays.
+    /// Removes the overlap of disputes and the refunds that pay them out. Whichever of the two was recorded first stays.
     pub fn count_chargebacks_once(
         &self,
         refunds: &mut Vec<ProviderRefund>,
@@ -58,24 +57,25 @@ impl Books {
     ) -> Result<(), MoneyError> {
         refunds.sort_by_key(|refund| (refund.refund_id.is_some(), refund.created_at));
         for dispute in disputes {
-            let decided_at = dispute.updated_at.unwrap_or(dispute.created_at);
             let (mut unmatched, mut to_book) = (dispute.amount.minor(), dispute.amount.minor());
+            let is_payout =
+                |refund: &ProviderRefund| refund.status != RefundStatus::Failed && may_pay_out(refund, dispute);
+            let total: i64 = refunds.iter().filter(|it| is_payout(it)).map(|it| it.amount.minor()).sum();
+            // A lost dispute's amount has left the account. Other refunds of that time, such as goodwill, come on top.
+            let needs_amount = dispute.status == DisputeStatus::Lost
+                && dispute.refund_references.is_empty()
+                && total != dispute.amount.minor();
             refunds.retain(|refund| {
-                let (amount, is_own) = (refund.amount.minor(), refund.refund_id.is_some());
-                let pays_out = match dispute.status {
+                let has_payouts = match dispute.status {
                     DisputeStatus::Inquiry | DisputeStatus::Closed => false,
-                    DisputeStatus::Open => !is_own,
-                    DisputeStatus::Lost if is_own => refund.created_at <= decided_at,
-                    DisputeStatus::Lost => refund.created_at <= decided_at + TimeDelta::days(1),
+                    DisputeStatus::Open | DisputeStatus::Lost => true,
                     // The payout stays in the list after a successful appeal.
-                    DisputeStatus::Won => once_lost.contains(&dispute.reference) && refund.created_at <= decided_at,
+                    DisputeStatus::Won => once_lost.contains(&dispute.reference),
                 };
-                if !pays_out
-                    || refund.status == RefundStatus::Failed
-                    || refund.created_at.timestamp() < dispute.created_at.timestamp()
-                {
+                if !has_payouts || !is_payout(refund) || needs_amount && refund.amount != dispute.amount {
                     return true;
                 }
+                let (amount, is_own) = (refund.amount.minor(), refund.refund_id.is_some());
                 let stays = is_own || amount > unmatched || self.refunds.iter().any(|known| records(known, refund));
                 let matched = amount.min(unmatched);
                 unmatched -= matched;
@@ -223,6 +223,22 @@ impl Books {
         }
         Ok(())
     }
+}
+
+/// Returns whether a refund can be a dispute's money. Only if the provider names no refunds does the time decide.
+fn may_pay_out(refund: &ProviderRefund, dispute: &Dispute) -> bool {
+    if !dispute.refund_references.is_empty() {
+        return dispute.refund_references.contains(&refund.reference);
+    }
+    let (decided_at, is_own) = (dispute.updated_at.unwrap_or(dispute.created_at), refund.refund_id.is_some());
+    let delay = TimeDelta::days((!is_own).into());
+    refund.created_at.timestamp() >= dispute.created_at.timestamp()
+        && match dispute.status {
+            DisputeStatus::Inquiry | DisputeStatus::Closed => false,
+            DisputeStatus::Open => !is_own,
+            DisputeStatus::Lost => refund.created_at <= decided_at + delay,
+            DisputeStatus::Won => refund.created_at <= decided_at,
+        }
 }
 
 /// Returns the movement of money in a dispute, which has failed if the shop has the money.

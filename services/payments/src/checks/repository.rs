@@ -39,16 +39,20 @@ database::statements! {
          SELECT id FROM payments WHERE id = ANY($1) AND provider <> ALL($2) AND status = 'failed' AND payment_url IS NOT NULL
          ON CONFLICT (payment_id) DO UPDATE
          SET rounds = 0, due_at = least(payment_checks.due_at, now() + interval '1 second')";
-    /// Reports arrive in any order, so the newer one wins, and otherwise the later status in the list `$8`.
-    SAVE_DISPUTE = "INSERT INTO disputes AS known (payment_id, reference, amount, currency, status, reason, created_at, updated_at)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $9)
+    /// Reports arrive in any order, so the newer one wins, and otherwise the later status in the list `$8`. The money
+    /// of a lost dispute can be corrected without a new time.
+    SAVE_DISPUTE = "INSERT INTO disputes AS known (payment_id, reference, amount, currency, status, reason, created_at, updated_at,
+             refund_references)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $9, $10)
          ON CONFLICT (payment_id, reference) DO UPDATE
          SET status = excluded.status, amount = excluded.amount, updated_at = excluded.updated_at,
-             was_lost = known.was_lost OR known.status = 'lost'
+             was_lost = known.was_lost OR known.status = 'lost',
+             refund_references = coalesce(nullif(excluded.refund_references, '{}'), known.refund_references)
          WHERE (coalesce(excluded.updated_at, 'epoch'), array_position($8::text[], excluded.status))
-             > (coalesce(known.updated_at, 'epoch'), array_position($8::text[], known.status))";
+             > (coalesce(known.updated_at, 'epoch'), array_position($8::text[], known.status))
+             OR excluded.updated_at = known.updated_at AND known.status = 'lost' AND excluded.status IN ('lost', 'closed')";
     ONCE_LOST = "SELECT reference FROM disputes WHERE payment_id = $1 AND was_lost";
-    DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at, updated_at
+    DISPUTES = "SELECT payment_id, reference, amount, currency, status, reason, created_at, updated_at, refund_references
          FROM disputes WHERE payment_id = ANY($1) ORDER BY created_at, reference";
 }
 
@@ -121,7 +125,8 @@ pub(crate) async fn save_disputes(
             .with(dispute.reason.as_str())
             .with(dispute.created_at)
             .with(DisputeStatus::ALL.map(DisputeStatus::as_str).to_vec())
-            .with(dispute.updated_at);
+            .with(dispute.updated_at)
+            .with(dispute.refund_references.clone());
         tx.run(&command).await?;
     }
     Ok(())
@@ -148,5 +153,6 @@ fn dispute(row: &Row) -> Result<Dispute, StoreError> {
         reason: row.get("reason"),
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),
+        refund_references: row.get("refund_references"),
     })
 }

@@ -36,13 +36,8 @@ impl PayPal {
                     return Err(UnknownOutcome(format!("turn on disputes in the PayPal app's features; {fault}")));
                 }
             };
-            // A summary lacks the outcome.
             for summary in entries(&page["items"]) {
-                let Some(id) = summary["dispute_id"].as_str() else { continue };
-                match self.api.query::<Value>(&format!("{DISPUTES}/{id}"), &[]).await? {
-                    Reply::Object(details) => found.extend(self.disputes_in(&details).await?),
-                    Reply::Refused(fault) => tracing::error!(dispute = id, %fault, "PayPal does not show a dispute"),
-                }
+                found.extend(self.read_dispute(summary).await?);
             }
             let Some(token) = next_page(&page) else { break };
             query.truncate(filters);
@@ -51,13 +46,22 @@ impl PayPal {
         Ok(found)
     }
 
-    /// Returns a dispute once for each of the shop's payments that it covers.
-    pub(super) async fn disputes_in(&self, details: &Value) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
+    /// Returns a dispute once for each of the shop's payments that it covers. `summary` is an entry of the list or an
+    /// event's resource. It can lack the outcome and the money, so it counts only if PayPal refuses the details.
+    pub(super) async fn read_dispute(&self, summary: &Value) -> Result<Vec<(PaymentId, Dispute)>, UnknownOutcome> {
+        let Some(id) = summary["dispute_id"].as_str() else { return Ok(Vec::new()) };
+        let details = match self.api.query::<Value>(&format!("{DISPUTES}/{id}"), &[]).await? {
+            Reply::Object(details) => details,
+            Reply::Refused(fault) => {
+                tracing::warn!(dispute = id, %fault, "PayPal does not show a dispute");
+                summary.clone()
+            }
+        };
         let mut found = Vec::new();
         for transaction in entries(&details["disputed_transactions"]) {
             let Some(capture) = transaction["seller_transaction_id"].as_str() else { continue };
             if let Some(id) = repository::payment_of_capture(&self.database, capture).await.map_err(storage_error)? {
-                match read(details, transaction) {
+                match read(&details, transaction) {
                     Some(dispute) => found.push((id, dispute)),
                     None => tracing::error!(capture, "a PayPal dispute has no valid id, amount or time"),
                 }
@@ -78,21 +82,61 @@ fn next_page(page: &Value) -> Option<String> {
     url.query_pairs().find(|(name, _)| name == "next_page_token").map(|(_, token)| token.into_owned())
 }
 
+fn money(amount: &Value) -> Option<Money> {
+    Amount::deserialize(amount).ok()?.money()
+}
+
 fn read(details: &Value, transaction: &Value) -> Option<Dispute> {
-    let money = |amount: &Value| Amount::deserialize(amount).ok()?.money();
     let time = |name: &str| details[name].as_str()?.parse::<DateTime<Utc>>().ok();
-    let (status, paid) = (status(details), money(&transaction["gross_amount"]));
-    let lost = money(&details["dispute_outcome"]["amount_refunded"]).filter(|_| status == DisputeStatus::Lost);
-    // A dispute's amounts can be in the buyer's currency, or cover several payments.
+    let refunded = money(&details["dispute_outcome"]["amount_refunded"]);
+    let (status, lost) = match (status(details), settlement(details)) {
+        (status, _) if status.is_undecided() => (status, None),
+        (_, Some(Settlement::Debited(net))) => (DisputeStatus::Lost, net),
+        (DisputeStatus::Lost, Some(Settlement::Returned)) => (DisputeStatus::Won, None),
+        (DisputeStatus::Lost, None) if refunded.is_some_and(|amount| amount.minor() > 0) => {
+            (DisputeStatus::Lost, refunded)
+        }
+        // The buyer got a replacement, or PayPal's own money.
+        (DisputeStatus::Lost, _) => (DisputeStatus::Closed, None),
+        (status, _) => (status, None),
+    };
+    let (refunded, paid) = (refunded.filter(|_| status == DisputeStatus::Lost), money(&transaction["gross_amount"]));
+    // A dispute's amounts can be in another currency, or cover several payments.
     let fits = |amount: &Money| paid.is_none_or(|paid| paid.minus(*amount).is_ok_and(|rest| !rest.is_negative()));
+    let refunds = entries(&details["refund_details"]["transactions"]).iter();
     Some(Dispute {
         reference: details["dispute_id"].as_str()?.to_owned(),
-        amount: [lost, money(&details["dispute_amount"]), paid].into_iter().flatten().find(fits)?,
+        amount: [lost, refunded, money(&details["dispute_amount"]), paid].into_iter().flatten().find(fits)?,
         status,
         reason: details["reason"].as_str().unwrap_or_default().to_lowercase(),
         created_at: time("create_time")?,
         updated_at: time("update_time"),
+        refund_references: refunds.filter_map(|refund| refund["id"].as_str()).map(str::to_owned).collect(),
     })
+}
+
+/// What a dispute has cost the seller, without fees and holds.
+enum Settlement {
+    /// The debits less the credits; `None` if they are not all in one currency.
+    Debited(Option<Money>),
+    Returned,
+    Untouched,
+}
+
+/// Returns `None` if PayPal lists no settlement for any party. `money_movements` is the list's deprecated form.
+fn settlement(details: &Value) -> Option<Settlement> {
+    let movements = entries(details.get("fund_movements").unwrap_or(&details["money_movements"]));
+    let settled: Vec<&Value> = movements.iter().filter(|it| it["reason"] == "DISPUTE_SETTLEMENT").collect();
+    let of_seller = |kind: &str| -> Vec<Money> {
+        let is_seller = |it: &Value| it["party"] == "SELLER" || it["affected_party"] == "SELLER";
+        settled.iter().filter(|it| is_seller(it) && it["type"] == kind).filter_map(|it| money(&it["amount"])).collect()
+    };
+    let debits = of_seller("DEBIT");
+    let Some(currency) = debits.first().map(|debit| debit.currency()) else {
+        return (!settled.is_empty()).then_some(Settlement::Untouched);
+    };
+    let net = Money::sum(currency, debits).and_then(|sum| sum.minus(Money::sum(currency, of_seller("CREDIT"))?)).ok();
+    Some(if net.is_some_and(|net| net.minor() <= 0) { Settlement::Returned } else { Settlement::Debited(net) })
 }
 
 fn status(details: &Value) -> DisputeStatus {
@@ -107,5 +151,43 @@ fn status(details: &Value) -> DisputeStatus {
         Some(_) => DisputeStatus::Closed,
         None if is_inquiry => DisputeStatus::Inquiry,
         None => DisputeStatus::Open,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_decided_dispute_costs_what_the_seller_was_debited() {
+        use DisputeStatus::{Closed, Lost, Won};
+        let amount = |value: &str, code: &str| json!({"value": value, "currency_code": code});
+        let moved = |party: &str, kind: &str, value: &str| json!({"party": party, "type": kind, "reason": "DISPUTE_SETTLEMENT", "amount": amount(value, "EUR")});
+        let (debit, buyer) = (moved("SELLER", "DEBIT", "20.00"), "RESOLVED_BUYER_FAVOUR");
+        let [mut fee, mut dollars] = [debit.clone(), debit.clone()];
+        (fee["reason"], dollars["amount"]) = (json!("DISPUTE_FEE"), amount("33.00", "USD"));
+        for (outcome, refunded, movements, expected) in [
+            (buyer, "", json!([]), (Closed, "50.00")),
+            (buyer, "0.00", json!([fee]), (Closed, "50.00")),
+            (buyer, "30.00", json!([moved("BUYER", "CREDIT", "30.00")]), (Closed, "50.00")),
+            (buyer, "30.00", json!([]), (Lost, "30.00")),
+            (buyer, "30.00", json!([debit, fee, moved("PAYMENT_PROCESSOR", "DEBIT", "10.00")]), (Lost, "20.00")),
+            (buyer, "30.00", json!([dollars]), (Lost, "30.00")),
+            (buyer, "", json!([debit, debit]), (Lost, "40.00")),
+            (buyer, "20.00", json!([debit, moved("SELLER", "CREDIT", "20.00")]), (Won, "50.00")),
+            ("RESOLVED_WITH_PAYOUT", "20.00", json!([debit, moved("SELLER", "CREDIT", "15.00")]), (Lost, "5.00")),
+        ] {
+            let details = json!({
+                "dispute_id": "PP-D-1", "create_time": "2026-01-01T00:00:00Z", "status": "RESOLVED",
+                "dispute_amount": amount("50.00", "EUR"), "fund_movements": movements,
+                "dispute_outcome": {"outcome_code": outcome, "amount_refunded": amount(refunded, "EUR")},
+                "refund_details": {"transactions": [{"id": "R1"}]},
+            });
+            let dispute = read(&details, &json!({"gross_amount": amount("50.00", "EUR")})).unwrap();
+            assert_eq!((dispute.status, dispute.amount.amount().as_str()), expected, "{details}");
+            assert_eq!(dispute.refund_references, ["R1"]);
+        }
     }
 }

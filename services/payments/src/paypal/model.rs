@@ -14,9 +14,9 @@ use crate::provider::{ChargeOutcome, ProviderRefund, ReversalOutcome};
 /// Currencies in which PayPal accepts no decimals.
 const WHOLE: [&str; 3] = ["HUF", "JPY", "TWD"];
 /// PayPal's other currencies.
-const DECIMAL: [&str; 22] = [
+const DECIMAL: [&str; 21] = [
     "AUD", "BRL", "CAD", "CHF", "CNY", "CZK", "DKK", "EUR", "GBP", "HKD", "ILS", "MXN", "MYR", "NOK", "NZD", "PHP",
-    "PLN", "RUB", "SEK", "SGD", "THB", "USD",
+    "PLN", "SEK", "SGD", "THB", "USD",
 ];
 
 /// Returns the smallest amount that PayPal takes, or `None` if it does not take the currency.
@@ -291,6 +291,7 @@ mod tests {
             assert_eq!(sent.as_ref().map(|sent| sent.value.as_str()), expected);
             assert!(sent.is_none_or(|sent| sent.money() == Some(money)));
         }
+        assert_eq!(step("RUB".parse().unwrap()), None);
     }
 
     #[test]

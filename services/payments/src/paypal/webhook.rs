@@ -72,7 +72,7 @@ impl PayPal {
                         repository::payment_of_capture(&self.database, capture).await.map_err(storage_error)?;
                 }
             }
-            Some("dispute") => (subject.reversed, subject.dispute) = self.disputes_in(resource).await?.pop().unzip(),
+            Some("dispute") => (subject.reversed, subject.dispute) = self.read_dispute(resource).await?.pop().unzip(),
             _ => tracing::info!(
                 event_type = event["event_type"].as_str(),
                 "ignored a PayPal event that the shop does not use"

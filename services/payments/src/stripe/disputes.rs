@@ -51,6 +51,7 @@ impl Dispute {
             reason: self.reason,
             created_at: DateTime::from_timestamp(self.created, 0)?,
             updated_at: None,
+            refund_references: Vec::new(),
         })
     }
 }

@@ -367,15 +367,18 @@ async fn a_dispute_is_found_without_a_webhook_and_booked_through_its_appeal() {
     for (stage, outcome, status, refunded) in [
         ("INQUIRY", "", DisputeStatus::Inquiry, "0"),
         ("CHARGEBACK", "", DisputeStatus::Open, "12.50"),
+        ("CHARGEBACK", "RESOLVED_BUYER_FAVOUR", DisputeStatus::Closed, "0"),
+        ("CHARGEBACK", "", DisputeStatus::Open, "12.50"),
         ("CHARGEBACK", "RESOLVED_WITH_PAYOUT", DisputeStatus::Won, "0"),
         ("PRE_ARBITRATION", "", DisputeStatus::Open, "12.50"),
         ("PRE_ARBITRATION", "RESOLVED_BUYER_FAVOUR", DisputeStatus::Lost, "5.00"),
     ] {
-        control(&peer, "dispute", &[("id", &id), ("stage", stage), ("outcome", outcome), ("amount", "5.00")]).await;
+        control(&peer, "dispute", &[("id", &id), ("stage", stage), ("outcome", outcome), ("amount", refunded)]).await;
         let is_booked =
             |it: &Payment| it.disputes.iter().any(|it| it.status == status) && it.refunded == euro(refunded);
         let flags = payment_when(&shop, &order, is_booked).await.flags();
-        assert_eq!(flags, Vec::from_iter((status != DisputeStatus::Won).then_some(PaymentFlag::Disputed)));
+        let stands = !matches!(status, DisputeStatus::Won | DisputeStatus::Closed);
+        assert_eq!(flags, Vec::from_iter(stands.then_some(PaymentFlag::Disputed)));
         control(&peer, "settings", &[("dispute_events", "on"), ("disputes", "forbidden")]).await;
     }
     shutdown.cancel();

@@ -52,6 +52,18 @@ fn listed(reference: &str, minor: i64, status: RefundStatus) -> ProviderRefund {
     ProviderRefund { reference, refund_id: None, amount: euro(minor), status, failure_reason: None, created_at }
 }
 
+fn dispute(status: DisputeStatus, minor: i64) -> Dispute {
+    Dispute {
+        reference: "dp_1".to_owned(),
+        amount: euro(minor),
+        status,
+        reason: String::new(),
+        created_at: DateTime::UNIX_EPOCH,
+        updated_at: None,
+        refund_references: Vec::new(),
+    }
+}
+
 fn promised_and_refunded(books: &Books) -> (i64, i64) {
     let bill = books.payment.bill.as_ref().unwrap();
     (bill.promised.minor(), bill.refunded.minor())
@@ -105,10 +117,7 @@ fn a_chargeback_takes_what_is_left_until_the_dispute_is_won() {
     use DisputeStatus::{Inquiry, Lost, Open, Won};
     let mut books = paid();
     for (status, expected) in [(Inquiry, 500), (Open, 5000), (Lost, 5000), (Won, 500), (Open, 5000), (Won, 500)] {
-        let (reference, reason) = ("dp_1".to_owned(), "fraudulent".to_owned());
-        let dispute =
-            Dispute { reference, amount: euro(5000), status, reason, created_at: Utc::now(), updated_at: None };
-        books.reconcile(&[listed("re_1", 500, Succeeded)], &[dispute]).unwrap();
+        books.reconcile(&[listed("re_1", 500, Succeeded)], &[dispute(status, 5000)]).unwrap();
         assert_eq!(promised_and_refunded(&books), (expected, expected), "{status:?}");
     }
     assert!(books.failed.is_empty() && books.excess.is_empty());
@@ -123,20 +132,40 @@ fn a_dispute_and_the_refund_that_pays_it_out_count_once_in_any_order() {
         [(Open, 5000, 0, 5000), (Lost, 2000, 0, 2000), (Lost, 2000, 1, 2000)],
         [(Open, 2000, 1, 2000), (Lost, 2000, 1, 2000), (Won, 2000, 1, 0)],
         [(Open, 2000, 0, 2000), (Open, 2000, 1, 2000), (Won, 2000, 1, 2000)],
-        [(Inquiry, 5000, 1, 2000), (Lost, 2000, 1, 2000), (Lost, 3000, 1, 3000)],
+        [(Inquiry, 5000, 1, 2000), (Lost, 2000, 1, 2000), (Lost, 3000, 1, 5000)],
     ] {
         let mut books = paid();
         let once_lost = Vec::from_iter((steps[1].0 == Lost).then(|| "dp_1".to_owned()));
         for (status, minor, payouts, expected) in steps {
-            let (reference, reason, created_at) = ("dp_1".to_owned(), String::new(), payout.created_at);
-            let mut disputes =
-                [Dispute { reference, amount: euro(minor), status, reason, created_at, updated_at: None }];
+            let mut disputes = [dispute(status, minor)];
             let mut refunds = vec![payout.clone(); payouts];
             books.count_chargebacks_once(&mut refunds, &mut disputes, &once_lost).unwrap();
             books.reconcile(&refunds, &disputes).unwrap();
             assert_eq!(promised_and_refunded(&books), (expected, expected), "{status:?} in {steps:?}");
         }
         assert!(books.failed.is_empty() && books.excess.is_empty());
+    }
+}
+
+#[test]
+fn several_refunds_can_pay_out_one_dispute() {
+    let mut refunds = vec![listed("re_1", 2000, Succeeded), listed("re_2", 1000, Succeeded)];
+    let mut disputes = [dispute(DisputeStatus::Lost, 3000)];
+    paid().count_chargebacks_once(&mut refunds, &mut disputes, &[]).unwrap();
+    let refunded: i64 = refunds.iter().map(|refund| refund.amount.minor()).sum();
+    assert_eq!(refunded + disputes[0].amount.minor(), 3000);
+}
+
+#[test]
+fn a_dispute_is_paid_out_by_the_refunds_that_it_names_and_by_no_other() {
+    let late = ProviderRefund { created_at: Utc::now(), ..listed("re_2", 1500, Succeeded) };
+    for (named, expected) in [("re_2", 4000), ("re_3", 5500), ("re_1", 3500)] {
+        let (books, mut refunds) = (paid(), vec![listed("re_1", 2000, Succeeded), late.clone()]);
+        let mut disputes =
+            [Dispute { refund_references: vec![named.to_owned()], ..dispute(DisputeStatus::Lost, 2000) }];
+        books.count_chargebacks_once(&mut refunds, &mut disputes, &[]).unwrap();
+        let refunded: i64 = refunds.iter().map(|refund| refund.amount.minor()).sum();
+        assert_eq!(refunded + disputes[0].amount.minor(), expected, "{named}");
     }
 }
 

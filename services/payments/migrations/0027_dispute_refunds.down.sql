@@ -1,0 +1,1 @@
+ALTER TABLE disputes DROP COLUMN refund_references;
