@@ -165,7 +165,7 @@ pub trait AppsApi: Send + Sync {
     #[delete("/apps/{id}", admin, errors(409 = "`app_has_open_payments`"))]
     async fn delete_app(&self, caller: &Caller, id: AppId) -> Result<(), Error>;
 
-    /// Replace an app's secret; the previous one also signs for 24 hours ({access}).
+    /// Replace an app's secret; each replaced one also signs for 24 hours ({access}).
     #[post("/apps/{id}/rotate-secret", admin)]
     async fn rotate_app_secret(&self, caller: &Caller, id: AppId) -> Result<AppWithSecret, Error>;
 

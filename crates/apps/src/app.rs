@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, SubsecRound, TimeDelta, Utc};
 use events::{AppId, payment_method};
-use secrets::{Column, Format, Keyring};
+use secrets::{Column, Format, Keyring, Replaced};
 use serde::{Deserialize, Serialize};
 use service::{Error, Token, signature};
 
@@ -18,8 +18,10 @@ pub const SECRET: Column = Column {
     label: "format('The secret of the app %s (%s service)', name, current_schema)",
     remedy: "Rotate it in the console, and give the app the new one. Its calls fail until then.",
 };
-/// The secrets from before a rotation.
+/// The secrets that were replaced last.
 pub const PREVIOUS_SECRET: Column = Column { name: "previous_secret", label: "NULL", ..SECRET };
+/// The lists of the secrets before those.
+pub const OLDER_SECRETS: Column = Column { name: "older_secrets", ..PREVIOUS_SECRET };
 
 const ROTATION_OVERLAP: TimeDelta = TimeDelta::hours(24);
 
@@ -49,6 +51,7 @@ pub struct App {
     pub(crate) secret: Option<String>,
     pub(crate) previous_secret: Option<String>,
     pub(crate) previous_secret_expires_at: Option<DateTime<Utc>>,
+    pub(crate) older_secrets: Option<String>,
 }
 
 impl App {
@@ -68,6 +71,7 @@ impl App {
             secret: None,
             previous_secret: None,
             previous_secret_expires_at: None,
+            older_secrets: None,
         };
         let secret = app.rotate_secret(keyring)?;
         Ok((app, secret))
@@ -83,10 +87,11 @@ impl App {
         payment_method::of_app(self.id)
     }
 
-    /// Replaces the secret, and returns the new one. The previous one also signs for 24 hours.
+    /// Replaces the secret, and returns the new one. Each replaced one also signs for 24 hours.
     pub fn rotate_secret(&mut self, keyring: &Keyring) -> Result<Token, Error> {
-        let secret = signature::new_secret();
-        let sealed = keyring.seal(&SECRET, &self.id.to_string(), secret.reveal().as_bytes())?;
+        let (id, secret) = (self.id.to_string(), signature::new_secret());
+        let sealed = keyring.seal(&SECRET, &id, secret.reveal().as_bytes())?;
+        self.older_secrets = self.replaced(&id).next_older(keyring, Utc::now().timestamp())?;
         self.previous_secret = self.secret.replace(sealed);
         self.previous_secret_expires_at = self.previous_secret.is_some().then(|| Utc::now() + ROTATION_OVERLAP);
         Ok(secret)
@@ -96,14 +101,21 @@ impl App {
     pub fn delete(&mut self) {
         (self.enabled, self.deleted) = (false, true);
         (self.secret, self.previous_secret, self.previous_secret_expires_at) = (None, None, None);
+        self.older_secrets = None;
         self.url.clear();
     }
 
     /// Returns the secrets that sign at this time, the newest first; none if that one cannot be decrypted.
     pub fn secrets(&self, keyring: &Keyring, now: DateTime<Utc>) -> Vec<Token> {
-        let previous = self.previous_secret.iter().filter(|_| self.previous_secret_expires_at > Some(now));
-        let open = |sealed: &String| keyring.open_text(&SECRET, &self.id.to_string(), sealed).ok();
-        self.secret.iter().chain(previous).map_while(open).map(Token::new).collect()
+        let id = self.id.to_string();
+        let current = self.secret.as_ref().and_then(|sealed| keyring.open_text(&SECRET, &id, sealed).ok());
+        let Some(current) = current else { return Vec::new() };
+        [Token::new(current)].into_iter().chain(self.replaced(&id).signing(keyring, now.timestamp())).collect()
+    }
+
+    fn replaced<'a>(&'a self, row: &'a str) -> Replaced<'a> {
+        let previous = self.previous_secret.as_deref().zip(self.previous_secret_expires_at.map(|at| at.timestamp()));
+        Replaced { column: &SECRET, row, previous, older: self.older_secrets.as_deref() }
     }
 }
 
@@ -112,12 +124,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_previous_secret_signs_for_a_day() {
+    fn each_replaced_secret_signs_for_its_own_day() {
         let keyring = Keyring::of_jwt_secret("key");
         let (mut app, first) = App::new("Rates", "https://app.test", &[], &keyring).unwrap();
         let second = app.rotate_secret(&keyring).unwrap();
-        assert_eq!(app.secrets(&keyring, Utc::now()), [second.clone(), first]);
-        assert_eq!(app.secrets(&keyring, Utc::now() + TimeDelta::hours(25)), [second]);
+        app.previous_secret_expires_at = Some(Utc::now() + TimeDelta::hours(1));
+        let third = app.rotate_secret(&keyring).unwrap();
+        let after = |app: &App, hours| app.secrets(&keyring, Utc::now() + TimeDelta::hours(hours));
+        assert_eq!(after(&app, 0), [third.clone(), second.clone(), first.clone()]);
+        assert_eq!(after(&app, 2), [third.clone(), second]);
+        assert_eq!(after(&app, 25), [third]);
         assert!(app.secrets(&Keyring::of_jwt_secret("other"), Utc::now()).is_empty());
+
+        for _ in 0..30 {
+            app.rotate_secret(&keyring).unwrap();
+        }
+        assert_eq!(after(&app, 0)[19..], [first]);
     }
 }

@@ -15,7 +15,7 @@ mod replica;
 pub mod repository;
 mod sender;
 
-pub use app::{App, PREVIOUS_SECRET, SECRET};
+pub use app::{App, OLDER_SECRETS, PREVIOUS_SECRET, SECRET};
 pub use calls::{Apps, AppsConfig};
 pub use capability::Capability;
 pub use replica::Replica;

@@ -26,7 +26,8 @@ const APPS: Keep = Keep {
 
 /// Turns every app into a tombstone, so that a restored copy cannot void or refund the real shop's payments.
 pub const DELETE_ALL: &str = "UPDATE apps SET deleted = true, enabled = false, url = '', secret = NULL,
-    previous_secret = NULL, previous_secret_expires_at = NULL, version = version + 1 WHERE NOT deleted";
+    previous_secret = NULL, previous_secret_expires_at = NULL, older_secrets = NULL, version = version + 1
+    WHERE NOT deleted";
 
 /// Lists the names of the apps that move real money.
 pub const LIVE_PAYMENT_APPS: &str =

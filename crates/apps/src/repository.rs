@@ -9,7 +9,7 @@ use crate::capability::Capability;
 macro_rules! columns {
     () => {
         "id, name, url, capabilities, enabled, deleted, test_mode, allow_on_failure, version, created_at, secret,
-         previous_secret, previous_secret_expires_at"
+         previous_secret, previous_secret_expires_at, older_secrets"
     };
 }
 
@@ -20,10 +20,11 @@ database::statements! {
     LOCK_APP = concat!("SELECT ", columns!(), " FROM apps WHERE id = $1 AND NOT deleted FOR UPDATE");
     SAVE_APP: NamedSql = concat!("WITH forgotten AS (DELETE FROM app_calls WHERE app_id = $id AND $deleted)
         INSERT INTO apps (", columns!(), ") VALUES ($id, $name, $url, $capabilities, $enabled, $deleted, $test_mode,
-            $allow_on_failure, $version, $created_at, $secret, $previous_secret, $previous_secret_expires_at)
+            $allow_on_failure, $version, $created_at, $secret, $previous_secret, $previous_secret_expires_at,
+            $older_secrets)
         ON CONFLICT (id) DO UPDATE SET (", columns!(), ") = ($id, $name, $url, $capabilities, $enabled, $deleted,
             $test_mode, $allow_on_failure, $version, $created_at, $secret, $previous_secret,
-            $previous_secret_expires_at)
+            $previous_secret_expires_at, $older_secrets)
         WHERE apps.version < $version RETURNING id");
 }
 
@@ -63,7 +64,8 @@ pub async fn save(tx: &Transaction, app: &App) -> Result<bool, Error> {
         .set("created_at", app.created_at)
         .set("secret", &app.secret)
         .set("previous_secret", &app.previous_secret)
-        .set("previous_secret_expires_at", app.previous_secret_expires_at);
+        .set("previous_secret_expires_at", app.previous_secret_expires_at)
+        .set("older_secrets", &app.older_secrets);
     Ok(!tx.run(&save).await?.is_empty())
 }
 
@@ -83,5 +85,6 @@ fn app(row: &Row) -> App {
         secret: row.get("secret"),
         previous_secret: row.get("previous_secret"),
         previous_secret_expires_at: row.get("previous_secret_expires_at"),
+        older_secrets: row.get("older_secrets"),
     }
 }

@@ -6,11 +6,13 @@
 mod column;
 mod keyring;
 mod lifecycle;
+mod replaced;
 mod vault;
 
 pub use column::{Column, Format};
 pub use keyring::{Keyring, Unreadable};
 pub use lifecycle::keep_connections;
+pub use replaced::Replaced;
 pub use vault::{Survey, Vault};
 
 /// The table that records that a shop encrypts its secrets. Only schemas with secrets from 0.2.0 have it.

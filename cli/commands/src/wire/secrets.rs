@@ -38,7 +38,9 @@ pub(super) async fn vault(
             Some(Vault::new(database, keyring, payments::SECRETS).with_unused(unused.collect()))
         }
         ServiceName::Analytics => Some(webhooks::vault(database, keyring, shop_of_process(settings).await?)),
-        ServiceName::Cart => Some(Vault::new(database, keyring, &[apps::SECRET, apps::PREVIOUS_SECRET])),
+        ServiceName::Cart => {
+            Some(Vault::new(database, keyring, &[apps::SECRET, apps::PREVIOUS_SECRET, apps::OLDER_SECRETS]))
+        }
         ServiceName::Products | ServiceName::Orders | ServiceName::Gateway => None,
     })
 }

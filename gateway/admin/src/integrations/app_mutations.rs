@@ -147,7 +147,7 @@ impl AppMutations {
         UpdateAppPayload::new(change.await.inspect(|_| scope.forget_payment_offer()).map(App::from))
     }
 
-    /// Replaces an app's secret (admins only). The previous secret also signs for 24 hours.
+    /// Replaces an app's secret (admins only). Each replaced secret also signs for 24 hours.
     async fn rotate_app_secret(
         &self,
         ctx: &Context<'_>,

@@ -208,7 +208,7 @@ impl WebhookMutations {
         Ok(DeleteWebhookPayload { user_errors })
     }
 
-    /// Replaces a webhook's secret (SYSTEM_WRITE, and the read permission of its events). The previous secret
+    /// Replaces a webhook's secret (SYSTEM_WRITE, and the read permission of its events). Each replaced secret
     /// also signs for 24 hours.
     async fn rotate_webhook_secret(
         &self,

@@ -228,7 +228,7 @@ async fn rotate(tx: &Transaction, vault: Vault, caller: Caller, id: Uuid) -> Res
     begin_change(tx, &caller, id, ROTATE_SECRET).await?;
     let secret = new_secret();
     let stored = vault.protect_text(tx, &SECRET, &id.to_string(), secret.reveal()).await?;
-    let secret_version = endpoints::rotate(tx, id, &stored).await?;
+    let secret_version = endpoints::rotate(tx, vault.keyring(), id, &stored).await?;
     Ok(Issued { webhook: find(tx, id).await?, secret_version, secret: Some(secret) })
 }
 

@@ -25,7 +25,7 @@ const SEALED: Column = Column {
 };
 
 /// The service's columns of secrets.
-pub const SECRETS: &[Column] = &[SEALED, apps::SECRET, apps::PREVIOUS_SECRET];
+pub const SECRETS: &[Column] = &[SEALED, apps::SECRET, apps::PREVIOUS_SECRET, apps::OLDER_SECRETS];
 
 /// The request field of each variable that an admin types.
 pub(super) const FIELDS: [(&str, &str); 5] = [

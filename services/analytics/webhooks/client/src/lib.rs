@@ -208,8 +208,7 @@ pub trait WebhooksApi: Send + Sync {
     #[delete("/webhooks/{id}", staff(SystemWrite), id = "delete_webhook")]
     async fn delete(&self, caller: &Caller, id: Uuid) -> Result<(), Error>;
 
-    /// Replace a webhook's secret; the previous one also signs for 24 hours ({access}).
-    // The previous one also signs for 24 hours.
+    /// Replace a webhook's secret; each replaced one also signs for 24 hours ({access}).
     #[post("/webhooks/{id}/rotate-secret", staff(SystemWrite), id = "rotate_webhook_secret")]
     async fn rotate_secret(&self, caller: &Caller, id: Uuid) -> Result<WebhookWithSecret, Error>;
 

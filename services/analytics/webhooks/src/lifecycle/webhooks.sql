@@ -10,7 +10,8 @@ DELETE FROM webhooks WHERE id IN (SELECT subject_id FROM later_webhook_log WHERE
 
 UPDATE webhooks w SET url = f.url, description = f.description, events = f.events, former_events = f.former_events,
         enabled = f.enabled, disabled_reason = f.disabled_reason, secret = f.secret, secret_version = f.secret_version,
-        previous_secret = f.previous_secret, previous_secret_expires_at = f.previous_secret_expires_at
+        previous_secret = f.previous_secret, previous_secret_expires_at = f.previous_secret_expires_at,
+        older_secrets = to_jsonb(f) ->> 'older_secrets'
     FROM former_webhooks f
     WHERE f.id = w.id AND (f.url, f.events, f.enabled, f.secret_version) <> (w.url, w.events, w.enabled, w.secret_version)
       AND w.id IN (SELECT subject_id FROM later_webhook_log WHERE action IN ('webhook.update', 'webhook.rotate_secret'))

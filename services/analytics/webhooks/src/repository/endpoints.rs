@@ -1,7 +1,8 @@
 //! SQL for webhook endpoints.
 
+use chrono::{DateTime, Utc};
 use database::{Connection, Database, Error, Row, Transaction};
-use secrets::{Column, Format, Keyring, Vault};
+use secrets::{Column, Format, Keyring, Replaced, Vault};
 use uuid::Uuid;
 use webhooks_client::{CreateWebhook, UpdateWebhook, Webhook};
 
@@ -19,8 +20,10 @@ pub const SECRET: Column = Column {
     label: "CASE WHEN enabled THEN concat('The secret of the webhook to ', substring(url FROM '//([^/?#]*)')) END",
     remedy: "Rotate it in the console, and give the receiver the new one. Deliveries wait until then.",
 };
-/// The secrets from before a rotation.
-pub const PREVIOUS_SECRET: Column = Column { name: "previous_secret", label: "NULL", ..SECRET };
+/// The secrets that were replaced last.
+const PREVIOUS_SECRET: Column = Column { name: "previous_secret", label: "NULL", ..SECRET };
+/// The lists of the secrets before those.
+const OLDER_SECRETS: Column = Column { name: "older_secrets", may_be_plain: false, ..PREVIOUS_SECRET };
 
 database::statements! {
     /// All webhooks of the shop `$2`, or the one with id `$1`.
@@ -44,8 +47,10 @@ database::statements! {
             disabled_reason = CASE WHEN coalesce($5, enabled) THEN NULL ELSE disabled_reason END
         WHERE id = $1";
     DELETE_WEBHOOK = "DELETE FROM webhooks WHERE id = $1";
+    REPLACED_SECRETS = "SELECT previous_secret, previous_secret_expires_at, older_secrets, now() FROM webhooks
+        WHERE id = $1";
     ROTATE_SECRET = "UPDATE webhooks SET previous_secret = secret, secret = $2, secret_version = secret_version + 1,
-            previous_secret_expires_at = now() + interval '24 hours'
+            previous_secret_expires_at = now() + interval '24 hours', older_secrets = $3
         WHERE id = $1 RETURNING secret_version";
     SECRET_OF_VERSION = "SELECT secret FROM webhooks WHERE id = $1 AND secret_version = $2";
     NOTE_SUCCESS = "UPDATE webhooks SET last_success_at = now() WHERE id = $1";
@@ -56,7 +61,7 @@ database::statements! {
 
 /// Returns the secrets of a shop's webhooks.
 pub fn vault(database: Database, keyring: Keyring, shop: Option<String>) -> Vault {
-    Vault::new(database, keyring, &[SECRET, PREVIOUS_SECRET]).of_shop(of_shop!("$1"), shop)
+    Vault::new(database, keyring, &[SECRET, PREVIOUS_SECRET, OLDER_SECRETS]).of_shop(of_shop!("$1"), shop)
 }
 
 pub async fn list(db: &Connection, shop: Option<&str>) -> Result<Vec<Webhook>, Error> {
@@ -113,8 +118,19 @@ pub async fn delete(tx: &Transaction, id: Uuid) -> Result<(), Error> {
 }
 
 /// Replaces the secret of a locked webhook and returns the new one's version.
-pub async fn rotate(tx: &Transaction, id: Uuid, stored_secret: &str) -> Result<i32, Error> {
-    Ok(tx.query_one(ROTATE_SECRET, &[&id, &stored_secret]).await?.get(0))
+pub async fn rotate(tx: &Transaction, keyring: &Keyring, id: Uuid, stored_secret: &str) -> Result<i32, service::Error> {
+    let (row, name) = (tx.query_one(REPLACED_SECRETS, &[&id]).await?, id.to_string());
+    let (secrets, now_s) = replaced(&row, &name);
+    let older = secrets.next_older(keyring, now_s)?;
+    Ok(tx.query_one(ROTATE_SECRET, &[&id, &stored_secret, &older]).await?.get(0))
+}
+
+/// Reads a webhook's replaced secrets, and the database's time in Unix seconds.
+pub(super) fn replaced<'a>(row: &'a Row, id: &'a str) -> (Replaced<'a>, i64) {
+    let expires_at: Option<DateTime<Utc>> = row.get("previous_secret_expires_at");
+    let previous = row.get::<_, Option<&str>>("previous_secret").zip(expires_at.map(|at| at.timestamp()));
+    let secrets = Replaced { column: &SECRET, row: id, previous, older: row.get("older_secrets") };
+    (secrets, row.get::<_, DateTime<Utc>>("now").timestamp())
 }
 
 /// Returns the stored secret with this version, if it is the current one.

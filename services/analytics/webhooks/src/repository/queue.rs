@@ -10,7 +10,7 @@ use service::Token;
 use uuid::Uuid;
 use webhooks_client::{WebhookAttempt, WebhookDeliveryStatus};
 
-use super::endpoints::{PREVIOUS_SECRET, SECRET};
+use super::endpoints::{SECRET, replaced};
 use crate::messages::{Message, NewDelivery, Subscriber};
 use crate::model::{EventType, Source};
 
@@ -67,8 +67,7 @@ database::statements! {
                 WHERE webhook_id = $1 AND next_attempt_at <= now() AND (SELECT enabled FROM webhooks WHERE id = $1)
                 ORDER BY next_attempt_at LIMIT $2 FOR UPDATE SKIP LOCKED))
             RETURNING id, message_id, failures)
-        SELECT leased.*, m.body, w.url, w.secret,
-            CASE WHEN w.previous_secret_expires_at > now() THEN w.previous_secret END AS previous_secret
+        SELECT leased.*, m.body, w.url, w.secret, w.previous_secret, w.previous_secret_expires_at, w.older_secrets, now()
         FROM leased CROSS JOIN webhooks w
         CROSS JOIN LATERAL (SELECT body FROM webhook_messages WHERE id = leased.message_id LIMIT 1) AS m
         WHERE w.id = $1 ORDER BY leased.id";
@@ -229,12 +228,10 @@ pub async fn lease(
     Ok(rows.iter().map(leased).collect())
 }
 
-/// Leaves out an unreadable previous secret, because a rotation is how a lost one is replaced.
 fn signing_secrets(keyring: &Keyring, webhook: &str, row: &Row) -> Result<Vec<Token>, Unreadable> {
     let current = keyring.open_text(&SECRET, webhook, row.get("secret"))?;
-    let previous: Option<&str> = row.get("previous_secret");
-    let previous = previous.and_then(|stored| keyring.open_text(&PREVIOUS_SECRET, webhook, stored).ok());
-    Ok([current].into_iter().chain(previous).map(Token::new).collect())
+    let (others, now_s) = replaced(row, webhook);
+    Ok([Token::new(current)].into_iter().chain(others.signing(keyring, now_s)).collect())
 }
 
 pub async fn record(tx: &Transaction, results: &[Settled]) -> Result<(), Error> {

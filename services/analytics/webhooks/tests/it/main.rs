@@ -210,7 +210,7 @@ async fn gone_disables_a_webhook_which_keeps_its_pending_deliveries() {
 }
 
 #[tokio::test]
-async fn both_secrets_sign_during_a_rotation_which_stores_neither_in_its_response() {
+async fn replaced_secrets_sign_until_they_expire_and_a_rotation_stores_none_in_its_response() {
     let (shop, receiver) = (Shop::start(Hosts::Any).await, Receiver::start(200).await);
     let old = shop.subscribe(&receiver.url, &["order.delivered"]).await;
     let id = old.webhook.id;
@@ -221,13 +221,14 @@ async fn both_secrets_sign_during_a_rotation_which_stores_neither_in_its_respons
     let leaks = owner.query("SELECT 1 FROM idempotency_records WHERE result::text LIKE '%whsec%'", &[]).await;
     assert!(leaks.unwrap().is_empty());
 
+    let newest = shop.api.rotate_secret(&shop.admin, id).await.unwrap();
     shop.api.send_test(&shop.admin, id).await.unwrap();
     receiver.received(1).await;
     shop.sql("UPDATE webhooks SET previous_secret_expires_at = now()").await;
     shop.api.send_test(&shop.admin, id).await.unwrap();
     let requests = receiver.received(2).await;
-    let signers = |index: usize| [&old, &new].map(|issued| is_signed_with(&requests[index], issued.secret.as_deref()));
-    assert_eq!([signers(0), signers(1)], [[true, true], [false, true]]);
+    let signers = |index: usize| [&old, &new, &newest].map(|issued| is_signed_with(&requests[index], issued.secret.as_deref()));
+    assert_eq!([signers(0), signers(1)], [[true, true, true], [true, false, true]]);
 }
 
 #[tokio::test]
