@@ -101,6 +101,13 @@ pub fn properties(variant: &Product) -> impl Iterator<Item = (&'static str, &Str
     })
 }
 
+/// Returns a variant's id in the feed and in structured data: its SKU, unless Google refuses that for its length, a
+/// space or a character outside ASCII.
+pub fn feed_id(variant: &Product) -> String {
+    let is_usable = (1..=50).contains(&variant.sku.len()) && variant.sku.bytes().all(|byte| byte.is_ascii_graphic());
+    if is_usable { variant.sku.clone() } else { variant.id.to_string() }
+}
+
 /// Returns a variant's barcode if it is a GTIN with a correct check digit.
 pub fn gtin(variant: &Product) -> Option<String> {
     let code = variant.barcode.as_deref()?.replace([' ', '-'], "");

@@ -15,7 +15,9 @@ use shop_settings::Shop;
 
 use crate::address::Route;
 use crate::blog;
-use crate::catalogue::{Availability, add_tax, available_at, gtin, listed, properties, property_of, shortened};
+use crate::catalogue::{
+    Availability, add_tax, available_at, feed_id, gtin, listed, properties, property_of, shortened,
+};
 use crate::edition::Edition;
 
 /// Number of products that a list links to, as on the app's first page. The sitemap has the rest.
@@ -290,7 +292,7 @@ impl Describer<'_> {
         let mut product = json!({
             "@type": "Product",
             "name": variant.name,
-            "sku": variant.sku,
+            "sku": feed_id(variant),
             "gtin": gtin(variant),
             "image": image,
             "offers": without_nulls(json!({

@@ -23,7 +23,9 @@ use shop_settings::Shop;
 use tokio::sync::OwnedSemaphorePermit;
 
 use crate::assets::path_not_found;
-use crate::catalogue::{Availability, Listed, add_tax, available_at, gtin, listed, properties, shortened, visitor};
+use crate::catalogue::{
+    Availability, Listed, add_tax, available_at, feed_id, gtin, listed, properties, shortened, visitor,
+};
 use crate::edition::{Edition, market_of, split_language};
 use crate::templates::render;
 use crate::{Site, XML};
@@ -36,7 +38,6 @@ const MAX_DURATION: Duration = Duration::from_secs(15 * 60);
 pub const END: &str = "\n</channel>\n</rss>\n";
 
 // Limits of the specification.
-const MAX_ID_CHARS: usize = 50;
 const MAX_TITLE_CHARS: usize = 150;
 const MAX_DESCRIPTION_CHARS: usize = 5_000;
 const MAX_BRAND_CHARS: usize = 70;
@@ -138,7 +139,6 @@ pub fn items(variants: &[Listed], shop: &Shop, edition: &Edition) -> Result<Stri
 
 fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition) -> Vec<(&'static str, String)> {
     let price = |money: Money| format!("{} {}", money.amount(), money.currency().code());
-    let is_sku_usable = variant.sku.len() <= MAX_ID_CHARS && variant.sku.bytes().all(|byte| byte.is_ascii_graphic());
     let description = variant.description.as_ref().filter(|text| !text.trim().is_empty()).unwrap_or(&variant.name);
     let availability = match Availability::of(variant) {
         Availability::InStock => "in_stock",
@@ -149,7 +149,7 @@ fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition
     let unit_price = variant.net_content.and_then(|content| content.unit_price(variant.price));
     let image = variant.image_url.as_ref().or(group.images.first());
     let single = [
-        ("id", Some(if is_sku_usable { variant.sku.clone() } else { variant.id.to_string() })),
+        ("id", Some(feed_id(variant))),
         ("title", Some(shortened(&variant.name, MAX_TITLE_CHARS))),
         ("description", Some(shortened(description, MAX_DESCRIPTION_CHARS))),
         ("link", Some(edition.offer_url(&variant_path(group, variant)))),

@@ -209,7 +209,7 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         Some(_) if path == "preview" => framed(page),
         Some(_) => {
             let policy = String::from_utf8_lossy(SHOP.policy.as_bytes());
-            respond(page, &tracking::widen(&policy, &site.gate.shop.get().tracking, path), &headers)
+            respond(page, &tracking::widen(&policy, &site.gate.shop.get(), path), &headers)
         }
     })
 }

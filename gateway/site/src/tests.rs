@@ -44,6 +44,7 @@ fn shirt() -> (ProductGroup, Vec<Product>) {
     let small =
         Product { stock_quantity: 1, in_stock: true, compare_at_price: Some(eur("25")), barcode, ..variant("S") };
     let medium = Product { stock_policy: StockPolicy::Backorder, barcode: Some("12345678".to_owned()), ..variant("M") };
+    let medium = Product { sku: "SHIRT M".to_owned(), ..medium };
     let group = json!({
         "id": small.group_id, "name": MARKUP, "slug": "grün", "images": ["/pictures/a.jpg", "https://cdn.test/b?x&y"],
         "options": [{"name": "Size", "values": ["S", "M"]}], "variant_count": 2, "draft_count": 0,
@@ -92,6 +93,8 @@ fn a_product_page_keeps_markup_as_text() {
     let data: Value = serde_json::from_str(&select(&page, "script[type='application/ld+json']", "").concat()).unwrap();
     assert_eq!((&data["@type"], &data["name"]), (&json!("ProductGroup"), &json!(MARKUP)));
     assert_eq!(data["hasVariant"][0]["offers"]["price"], "19.90");
+    assert_eq!(data["hasVariant"][0]["sku"], "SHIRT-S");
+    assert!(data["hasVariant"][1]["sku"].as_str().unwrap().parse::<ProductId>().is_ok());
     assert_eq!(data["hasVariant"][1]["offers"]["availability"], "https://schema.org/BackOrder");
     assert!(data["hasVariant"][0]["offers"].get("availabilityStarts").is_none());
     assert!(data["hasVariant"][1]["offers"]["availabilityStarts"].is_string());

@@ -3,7 +3,7 @@
 use cart_client::shipping::ShippingMethod;
 use events::{Money, ProductGroupId};
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
-use graphql::{Context, Date, ID, SimpleObject};
+use graphql::{Context, Date, Decimal, ID, SimpleObject};
 use service::Error;
 
 use crate::catalogue::types::Product;
@@ -19,6 +19,9 @@ pub struct ProductOffer {
     /// The unit price with the tax that checkout adds, or charges instead of the seller's. Null if it does neither. In the
     /// US and Canada, prices are advertised without that tax.
     price_with_added_tax: Option<Money>,
+    /// The rate of the tax that the variant's price includes, in percent: 0 where checkout adds tax, and null if no
+    /// shipping zone serves the country.
+    included_tax_percent: Option<Decimal>,
     /// The estimated shipping date, `Shop.backorderDays` from today; null unless the variant is on backorder.
     backorder_date: Option<Date>,
     /// The cheapest method that delivers one unit, with its price for that unit in the variant's currency. Apps' rates are
@@ -51,6 +54,7 @@ pub async fn of_group(
         ProductOffer {
             product_id: variant.id.into(),
             price_with_added_tax: advertised(variant.price, &tax),
+            included_tax_percent: tax.percent.map(|percent| Decimal(percent.to_string())),
             backorder_date: backorder_date(variant, &shop),
             shipping: estimates
                 .as_ref()

@@ -63,7 +63,7 @@ const paragraphs = computed(() => details.value?.description?.split(/\n\s*\n/) ?
 
 watch(
   () => variant.value?.id,
-  () => track((events) => variant.value && events.viewed(variant.value)),
+  () => track((events) => variant.value && events.viewed(variant.value, product.value?.id)),
   { immediate: true },
 )
 usePageTitle(() => {

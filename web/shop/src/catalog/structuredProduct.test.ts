@@ -84,6 +84,10 @@ it('states the price with added tax and the date of a backorder, as the feed doe
   expect(structuredProduct(product, null, ORIGIN, offers)).toMatchObject({ offers: { price: '15.48', availabilityStarts: '2031-06-15T12:00Z' } })
 })
 
+it('has the id of the feed for a SKU with a space', () => {
+  expect(structuredProduct({ ...product, variants: [{ ...variant, sku: 'W 1' }] }, null, ORIGIN)).toMatchObject({ sku: 'v1' })
+})
+
 it('omits a draft', () => {
   expect(structuredProduct({ ...product, variants: [{ ...variant, draft: true }] }, null, ORIGIN)).toBeUndefined()
 })

@@ -1,4 +1,5 @@
 import { urlPrefix } from '@/app/i18n/preferred'
+import { feedId } from './feedId'
 import { stockLevel } from './stockLevel'
 import type { Offer } from './useOffers'
 import type { Product, Variant } from './useProduct'
@@ -49,8 +50,9 @@ export function structuredProduct(product: Product, description: string | null |
   }
 }
 
-/** The SKU, and the barcode if it is a GTIN with a correct check digit. */
-function identifiers({ sku, barcode }: Variant) {
+/** The feed's id, and the barcode if it is a GTIN with a correct check digit. */
+function identifiers({ id, barcode, ...variant }: Variant) {
+  const sku = feedId(variant.sku, id)
   const gtin = barcode?.replace(/[ -]/g, '') ?? ''
   const sum = [...gtin].reverse().reduce((total, digit, index) => total + Number(digit) * (index % 2 ? 3 : 1), 0)
   return /^(\d{8}|\d{12,14})$/.test(gtin) && sum % 10 === 0 ? { sku, gtin } : { sku }

@@ -13,7 +13,16 @@ export const TrackedCartQuery = graphql(`
   query TrackedCart($id: ID!) {
     cart(id: $id) {
       id
-      items { id name quantity unitPrice { ...MoneyFields } product { id sku } }
+      items { id name quantity unitPrice { ...MoneyFields } product { id sku group { id } } }
+    }
+  }
+`)
+
+export const TrackedTaxQuery = graphql(`
+  query TrackedTax($groupId: ID!) {
+    productOffers(groupId: $groupId) {
+      productId
+      includedTaxPercent
     }
   }
 `)
@@ -23,11 +32,10 @@ export const TrackedOrderQuery = graphql(`
     order(id: $id) {
       id
       number
-      subtotal { ...MoneyFields }
-      shippingTotal { amount }
+      total { ...MoneyFields }
       taxTotal { amount }
       includedTax { amount }
-      items { id productId sku name quantity lineTotal { amount } discount { amount } }
+      items { id productId sku name quantity total { amount } tax { amount } }
     }
   }
 `)

@@ -82,7 +82,9 @@ function plausible(domain: string): Send {
   return ({ name, value, currency }) => {
     const revenue = name === 'purchase' ? { amount: value, currency } : undefined
     const url = location.href.replace(/\/orders\/.*/, '/orders/order')
-    const body = JSON.stringify({ name: NAMES[name][1], domain, url, referrer: document.referrer, revenue })
+    // These come with the page. As interactions, they would keep its visits from counting as bounces.
+    const interactive = name !== 'view_item' && name !== 'begin_checkout'
+    const body = JSON.stringify({ name: NAMES[name][1], domain, url, referrer: document.referrer, revenue, interactive })
     fetch('https://plausible.io/api/event', { method: 'POST', keepalive: true, body }).catch(console.warn)
   }
 }

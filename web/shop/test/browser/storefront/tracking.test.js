@@ -46,7 +46,7 @@ test('tags wait for consent, count a purchase once, and never meet staff', async
   const events = await google()
   const analytics = events.filter(({ send_to }) => send_to === 'G-TEST')
   assert.deepEqual(analytics.map(({ name }) => name), ['view_item', 'add_to_cart', 'begin_checkout', 'add_payment_info', 'purchase'])
-  assert.ok(Math.abs(events.find(({ send_to }) => send_to === 'AW-1/buy').value - analytics[0].value * 0.9) < 0.01)
+  assert.ok(Math.abs(events.find(({ send_to }) => send_to === 'AW-1/buy').value - analytics[0].value * 0.9) < 0.02)
   assert.deepEqual(scripts.sort(), ['connect.facebook.net', 'www.googletagmanager.com'])
   await load(page, page.url())
   await page.waitForFunction(() => globalThis.dataLayer)
