@@ -10,11 +10,11 @@ import { text } from 'node:stream/consumers'
 type Amount = { value: string; currency: string }
 type NewRefund = { amount: Amount; metadata?: unknown }
 type NewPayment = { amount: Amount; redirectUrl: string; cancelUrl: string; webhookUrl: string }
-type Payment = NewPayment & { id: string; status: string; refunds: NewRefund[] }
+type Payment = NewPayment & { id: string; status: string; method?: string; refunds: NewRefund[] }
 type Reply = [status: number, body: object]
 
 const PAGE_LIFETIME_MS = 15 * 60_000
-const BUTTONS = { paid: 'Pay', failed: 'Fail', canceled: 'Cancel' }
+const BUTTONS = { paid: 'Pay', failed: 'Fail', canceled: 'Cancel', pending: 'Leave unfinished', banktransfer: 'Bank transfer' }
 
 const payments = new Map<string, Payment>()
 const repliesByKey = new Map<unknown, Reply>()
@@ -24,16 +24,16 @@ const minor = ({ value }: Amount) => BigInt(value.replace('.', ''))
 const refusal = (status: number, detail: string): Reply => [status, { status, title: http.STATUS_CODES[status], detail }]
 const list = (name: string, items: object[]): Reply => [200, { count: items.length, _embedded: { [name]: items }, _links: { next: null } }]
 
-function resourceOf({ id, status, amount }: Payment) {
+function resourceOf({ id, status, method, amount }: Payment) {
   const _links = status === 'open' ? { checkout: { href: `${origin}/checkout/${id}`, type: 'text/html' } } : {}
-  return { resource: 'payment', mode: 'test', id, status, amount, isCancelable: false, _links }
+  return { resource: 'payment', mode: 'test', id, status, method, amount, isCancelable: false, _links }
 }
 
 function createPayment(input: NewPayment): Reply {
   if (minor(input.amount) <= 0n || !/^[A-Z]{3}$/.test(input.amount.currency)) return refusal(422, 'The amount is invalid')
-  const payment = { ...input, id: newId('tr'), status: 'open', refunds: [] }
+  const payment: Payment = { ...input, id: newId('tr'), status: 'open', refunds: [] }
   payments.set(payment.id, payment)
-  setTimeout(() => finish(payment, 'expired'), PAGE_LIFETIME_MS)
+  setTimeout(() => payment.method ?? finish(payment, 'expired'), PAGE_LIFETIME_MS)
   return [201, resourceOf(payment)]
 }
 
@@ -48,9 +48,11 @@ function createRefund(payment: Payment, input: NewRefund): Reply {
 }
 
 async function finish(payment: Payment, status: string) {
-  if (payment.status !== 'open') return
-  payment.status = status
-  await notify(payment)
+  if (!['open', 'pending'].includes(payment.status)) return
+  // A transfer stays open until its page is used again. As at Mollie, no webhook announces it, or a pending payment.
+  if (status === 'banktransfer') payment.method = status
+  else payment.status = status
+  if (!['open', 'pending'].includes(payment.status)) await notify(payment)
 }
 
 const notify = ({ id, webhookUrl }: Payment) =>

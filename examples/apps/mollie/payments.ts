@@ -56,7 +56,10 @@ export async function refundPayment({ key, amount, reference: paymentId }: Refun
 async function stateOf(payment: Payment): Promise<PaymentState> {
   const identity = { reference: payment.id, test: payment.mode === 'test' }
   switch (payment.status) {
+    // A bank transfer stays open for the days that it takes. Pending is a shopper who has begun to pay, and may give up.
     case 'open':
+    case 'pending':
+      if (payment.method === 'banktransfer') return { status: 'processing', ...identity }
       return { status: 'open', ...identity, url: payment.getCheckoutUrl() }
     case 'paid': {
       const refunds = (await Promise.all([refundsOf(payment.id), chargebacksOf(payment.id)])).flat()

@@ -1,7 +1,7 @@
 // The checkout's address form, whose fields depend on the country.
 import { graphql, request } from '../api'
 import { html, on, render } from '../dom'
-import type { Values } from '../dom'
+import type { Markup, Values } from '../dom'
 import { shopper } from '../session'
 import { field } from '../views'
 
@@ -13,7 +13,7 @@ const options = (places: { code: string; name: string }[]) => [
   places.toSorted((a, b) => a.name.localeCompare(b.name)).map(({ code, name }) => html`<option value="${code}">${name}</option>`),
 ]
 
-export async function showAddressForm() {
+export async function showAddressForm(questions: Markup[]) {
   const { countries, destinations } = await request(Countries, {})
   // A shop without zones ships everywhere, and a zone without a country is the rest of the world.
   const served = countries.filter(({ code }) => destinations.length === 0 || destinations.some(({ countryCode }) => (countryCode ?? code) === code))
@@ -23,6 +23,7 @@ export async function showAddressForm() {
     <label>Country <select name="countryCode" autocomplete="country" required>${options(served)}</select></label>
     ${field('Street', 'line1', html`autocomplete="address-line1" required`)}
     <section id="place"></section>
+    ${questions}
     <button>Continue</button>`)
 
   on('change', '[name=countryCode]', async (value) => {

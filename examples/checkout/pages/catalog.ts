@@ -1,6 +1,7 @@
 // The product list and a product's page. In the API, a `ProductGroup` is the product, and each `Product` is a variant.
 import { graphql, mutate, request } from '../api'
 import { html, Markup, on, render } from '../dom'
+import { answers, ask } from '../fields'
 import { loadCart, rememberCart } from '../session'
 import { image, money, simplePage } from '../views'
 
@@ -35,7 +36,8 @@ const Product = graphql(`
   query Product($slug: String!) {
     productGroup(slug: $slug) {
       name descriptionHtml options { label }
-      variants { id description imageUrl inStock options { value } price { amount currencyCode } }
+      inputs { key label type required maxLength min max choices choiceLabels surcharge { amount currencyCode } }
+      variants { id description imageUrl inStock quantityRule { min step } options { value } price { amount currencyCode } }
     }
   }
 `)
@@ -57,6 +59,7 @@ export async function productPage(slug: string) {
         <h1>${group.name}</h1>
         <section><form id="buy">
           ${group.options.length > 0 && html`<label>${group.options.map(({ label }) => label).join(' / ')} <select name="id">${choices}</select></label>`}
+          ${group.inputs.map(ask)}
           <section id="offer" aria-live="polite"></section>
         </form></section>
         ${group.descriptionHtml ? html`<div>${new Markup(group.descriptionHtml)}</div>` : html`<p class="lines">${first.description}</p>`}
@@ -70,7 +73,10 @@ export async function productPage(slug: string) {
   showVariant()
   on('change', '#buy', (value) => showVariant(group.variants.find(({ id }) => id === value('id'))))
   on('submit', '#buy', async (value) => {
-    const { cart } = await mutate(Add, { cartId: (await loadCart())?.id, productId: value('id') || first.id })
+    const { id: productId, quantityRule } = group.variants.find(({ id }) => id === value('id')) ?? first
+    const { min, step } = quantityRule ?? { min: 1, step: 1 }
+    const line = { productId, quantity: Math.ceil(min / step) * step, metadata: answers(group.inputs, value) }
+    const { cart } = await mutate(Add, { cartId: (await loadCart())?.id, ...line })
     if (cart) rememberCart(cart.id)
     location.assign('/cart')
   })

@@ -2,6 +2,7 @@
 import { graphql, mutate, Refusal, request } from '../api'
 import { html, on, render, showError } from '../dom'
 import type { Values } from '../dom'
+import { answers, ask } from '../fields'
 import { paymentMethods } from '../payment'
 import { identify, loadCart } from '../session'
 import { isZero, lines, money, totals } from '../views'
@@ -24,6 +25,8 @@ const Charges = graphql(`
     }
   }
 `)
+const Fields = graphql(`query Fields { checkoutFields { key label type required maxLength min max choices choiceLabels } }`)
+const Answer = graphql(`mutation Answer($input: UpdateCartMetadataInput!) { result: updateCartMetadata(input: $input) { userErrors { field message } } }`)
 const Checkout = graphql(`mutation Checkout($input: CheckoutInput!) { result: checkout(input: $input) { order { id } userErrors { field message } } }`)
 
 /** Counts the shopper's changes, so that a slow quote for an earlier address or choice is not shown. */
@@ -38,12 +41,14 @@ export async function checkoutPage() {
       <section><form id="address"></form></section>
       <aside><h2>Your order</h2><section id="review">${lines(cart.items)}</section></aside>
     </div>`)
-  await showAddressForm()
+  const { checkoutFields } = await request(Fields, {})
+  await showAddressForm(checkoutFields.map(ask))
   document.querySelector('#address')?.addEventListener('input', () => {
     revision++
     render('#review', lines(cart.items))
   })
   on('submit', '#address', async (value) => {
+    if (checkoutFields.length > 0) await mutate(Answer, { cartId: (await loadCart())?.id ?? cart.id, metadata: answers(checkoutFields, value) })
     await identify(value('email'))
     await review(readAddress(value))
   })

@@ -98,6 +98,8 @@ async function buy(t) {
   const { app } = await mutate('createApp', { name: 'Rule', url: `http://127.0.0.1:${rule.address().port}/`, capabilities: ['CHECKOUT_RULES'] }, 'app { id }')
   t.after(() => mutate('deleteApp', { id: app.id }, ''))
   await mutate('savePage', { slug: 'terms', title: 'Terms', kind: 'TERMS', markdown: 'Be kind.', published: true }, '')
+  const field = { owner: 'ORDER', key: 'door' }
+  await mutate('defineField', { ...field, type: 'TEXT', label: 'Door', askAtCheckout: true, required: true }, '')
 
   const { page, complaints, leave } = await visitor({ browser: shop.browser, origin: starter }, { fresh: true })
   const order = async (entries) => {
@@ -110,7 +112,7 @@ async function buy(t) {
   await press(page, 'Add to cart')
   await page.getByRole('link', { name: 'Check out' }).click()
   await page.getByLabel('Country').selectOption('DE')
-  await order({ Email: 'typo@example.com', 'Full name': 'Ada Ohm', Street: 'Locker 1', 'Postal code': '50667', City: 'Cologne' })
+  await order({ Email: 'typo@example.com', 'Full name': 'Ada Ohm', Street: 'Locker 1', 'Postal code': '50667', City: 'Cologne', Door: 'Green' })
   assert.equal(await page.getByRole('alert').textContent(), errors[0].message)
 
   await page.route('/graphql', async (route) => {
@@ -127,6 +129,7 @@ async function buy(t) {
   await press(page, /^Pay$/)
   await heading(page, /^Order (confirmed|shipped)$/)
   assert.equal(new URL(page.url()).origin, starter)
+  await mutate('removeField', field, '')
 
   await followEmail(page, 'ada@example.com', '/orders/')
   const number = (await heading(page, /^Order P-/)).split(' ')[1]
@@ -230,7 +233,7 @@ describe('the example apps', () => {
     const url = `http://127.0.0.1:${port}/`
     const { app, secret } = await mutate('createApp', { name, url, capabilities }, 'app { id } secret')
     await launch(command, { PORT: port, APP_SECRET: secret })
-    return { id: app.id, check: (...flags) => shop.prost('apps', 'check', url, '--secret', secret, ...flags) }
+    return { id: app.id, url, secret, check: (...flags) => shop.prost('apps', 'check', url, '--secret', secret, ...flags) }
   }
 
   before(async () => {
@@ -252,6 +255,21 @@ describe('the example apps', () => {
     const [prompt] = await once(createInterface(checking.child.stderr), 'line')
     await fetch(prompt.split(' ').at(-1), { method: 'POST', body: 'status=paid' })
     assert.match((await checking).stdout, /^11 passed, 0 failed, 0 not checked$/m)
+  })
+
+  test("tell a bank transfer from an unfinished page in Mollie's statuses", async () => {
+    const send = async (type, data) => {
+      const [id, at, body] = [randomUUID(), new Date(), JSON.stringify({ type, data })]
+      const signature = new Webhook(mollie.secret).sign(id, at, body)
+      const headers = { 'webhook-id': id, 'webhook-timestamp': Math.floor(at / 1000), 'webhook-signature': signature }
+      return (await fetch(mollie.url, { method: 'POST', headers, body })).json()
+    }
+    for (const [choice, expected] of Object.entries({ banktransfer: 'processing', pending: 'open' })) {
+      const urls = { returnUrl: starter, cancelUrl: starter, callbackUrl: starter }
+      const { url, reference } = await send('payment.create', { key: randomUUID(), amount: { amount: '9.00', currencyCode: 'EUR' }, ...urls })
+      await fetch(url, { method: 'POST', body: `status=${choice}`, redirect: 'manual' })
+      assert.equal((await send('payment.get', { reference })).status, expected)
+    }
   })
 
   test('give an order in the starter its rate, rule, payment and refund', async () => {
