@@ -67,7 +67,7 @@ fn the_manuals_file_commands_work(deployment: &mut Deployment) -> &'static str {
     let file = after(runbook, " migrate import ");
     assert!(runbook.contains(&format!(":{file}:ro\" migrate import ")), "{file} is not mounted");
     deployment.mount(file, csv.as_bytes());
-    in_migrate(deployment, &["import", file]);
+    in_migrate(deployment, &["import", file, "--yes"]);
 
     let page = include_str!("../../../../../docs/operators/backup.md");
     let backup = after(page, " run --rm migrate backup ");
