@@ -1,5 +1,7 @@
 //! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
 
+mod checks;
+
 use events::{Money, MoneyError, ShippingMethodId, tax_class_key};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};

@@ -3,12 +3,9 @@
 pub mod repository;
 
 use cart_client::Region;
-use cart_client::shipping::{
-    CreateShippingMethod, MAX_CLASS_PRICES, MAX_DAYS, MAX_DESCRIPTION_CHARS, MAX_METHODS, MAX_NAME_CHARS,
-    MAX_WEIGHT_GRAMS, ShippingMethod, ShippingTerms, Surcharges, UpdateShippingMethod,
-};
+use cart_client::shipping::{CreateShippingMethod, MAX_METHODS, ShippingMethod, ShippingTerms, UpdateShippingMethod};
 use cart_client::taxes::Place;
-use events::{Currency, MAX_TAX_CLASS_CHARS, Money, ShippingMethodId, tax_class_key};
+use events::{Currency, ShippingMethodId};
 use service::Error;
 
 use super::zones::{Zone, destination_not_found};
@@ -17,12 +14,12 @@ use crate::pricing::taxes::region_key;
 /// Builds a method from a request. Errors: 422.
 pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> {
     let terms = ShippingTerms {
-        name: tidy(Some(input.name)),
+        name: Some(input.name),
         pickup: input.pickup,
         pickup_place: input.pickup_place.map(checked_place).transpose()?,
-        description: tidy(input.description),
+        description: input.description,
         price: input.price,
-        surcharges: checked_surcharges(input.surcharges, input.price.currency())?,
+        surcharges: input.surcharges,
         free_from: input.free_from,
         min_weight_grams: input.min_weight_grams,
         max_weight_grams: input.max_weight_grams,
@@ -33,8 +30,7 @@ pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> 
     };
     let country_code = input.country_code.checked()?;
     let method = ShippingMethod { id: ShippingMethodId::new(), country_code, is_default: false, terms };
-    check(&method, input.price.currency())?;
-    Ok(method)
+    checked(method, input.price.currency())
 }
 
 /// Applies changes to a method. Errors: 422.
@@ -43,12 +39,12 @@ pub fn changed(method: ShippingMethod, changes: UpdateShippingMethod) -> Result<
     let pickup = changes.pickup.unwrap_or(old.pickup);
     let pickup_place = changes.pickup_place.unwrap_or(old.pickup_place.filter(|_| pickup));
     let terms = ShippingTerms {
-        name: tidy(changes.name.unwrap_or(old.name)),
+        name: changes.name.unwrap_or(old.name),
         pickup,
         pickup_place: pickup_place.map(checked_place).transpose()?,
-        description: tidy(changes.description.unwrap_or(old.description)),
+        description: changes.description.unwrap_or(old.description),
         price: changes.price.unwrap_or(old.price),
-        surcharges: checked_surcharges(changes.surcharges.unwrap_or(old.surcharges), old.price.currency())?,
+        surcharges: changes.surcharges.unwrap_or(old.surcharges),
         free_from: changes.free_from.unwrap_or(old.free_from),
         min_weight_grams: changes.min_weight_grams.unwrap_or(old.min_weight_grams),
         max_weight_grams: changes.max_weight_grams.unwrap_or(old.max_weight_grams),
@@ -57,9 +53,7 @@ pub fn changed(method: ShippingMethod, changes: UpdateShippingMethod) -> Result<
         min_days: changes.min_days.unwrap_or(old.min_days),
         max_days: changes.max_days.unwrap_or(old.max_days),
     };
-    let method = ShippingMethod { id, country_code, is_default, terms };
-    check(&method, old.price.currency())?;
-    Ok(method)
+    checked(ShippingMethod { id, country_code, is_default, terms }, old.price.currency())
 }
 
 /// Finds the zone that a new method belongs to. Errors: 404 if there is none, 409 if it is full.
@@ -94,39 +88,6 @@ pub fn check_deletable(method: &ShippingMethod) -> Result<(), Error> {
     Err(Error::conflict("shipping_method_is_default", "a zone's default method cannot be deleted; remove the zone"))
 }
 
-fn tidy(text: Option<String>) -> Option<String> {
-    text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
-}
-
-/// Checks surcharges, and trims their classes. `None` if they have no amount and no limit.
-fn checked_surcharges(surcharges: Option<Surcharges>, currency: Currency) -> Result<Option<Surcharges>, Error> {
-    let has_effect = |it: &Surcharges| it.item_price.is_some() || !it.classes.is_empty() || it.listed_classes_only;
-    let Some(mut surcharges) = surcharges.filter(has_effect) else { return Ok(None) };
-    let invalid = |code, message: String| Err(Error::invalid("surcharges", code, message));
-    if surcharges.classes.len() > MAX_CLASS_PRICES {
-        return invalid("too_many", format!("can have at most {MAX_CLASS_PRICES} shipping classes"));
-    }
-    if surcharges.amounts_mut().any(|amount| amount.is_negative() || amount.currency() != currency) {
-        return invalid("invalid", format!("each price must be 0 or more, in {currency}"));
-    }
-    let mut seen = Vec::new();
-    for class in &mut surcharges.classes {
-        class.shipping_class = tidy(class.shipping_class.take());
-        let name = class.shipping_class.as_deref();
-        if name.is_some_and(|name| name.chars().count() > MAX_TAX_CLASS_CHARS || name.contains(char::is_control)) {
-            return invalid(
-                "invalid",
-                format!("a shipping class is one line of at most {MAX_TAX_CLASS_CHARS} characters"),
-            );
-        }
-        if seen.contains(&name.map(tax_class_key)) {
-            return invalid("duplicate", format!("list {} only once", name.unwrap_or("products without a class")));
-        }
-        seen.push(name.map(tax_class_key));
-    }
-    Ok(Some(surcharges))
-}
-
 /// Checks a pickup place, and gives its country and region their standard codes.
 fn checked_place(place: Place) -> Result<Place, Error> {
     let invalid = |field: &str, message: String| Error::invalid(format!("pickup_place.{field}"), "invalid", message);
@@ -139,6 +100,7 @@ fn checked_place(place: Place) -> Result<Place, Error> {
             return Err(invalid(field, format!("must be one line of at most {max} characters")));
         }
     }
+    let tidy = |text: Option<String>| text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty());
     let postal_code = tidy(place.postal_code);
     if postal_code.as_deref().is_some_and(|code| !country.accepts_postal_code(code)) {
         return Err(invalid("postal_code", format!("must be a valid postal code for {}", country.name)));
@@ -148,55 +110,10 @@ fn checked_place(place: Place) -> Result<Place, Error> {
     Ok(Place { country_code: place.country_code.checked()?, region_code, postal_code, city: tidy(place.city) })
 }
 
-fn check(method: &ShippingMethod, currency: Currency) -> Result<(), Error> {
-    let terms = &method.terms;
+fn checked(method: ShippingMethod, currency: Currency) -> Result<ShippingMethod, Error> {
+    let terms = method.terms.checked(currency)?;
     if terms.name.is_none() && !method.is_default {
         return Err(Error::invalid("name", "invalid", "must not be empty"));
     }
-    if terms.pickup_place.is_some() && !terms.pickup {
-        return Err(Error::invalid("pickup_place", "invalid", "only a pickup method has a pickup place"));
-    }
-    let texts: [(&str, &Option<String>, usize, &[char]); 2] = [
-        ("name", &terms.name, MAX_NAME_CHARS, &[]),
-        ("description", &terms.description, MAX_DESCRIPTION_CHARS, &['\n', '\r', '\t']),
-    ];
-    for (field, text, max, allowed) in texts {
-        let text = text.as_deref().unwrap_or_default();
-        if text.chars().count() > max {
-            return Err(Error::invalid(field, "too_long", format!("must be at most {max} characters")));
-        }
-        if text.contains(|character: char| character.is_control() && !allowed.contains(&character)) {
-            return Err(Error::invalid(field, "invalid", "must not contain control characters"));
-        }
-    }
-    for (field, amount) in [
-        ("price", Some(terms.price)),
-        ("free_from", terms.free_from),
-        ("min_subtotal", terms.min_subtotal),
-        ("max_subtotal", terms.max_subtotal),
-    ] {
-        if amount.is_some_and(|amount| amount.is_negative() || amount.currency() != currency) {
-            return Err(Error::invalid(field, "invalid", format!("must be 0 or more, in {currency}")));
-        }
-    }
-    for (field, number, max) in [
-        ("min_weight_grams", terms.min_weight_grams, MAX_WEIGHT_GRAMS),
-        ("max_weight_grams", terms.max_weight_grams, MAX_WEIGHT_GRAMS),
-        ("min_days", terms.min_days, MAX_DAYS),
-        ("max_days", terms.max_days, MAX_DAYS),
-    ] {
-        if number.is_some_and(|number| !(0..=max).contains(&number)) {
-            return Err(Error::invalid(field, "invalid", format!("must be from 0 to {max}")));
-        }
-    }
-    for (field, min, max) in [
-        ("max_weight_grams", terms.min_weight_grams.map(i64::from), terms.max_weight_grams.map(i64::from)),
-        ("max_subtotal", terms.min_subtotal.map(Money::minor), terms.max_subtotal.map(Money::minor)),
-        ("max_days", terms.min_days.map(i64::from), terms.max_days.map(i64::from)),
-    ] {
-        if min.zip(max).is_some_and(|(min, max)| min > max) {
-            return Err(Error::invalid(field, "invalid", "must not be less than the minimum"));
-        }
-    }
-    Ok(())
+    Ok(ShippingMethod { terms, ..method })
 }
