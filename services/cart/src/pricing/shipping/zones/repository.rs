@@ -5,6 +5,7 @@ use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Command, Connection, Row, Transaction};
 use events::{Currency, Money, ShippingMethodId, TaxCategory};
 use json::Json;
+use rust_decimal::Decimal;
 use service::Error;
 use uuid::Uuid;
 
@@ -187,7 +188,9 @@ fn destination(row: &Row) -> Result<Destination, Error> {
             exemption_reason: reason("exemption_reason"),
         },
         taxed_by_rates: false,
-        has_surcharges: row.get::<_, Option<Json<Surcharges>>>("surcharges").is_some(),
+        has_surcharges: row.get::<_, Option<Json<Surcharges>>>("surcharges").is_some()
+            || row.get::<_, Option<Decimal>>("min_subtotal").is_some()
+            || row.get::<_, bool>("pickup"),
         zone_id: row.get("zone_id"),
         zone_name: row.get("zone_name"),
         updated_at: row.get("updated_at"),
