@@ -118,30 +118,23 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Saves zones, and then their rates. That takes many requests, so a failure is compensated.
+    /// Zones take many requests, so all of them are checked before anything is saved. Rates take one, which only cart
+    /// can check, so they go first. After an outage, the next pass completes the rest.
     async fn tariff(&mut self, tariff: Tariff, unreadable_zones: &[String]) -> Result<(), Stop> {
-        let Tariff { currency, zones: mut wanted, rates } = tariff;
-        zones::give_names(&mut wanted);
-        let names = Vec::from_iter(wanted.iter().map(|zone| zone.name.clone()));
-        let before = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
-        let result = match Box::pin(self.zones(currency, &before, wanted, unreadable_zones)).await {
-            Ok(own_zones) => Box::pin(self.tax_rates(rates, &own_zones)).await,
-            Err(failure) => Err(failure),
-        };
-        if result.is_err()
-            && self.pass == Pass::Import
-            && let Err(error) = Box::pin(self.restore_zones(currency, &before, &names)).await
-        {
-            tracing::error!(?error, "the zones of a failed import could not be restored");
+        let Tariff { currency, mut zones, rates } = tariff;
+        zones::give_names(&mut zones);
+        for zone in &zones {
+            let mut outcome = Outcome::new(Effect::Unchanged);
+            if refusing(zone.check(), &mut outcome)?.is_none() {
+                return Err(refused(&zone.label(), &outcome));
+            }
         }
-        result
-    }
-
-    /// Errors: if this part of a proposal was refused.
-    fn check_whole(&self, label: &str, outcome: &Outcome) -> Result<(), Stop> {
-        if self.is_proposal && outcome.effect == Effect::Refused {
-            return Err(Stop::Rejected(failure::refused_proposal(label, &outcome.messages.join(" "))));
-        }
+        let stored = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
+        let (own_zones, start) = (self.own_zones(&stored)?, self.report.lines.len());
+        Box::pin(self.tax_rates(rates, &own_zones)).await?;
+        let rate_lines = self.report.lines.split_off(start);
+        Box::pin(self.zones(currency, &stored, &own_zones, zones, unreadable_zones)).await?;
+        self.report.lines.extend(rate_lines);
         Ok(())
     }
 
@@ -154,6 +147,11 @@ impl Run<'_> {
     async fn remember(&self, values: Vec<(String, Last)>) -> Result<(), Error> {
         if self.pass == Pass::Import { remembered::store(&self.imports.database, values).await } else { Ok(()) }
     }
+}
+
+/// Stops before any zone or rate is saved.
+fn refused(label: &str, outcome: &Outcome) -> Stop {
+    Stop::Rejected(failure::refused_tariff(label, &outcome.messages.join(" ")))
 }
 
 /// Turns an error that a setting causes into its outcome.

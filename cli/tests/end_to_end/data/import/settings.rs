@@ -16,6 +16,16 @@ async fn proof(admin: &Client) -> (Value, bool) {
     (data["moveProof"].take(), data["setup"].to_string().contains("MOVE_DIFFERENCES"))
 }
 
+/// Changes the method with this name. Returns the causes and countries of the differences that then name it.
+async fn blamed_after(admin: &Client, name: &str, mut changes: Value) -> Vec<String> {
+    let methods = admin.graphql("{ shippingMethods { id name } }", json!({})).await["shippingMethods"].take();
+    changes["id"] = methods.as_array().expect("a list").iter().find(|it| it["name"] == name).expect(name)["id"].clone();
+    admin.mutate("UpdateShippingMethod", "", changes).await;
+    let differences = proof(admin).await.0["differences"].take();
+    let blaming = differences.as_array().expect("a list").iter().filter(|it| it["setting"] == name);
+    blaming.map(|it| format!("{} {} {}", it["orderCount"], it["cause"], it["countryCode"]).replace('"', "")).collect()
+}
+
 /// Returns the total of one unit with the default method; null if the shop does not ship there.
 async fn charge(shopper: &Client, sku: &str, country: &str) -> Value {
     let found = shopper.graphql("{ products(first: 50) { edges { node { id sku } } } }", json!({})).await;
@@ -46,6 +56,8 @@ fn abroad() -> Value {
             "line_items": [{"name": "Tea", "sku": "TEA", "quantity": 1, "subtotal": "10.0840", "total": "10.0840", "subtotal_tax": tax, "total_tax": tax}],
             "shipping_lines": [{"method_title": "Parcel"}], "shipping_total": shipping, "shipping_tax": shipping_tax, "total": total, "total_tax": total_tax})
     };
+    let collected = json!({"id": 1004, "shipping_total": "0", "shipping_tax": "0", "total": "24.00", "total_tax": "3.83",
+        "shipping_lines": [{"method_id": "pickup_location", "method_title": "Market", "total": "0"}]});
     json!({
         "taxes": [{"id": 1, "country": "DE", "rate": "19.0000", "name": "VAT"},
             {"id": 2, "country": "DE", "rate": "7.0000", "name": "VAT", "class": "reduced-rate"},
@@ -54,7 +66,8 @@ fn abroad() -> Value {
         "shipping/zones": [{"id": 0}, {"id": 1, "name": "Germany"}, {"id": 2, "name": "Europe", "order": 1}],
         "shipping/zones/1/methods": [method(1, "Free", "free_shipping", &json!({"requires": "min_amount", "min_amount": "50"})),
             method(2, "Flat rate", "flat_rate", &json!({"cost": "4,20", "class_cost_7": "10"})),
-            method(3, "Courier", "table_rate", &json!({}))],
+            method(3, "Courier", "table_rate", &json!({})),
+            method(5, "Freight", "flat_rate", &json!({"cost": "", "class_cost_7": "49"}))],
         "shipping/zones/2/locations": [{"code": "EU", "type": "continent"}],
         "shipping/zones/2/methods": [method(4, "Parcel", "flat_rate", &json!({"cost": "8 + 2 * [qty]"}))],
         "data/continents/eu": {"code": "EU", "countries": [{"code": "AT"}, {"code": "CH"}, {"code": "DE"}, {"code": "FR"}]},
@@ -63,7 +76,7 @@ fn abroad() -> Value {
         "products": [{"id": 11, "name": "Tea", "sku": "TEA", "regular_price": "12"},
             {"id": 15, "name": "Book", "sku": "BOOK", "regular_price": "10.70", "tax_class": "reduced-rate"},
             {"id": 16, "name": "Table", "sku": "TABLE", "regular_price": "119", "shipping_class": "bulky"}],
-        "orders": [{"id": 1001}, order(1002, "AT", ["2.02", "10", "2", "24.10", "4.02"]), order(1003, "CH", ["0", "10", "0", "20.08", "0"])],
+        "orders": [{"id": 1001}, collected, order(1002, "AT", ["2.02", "10", "2", "24.10", "4.02"]), order(1003, "CH", ["0", "10", "0", "20.08", "0"])],
     })
 }
 
@@ -76,7 +89,8 @@ async fn a_woocommerce_shop_charges_the_same_and_the_proof_names_a_changed_rate(
 
     let text = run(abroad()).await;
     for expected in [
-        "3 of the latest 3 orders would cost the same",
+        "4 of the latest 4 orders would cost the same",
+        "Market becomes a pickup method: 1 of the latest 4 orders used it",
         "The tax class reduced-rate has no rate in AT",
         "Shipping method Courier in Germany: A plugin calculates it",
         "Payment method Card",
@@ -97,7 +111,7 @@ async fn a_woocommerce_shop_charges_the_same_and_the_proof_names_a_changed_rate(
     admin.mutate("SetTaxRate", "", json!({"countryCode": "AT", "percent": "25", "name": "USt."})).await;
     let difference = json!({"cause": "TAX", "countryCode": "AT", "setting": "USt. 25 %", "orderCount": 1,
         "was": {"amount": "4.02"}, "wouldBe": {"amount": "5.02"}});
-    let expected = json!({"orderCount": 3, "sameCount": 2, "differences": [difference]});
+    let expected = json!({"orderCount": 4, "sameCount": 3, "differences": [difference]});
     assert_eq!(proof(&admin).await, (expected, true));
 
     // The source's changes are followed, but not over the merchant's rate.
@@ -113,12 +127,20 @@ async fn a_woocommerce_shop_charges_the_same_and_the_proof_names_a_changed_rate(
     assert!(text.contains("WooCommerce did not send all of their settings"), "{text}");
     assert_eq!(charge(&shopper, "TEA", "AT").await, "37.60");
 
-    let staff = json!({"countryCode": "DE", "name": "Staff", "price": {"amount": "0", "currencyCode": "EUR"}});
-    admin.mutate("CreateShippingMethod", "", staff).await;
-    let difference = json!({"cause": "CHEAPER_METHOD", "countryCode": "DE", "setting": "Staff", "orderCount": 1,
-        "was": {"amount": "5.00"}, "wouldBe": {"amount": "0.00"}});
-    let (found, _) = proof(&admin).await;
-    assert!(found["differences"].as_array().expect("a list").contains(&difference), "{found}");
+    // The proof notices a method that gives delivery away, although no order used it for that.
+    let freight = |is_limited: bool| {
+        let bulky = json!({"shippingClass": "bulky", "price": {"amount": "49", "currencyCode": "EUR"}});
+        json!({"surcharges": {"classes": [bulky], "listedClassesOnly": is_limited}})
+    };
+    let given_away = ["1 CHEAPER_METHOD DE", "1 PICKUP DE"];
+    for (name, wrong, right) in
+        [("Freight", freight(false), freight(true)), ("Market", json!({"pickup": false}), json!({"pickup": true}))]
+    {
+        let mut blamed = blamed_after(&admin, name, wrong).await;
+        blamed.sort();
+        assert_eq!(blamed, given_away, "{name}");
+        assert_eq!(blamed_after(&admin, name, right).await, [""; 0], "{name}");
+    }
 }
 
 #[tokio::test]
@@ -191,14 +213,30 @@ async fn zones_and_rates_are_proposed_from_shopify_orders() {
     assert_eq!(proof(&admin).await, (json!({"orderCount": 7, "sameCount": 7, "differences": []}), false));
     assert!(shop.run(&["import", "--propose-zones", "--yes"]).contains("0 settings created, 0 changed"));
 
-    // A new price and a new country are saved before cart refuses the rates, which exceed 100 %.
-    let mut file =
-        "Name,Financial Status,Shipping,Taxes,Total,Shipping Method,Created at,Lineitem quantity,Lineitem name,\
+    // Two orders were collected, and one had a code in the name of its method.
+    let file = "Name,Financial Status,Shipping,Taxes,Total,Shipping Method,Created at,Lineitem quantity,Lineitem name,\
+        Lineitem price,Billing Country,Shipping Country\n\
+        #7,paid,0,3.19,20,Old Town shop,2024-05-01,1,Cap,20,DE,\n\
+        #8,paid,0,3.19,20,Old Town shop,2024-05-01,1,Cap,20,DE,\n\
+        #9,paid,0,3.19,20,Free with STAFF40,2024-05-01,1,Cap,20,DE,DE\n";
+    assert_eq!(import(&shop, file, &["--yes"]).0, Some(0));
+    let text = shop.run(&["import", "--propose-zones", "--yes"]);
+    assert!(text.contains("Old Town shop 0.00 EUR (pickup)") && text.contains("contain a discount code"), "{text}");
+    let blamed = blamed_after(&admin, "Old Town shop", json!({"pickup": false})).await;
+    assert!(blamed.contains(&"2 PICKUP DE".to_owned()), "{blamed:?}");
+    assert_eq!(blamed_after(&admin, "Old Town shop", json!({"pickup": true})).await, [""; 0]);
+    let free = json!({"amount": "0", "currencyCode": "EUR"});
+    admin
+        .mutate("CreateShippingMethod", "", json!({"countryCode": "DE", "name": "Free with STAFF40", "price": free}))
+        .await;
+    let blamed = blamed_after(&admin, "Free with STAFF40", json!({"price": free})).await;
+    assert!(blamed.contains(&"2 CHEAPER_METHOD DE".to_owned()), "{blamed:?}");
+
+    // Cart refuses rates that exceed 100 %, so the new country is not saved either.
+    let file = "Name,Financial Status,Shipping,Taxes,Total,Shipping Method,Created at,Lineitem quantity,Lineitem name,\
         Lineitem price,Shipping Province,Shipping Country,Tax 1 Name,Tax 2 Name\n\
-        #10,paid,20,48,88,Standard,2024-05-02,1,Cap,20,BC,CA,One 60%,Other 60%\n"
-            .to_owned();
-    file.extend((11..14).map(|number| format!("#{number},paid,5.90,4.14,25.90,Standard,2024-05-02,1,Cap,20,,DE,,\n")));
-    assert_eq!(import(&shop, &file, &["--yes"]).0, Some(0));
+        #10,paid,20,48,88,Standard,2024-05-02,1,Cap,20,BC,CA,One 60%,Other 60%\n";
+    assert_eq!(import(&shop, file, &["--yes"]).0, Some(0));
     let zones = async || admin.graphql("{ destinations { countryCode shipping { amount } } }", json!({})).await;
     let saved = zones().await;
     let output = shop.command(&["import", "--propose-zones", "--yes"]).output().expect("run prost");
@@ -206,5 +244,5 @@ async fn zones_and_rates_are_proposed_from_shopify_orders() {
     assert!(text.contains("No zone or rate was saved"), "{text}");
     assert_eq!(zones().await, saved);
     let preview = shop.run(&["import", "--propose-zones", "--dry-run"]);
-    assert!(preview.contains("CA: Standard 20.00 EUR") && preview.contains("DE: Standard 5.90 EUR"), "{preview}");
+    assert!(preview.contains("CA: Standard 20.00 EUR"), "{preview}");
 }

@@ -18,8 +18,8 @@ pub fn aborted() -> ImportFailure {
     failure("ABORTED", message.to_owned())
 }
 
-/// The failure of a proposal of which one part is refused.
-pub fn refused_proposal(label: &str, reason: &str) -> ImportFailure {
+/// The failure of zones and tax rates of which one is refused.
+pub fn refused_tariff(label: &str, reason: &str) -> ImportFailure {
     failure("ABORTED", format!("{label}: {reason} No zone or rate was saved."))
 }
 

@@ -10,7 +10,7 @@ use products_client::Product;
 use products_client::imports::{DifferenceCause, MoveDifference, MoveProof};
 use rust_decimal::Decimal;
 
-use super::offers::{Offer, goods, net_shipping};
+use super::offers::{Offer, net_shipping};
 
 /// The shop's variants, by SKU and by their ids in WooCommerce.
 #[derive(Debug, Default)]
@@ -59,7 +59,7 @@ pub fn adds_up(sale: &PastSale) -> bool {
         return true;
     }
     let added_tax = if sale.tax_included { Decimal::ZERO } else { sale.tax.decimal() };
-    let excess = goods(sale) + sale.shipping.decimal() + added_tax - sale.total.decimal();
+    let excess = sale.goods() + sale.shipping.decimal() + added_tax - sale.total.decimal();
     excess.abs() <= Decimal::new(rounding_slack(sale), sale.total.currency().digits())
 }
 

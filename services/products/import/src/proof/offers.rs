@@ -6,7 +6,6 @@ use std::cmp::Reverse;
 use cart_client::trials::TrialPrice;
 use catalogue_files::PastSale;
 use events::Money;
-use rust_decimal::Decimal;
 
 /// A paid method is usual if at least one in this many buyers chose it over a more expensive one.
 const USUAL_ONE_IN: usize = 10;
@@ -72,9 +71,9 @@ impl<'a> Offer<'a> {
             let Some(price) = other.prices.iter().find(is_alike) else { continue };
             match other.saving(price) {
                 -1..=1 if other.chosen.is_some_and(|it| it.method_id == price.method_id) => {
-                    used.push(goods(other.sale))
+                    used.push(other.sale.goods())
                 }
-                2.. => declined.push(goods(other.sale)),
+                2.. => declined.push(other.sale.goods()),
                 _ => {}
             }
         }
@@ -84,16 +83,10 @@ impl<'a> Offer<'a> {
             return is_majority || (used.len() > 1 && used.len() * USUAL_ONE_IN >= used.len() + declined.len());
         }
         // If the smallest orders all paid, the old shop had a higher threshold. A single one may have wanted express.
-        is_majority && (goods(self.sale) >= lowest || declined.iter().filter(|&&it| it < lowest).count() < 2)
+        is_majority && (self.sale.goods() >= lowest || declined.iter().filter(|&&it| it < lowest).count() < 2)
     }
 }
 
 pub fn net_shipping(price: &TrialPrice) -> Money {
     price.shipping.minus(price.shipping_tax).unwrap_or(price.shipping)
-}
-
-/// The subtotal after a discount on all lines.
-pub fn goods(sale: &PastSale) -> Decimal {
-    let lines = sale.lines.iter().map(|line| line.unit_price.decimal() * Decimal::from(line.quantity));
-    lines.sum::<Decimal>() - sale.discount.decimal()
 }

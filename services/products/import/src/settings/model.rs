@@ -2,15 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use cart_client::shipping::ShippingTerms;
+use cart_client::shipping::{MAX_NAME_CHARS, ShippingTerms, Surcharges};
 use cart_client::taxes::SetTaxRate;
 use cart_client::{Rate, Region};
 use events::{Currency, Money, Percent, TaxCategory};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use service::Error;
 
 /// The name of the zone for all other countries.
 pub const REST_OF_WORLD: &str = "Rest of the world";
+
+/// Tells the merchant how to replace [`no_delivery`].
+pub const TO_DELIVER: &str = "To deliver, give the zone's method a price, and clear its limit to shipping classes.";
 
 /// The settings that an import wants to save.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -63,13 +67,20 @@ pub struct Zone {
     /// Sorted. The rest of the world is a zone by itself.
     pub countries: Vec<Region>,
     pub rate: Rate,
-    /// Never empty. The default comes first.
+    /// The default comes first. Never empty, and no more than cart allows.
     pub methods: Vec<ShippingTerms>,
 }
 
 impl Zone {
     pub fn label(&self) -> String {
         format!("Zone {}", self.name)
+    }
+
+    /// Errors: 422 if cart would refuse its countries, its rate or a method.
+    pub fn check(&self) -> Result<(), Error> {
+        service::validate(&self.rate)?;
+        self.countries.iter().try_for_each(|country| country.checked().map(drop))?;
+        self.methods.iter().try_for_each(|terms| terms.clone().checked(self.rate.shipping.currency()).map(drop))
     }
 }
 
@@ -81,8 +92,9 @@ pub fn stored_name(name: &str, max_chars: usize) -> String {
 
 /// A method that has only a name and a price.
 pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
+    let name = name.map(|name| stored_name(name, MAX_NAME_CHARS));
     ShippingTerms {
-        name: name.map(|name| stored_name(name, cart_client::shipping::MAX_NAME_CHARS)),
+        name: name.map(|name| if name.is_empty() { "Shipping".to_owned() } else { name }),
         pickup: false,
         pickup_place: None,
         description: None,
@@ -96,6 +108,12 @@ pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
         min_days: None,
         max_days: None,
     }
+}
+
+/// A method that no cart can use. A zone needs a method, and a shop without zones ships everywhere for free.
+pub fn no_delivery(currency: Currency) -> ShippingTerms {
+    let surcharges = Some(Surcharges { listed_classes_only: true, ..Surcharges::default() });
+    ShippingTerms { surcharges, ..plain_method(None, Money::zero(currency)) }
 }
 
 /// The terms of a zone whose tax comes from tax rates. Sales from the EU to countries outside it are exports.

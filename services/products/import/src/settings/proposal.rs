@@ -14,13 +14,13 @@ use std::collections::BTreeMap;
 use cart_client::shipping::ShippingTerms;
 use cart_client::taxes::Place;
 use cart_client::{Rate, Region, ShippingTax};
-use catalogue_files::{PastSale, PastSaleLine};
-use events::Money;
+use catalogue_files::PastSale;
+use events::Currency;
 use rust_decimal::Decimal;
 use shop_settings::Seller;
 
 use self::methods::Shipments;
-use super::model::{Settings, Tariff, Zone, plain_method, zone_rate};
+use super::model::{Settings, TO_DELIVER, Tariff, Zone, no_delivery, zone_rate};
 
 /// The number of orders that show a present price or rate.
 const LATEST: usize = 50;
@@ -29,48 +29,59 @@ const LATEST: usize = 50;
 pub fn propose(mut sales: Vec<PastSale>, seller: &Seller) -> Settings {
     let mut wanted = Settings { format: "Shopify".to_owned(), ..Settings::default() };
     let seller_country = seller.country_code.as_deref().unwrap_or_default();
-    let home = seller_country.parse().ok().or_else(|| commonest(sales.iter().map(|sale| sale.place.country_code)));
+    sales.retain(|sale| sale.place.country_code.checked().is_ok() && !sale.shipping.is_negative());
+    let home = seller_country.parse().ok().and_then(|it: Region| it.checked().ok());
+    let home = home.or_else(|| commonest(sales.iter().map(|sale| sale.place.country_code)));
     let (Some(currency), Some(home)) = (commonest(sales.iter().map(|sale| sale.total.currency())), home) else {
         wanted.notices.push("There are no imported orders with an address to propose zones from.".to_owned());
         return wanted;
     };
     sales.retain(|sale| sale.total.currency() == currency);
     // A pickup is a sale at the shop, wherever the buyer lives.
-    for sale in sales.iter_mut().filter(|sale| methods::is_pickup(sale)) {
+    for sale in sales.iter_mut().filter(|sale| sale.pickup) {
         let region_code = seller.region_code.clone();
-        (sale.pickup, sale.place) = (true, Place { country_code: home, region_code, postal_code: None, city: None });
+        sale.place = Place { country_code: home, region_code, postal_code: None, city: None };
     }
     let sales = Vec::from_iter(&sales);
     wanted.notices.push(format!(
         "These zones and rates come from the latest {}. The shop will ship only to their countries, so add any others.",
         orders(sales.len())
     ));
-    let zones = zones(&sales, home, seller_country, &mut wanted);
-    if zones.is_empty() {
-        let notice =
-            "The orders show no zone. A shop without zones ships everywhere for free and without tax, so add one.";
-        wanted.notices.push(notice.to_owned());
+    let zones = zones(&sales, currency, home, seller_country, &mut wanted);
+    if seller.city.is_none() && zones.iter().flat_map(|zone| &zone.methods).any(|method| method.pickup) {
+        wanted.notices.push("Enter your shop's address, so that shoppers from abroad can choose a pickup.".to_owned());
     }
     let rates = taxes::rates(&sales, &mut wanted);
     Settings { tariff: Some(Tariff { currency, zones, rates }), ..wanted }
 }
 
 /// A country shares the zone of one with more orders, if its own orders confirm all terms of that zone.
-fn zones(sales: &[&PastSale], home: Region, seller_country: &str, wanted: &mut Settings) -> Vec<Zone> {
+fn zones(
+    sales: &[&PastSale],
+    currency: Currency,
+    home: Region,
+    seller_country: &str,
+    wanted: &mut Settings,
+) -> Vec<Zone> {
     let includes_tax =
         |sales: &[&PastSale]| commonest(sales.iter().filter(|it| !it.tax.is_zero()).map(|it| it.tax_included));
     let shop_includes_tax = includes_tax(sales).unwrap_or(false);
-    let ships_nothing = sales.iter().all(|sale| sale.shipping.is_zero() && !needs_shipping(sale));
     let shipments = Shipments::new(sales, home);
     let pickups = shipments.pickups(wanted);
-    let mut countries = Vec::from_iter(grouped(sales, |sale| sale.place.country_code.to_string()));
+    let mut countries = grouped(sales, |sale| sale.place.country_code.to_string());
+    // The seller's country always gets a zone, so that the shop has one.
+    countries.entry(home.to_string()).or_default();
+    let mut countries = Vec::from_iter(countries);
     countries.sort_by_key(|(_, orders)| Reverse(orders.len()));
     let mut zones = Vec::<Zone>::new();
     for (code, sales) in countries {
-        let country = sales[0].place.country_code;
+        let country = sales.first().map_or(home, |sale| sale.place.country_code);
         let mut listed = Settings::default();
         let mut methods = shipments.deliveries(country, &mut listed);
-        methods.extend(ships_nothing.then(|| plain_method(None, Money::zero(sales[0].total.currency()))));
+        // Downloads need a zone for their tax.
+        let has_downloads = sales.iter().any(|sale| sale.shipping.is_zero() && !needs_shipping(sale));
+        let needs_method = if country == home { pickups.is_empty() } else { has_downloads };
+        methods.extend((methods.is_empty() && needs_method).then(|| no_delivery(currency)));
         let Some(default) = methods.first().or(pickups.first().filter(|_| country == home)) else {
             let reason = "No order shows what shipping there costs. Add a zone if you ship there.";
             wanted.left_out.append(&mut listed.left_out);
@@ -101,7 +112,10 @@ fn zones(sales: &[&PastSale], home: Region, seller_country: &str, wanted: &mut S
         zone.name = zone_name(&zone.countries);
         // Cart offers a pickup at home to the shoppers of all countries.
         zone.methods.extend(pickups.iter().filter(|_| zone.countries.contains(&home)).cloned());
-        let evidence = if ships_nothing { "No order needed shipping.".to_owned() } else { shipments.evidence(zone) };
+        let evidence = match zone.methods[0].name {
+            Some(_) => shipments.evidence(zone),
+            None => format!("No order shows what delivery there costs. {TO_DELIVER}"),
+        };
         wanted.evidence.insert(zone.label(), evidence);
     }
     zones
@@ -133,16 +147,6 @@ fn share(count: usize, all: usize) -> String {
 
 fn needs_shipping(sale: &PastSale) -> bool {
     sale.lines.iter().any(|line| line.requires_shipping)
-}
-
-fn sum(sale: &PastSale, counts: impl Fn(&PastSaleLine) -> bool) -> Decimal {
-    let lines = sale.lines.iter().filter(|line| counts(line));
-    lines.map(|line| line.unit_price.decimal() * Decimal::from(line.quantity)).sum()
-}
-
-/// The subtotal after discounts.
-fn goods(sale: &PastSale) -> Decimal {
-    sum(sale, |_| true) - sale.discount.decimal()
 }
 
 /// The latest orders, back to the last change of a price or rate. A fall needs more orders to show than a rise.

@@ -11,7 +11,7 @@ use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery};
 
 use super::model::{TaxRule, Zone};
-use super::{Run, change, refusing};
+use super::{Run, change, refused, refusing};
 use crate::batch::Stop;
 use crate::owners::stop;
 use crate::remembered::{self, Decision, Fingerprint, Last, decide};
@@ -87,10 +87,9 @@ impl Run<'_> {
             let result =
                 self.owners.cart.import_tax_rates(&self.caller, file.into(), TaxImportOptions::default()).await;
             let mut outcome = Outcome::new(Effect::Unchanged);
-            let saved = refusing(result, &mut outcome)?;
-            self.check_whole("A tax rate", &outcome)?;
-            match (saved, part) {
+            match (refusing(result, &mut outcome)?, part) {
                 (Some(_), _) => {}
+                (None, _) if self.is_proposal => return Err(refused("A tax rate", &outcome)),
                 (None, [only]) => only.2 = outcome,
                 (None, part) => {
                     let (first, second) = part.split_at_mut(part.len() / 2);

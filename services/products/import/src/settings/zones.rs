@@ -30,21 +30,30 @@ pub(super) struct Stored {
 }
 
 impl Run<'_> {
-    /// Returns the merchant's zones. Those that are `unreadable` in the source stay.
+    /// The zones that the merchant has created or changed.
+    pub(super) fn own_zones(&self, stored: &BTreeMap<String, Stored>) -> Result<Vec<Zone>, Error> {
+        let pending = pending()?;
+        let is_own = |it: &&Stored| {
+            let last = self.last.get(&zone_key(&self.prefix, &it.zone.name));
+            last.is_none_or(|last| ![it.fingerprint, pending].contains(&last.in_shop))
+        };
+        Ok(stored.values().filter(is_own).map(|it| it.zone.clone()).collect())
+    }
+
+    /// The merchant's `own` zones stay, as do those that are `unreadable` in the source.
     pub(super) async fn zones(
         &mut self,
         currency: Currency,
         stored: &BTreeMap<String, Stored>,
+        own: &[Zone],
         wanted: Vec<Zone>,
         unreadable: &[String],
-    ) -> Result<Vec<Zone>, Stop> {
+    ) -> Result<(), Stop> {
         let (prefix, pending) = (self.prefix.clone(), pending()?);
         let key = |name: &str| zone_key(&prefix, name);
-        let names: HashSet<String> = wanted.iter().map(|zone| zone.name.clone()).collect();
-        let (imported, own): (Vec<&Stored>, Vec<_>) =
-            stored.values().partition(|it| self.last_import(it, pending).is_some());
-        let is_gone = |it: &&Stored| !names.contains(&it.zone.name) && !unreadable.contains(&it.zone.name);
-        for gone in Vec::from_iter(imported.into_iter().filter(|it| !self.is_proposal && is_gone(it))) {
+        let staying = Vec::from_iter(own.iter().chain(&wanted).map(|zone| &zone.name).chain(unreadable));
+        for gone in Vec::from_iter(stored.values().filter(|it| !self.is_proposal && !staying.contains(&&it.zone.name)))
+        {
             if self.pass == Pass::Import {
                 self.remove_zone(gone).await.map_err(stop(CartClient::SERVICE))?;
                 remembered::forget(&self.imports.database, vec![key(&gone.zone.name)]).await?;
@@ -58,17 +67,16 @@ impl Run<'_> {
             if current.is_some() && unreadable.contains(&zone.name) {
                 continue;
             }
-            let overlaps = |it: &&&Stored| it.zone.countries.iter().any(|country| zone.countries.contains(country));
-            for other in own.iter().filter(overlaps).filter(|it| it.zone.rate.tax_included != zone.rate.tax_included) {
+            let overlaps = |it: &&Zone| it.countries.iter().any(|country| zone.countries.contains(country));
+            for other in own.iter().filter(overlaps).filter(|it| it.rate.tax_included != zone.rate.tax_included) {
                 let verb = if zone.rate.tax_included { "include" } else { "exclude" };
                 let reason = format!(
                     "The imported prices {verb} tax. Choose the same in this zone, or customers pay other prices."
                 );
-                self.report.setting(&format!("Tax in your zone {}", other.zone.name), Outcome::skipped(reason), None);
+                self.report.setting(&format!("Tax in your zone {}", other.name), Outcome::skipped(reason), None);
             }
-            let is_taken = |country: &Region| {
-                own.iter().any(|it| it.zone.name != zone.name && it.zone.countries.contains(country))
-            };
+            let is_taken =
+                |country: &Region| own.iter().any(|it| it.name != zone.name && it.countries.contains(country));
             let (taken, free): (Vec<Region>, _) = zone.countries.iter().partition(|country| is_taken(country));
             if !taken.is_empty() {
                 let outcome = Outcome::skipped("The zones that were set in Prost are kept.");
@@ -87,12 +95,7 @@ impl Run<'_> {
             if self.pass == Pass::Import && decision.is_remembered() {
                 if decision != Decision::Adopt {
                     self.remember(vec![(key(&zone.name), Last { in_source: pending, in_shop: pending })]).await?;
-                    let before = self.stored_zones(currency).await.map_err(stop(CartClient::SERVICE))?;
-                    if refusing(self.save_zone(currency, &zone).await, &mut outcome)?.is_none() {
-                        self.check_whole(&label, &outcome)?;
-                        let restore = self.restore_zones(currency, &before, std::slice::from_ref(&zone.name));
-                        Box::pin(restore).await.map_err(stop(CartClient::SERVICE))?;
-                    }
+                    refusing(self.save_zone(currency, &zone).await, &mut outcome)?;
                 }
                 // The next import tries a refused zone again.
                 let in_source = if outcome.effect == Effect::Refused { pending } else { in_source };
@@ -105,47 +108,6 @@ impl Run<'_> {
             }
             let before = current.map(|it| shown(&it.zone)).unwrap_or_default();
             self.report_with_evidence(&label, outcome, before, shown(&zone));
-        }
-        Ok(own.into_iter().map(|it| it.zone.clone()).collect())
-    }
-
-    /// The import that saved a zone; `None` if the merchant has created or changed it.
-    fn last_import(&self, stored: &Stored, pending: Fingerprint) -> Option<Last> {
-        let last = self.last.get(&zone_key(&self.prefix, &stored.zone.name)).copied();
-        last.filter(|last| [stored.fingerprint, pending].contains(&last.in_shop))
-    }
-
-    /// Removes the zones with these `names` that are new, and gives the imported ones the terms that they had `before`.
-    pub(super) async fn restore_zones(
-        &self,
-        currency: Currency,
-        before: &BTreeMap<String, Stored>,
-        names: &[String],
-    ) -> Result<(), Error> {
-        let (now, pending) = (self.stored_zones(currency).await?, pending()?);
-        for name in names {
-            let key = zone_key(&self.prefix, name);
-            // A zone that the merchant has deleted was not saved, and stays remembered.
-            if !before.contains_key(name) && self.last.get(&key).is_none_or(|last| last.in_shop == pending) {
-                if let Some(new) = now.get(name) {
-                    self.remove_zone(new).await?;
-                }
-                remembered::forget(&self.imports.database, vec![key]).await?;
-            }
-        }
-        for (name, old) in before {
-            let Some(last) = self.last_import(old, pending) else { continue };
-            let mut in_shop = old.fingerprint;
-            if now.get(name).is_none_or(|it| it.fingerprint != in_shop) {
-                // A request that omits these would keep the new values.
-                let mut zone = old.zone.clone();
-                zone.rate.shipping_tax.get_or_insert_default();
-                zone.rate.shipping_excludes_tax.get_or_insert_default();
-                zone.rate.shipping_tax_class.get_or_insert_default();
-                self.save_zone(currency, &zone).await?;
-                in_shop = self.stored_zones(currency).await?.get(name).map_or(in_shop, |it| it.fingerprint);
-            }
-            self.remember(vec![(zone_key(&self.prefix, name), Last { in_shop, ..last })]).await?;
         }
         Ok(())
     }
@@ -206,9 +168,16 @@ impl Run<'_> {
             .await?;
         }
         let mut old = self.stored_zones(currency).await?.remove(&zone.name).map(|it| it.methods).unwrap_or_default();
-        for (at, terms) in zone.methods.iter().enumerate() {
-            let same = old.iter().position(|it| if at == 0 { it.is_default } else { it.terms.name == terms.name });
-            match same.map(|found| old.remove(found)) {
+        let same = Vec::from_iter(zone.methods.iter().enumerate().map(|(at, terms)| {
+            let found = old.iter().position(|it| if at == 0 { it.is_default } else { it.terms.name == terms.name });
+            found.map(|found| old.remove(found))
+        }));
+        // The old and new methods together could be too many.
+        for method in old {
+            cart.delete_shipping_method(caller, method.id).await?;
+        }
+        for (terms, same) in zone.methods.iter().zip(same) {
+            match same {
                 Some(method) => {
                     let changes =
                         UpdateShippingMethod { surcharges: Some(terms.surcharges.clone()), ..request(terms, None)? };
@@ -222,9 +191,6 @@ impl Run<'_> {
                     .await?
                 }
             };
-        }
-        for method in old {
-            cart.delete_shipping_method(caller, method.id).await?;
         }
         Ok(())
     }

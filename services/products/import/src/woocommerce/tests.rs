@@ -232,6 +232,13 @@ fn a_blank_cost_is_not_offered_and_a_cost_of_zero_is() {
 }
 
 #[test]
+fn a_zone_gets_no_more_methods_than_cart_accepts() {
+    let methods = (0..21).map(|at| method(&format!("Rate {at}"), "flat_rate", &json!({"cost": "5"})));
+    let read = settings(&germany(methods.collect()));
+    assert!(lists(&read, "Shipping method Rate 20 in Home") && !lists(&read, "Shipping method Rate 19 in Home"));
+}
+
+#[test]
 fn pickup_locations_come_from_the_latest_orders() {
     let order = |id: u32, month: u32, title: &str, total: &str| {
         let metadata = json!([{"key": "pickup_address", "value": "Market 1"}, {"key": "Items", "value": "Tea"}]);
@@ -271,14 +278,13 @@ fn a_shop_whose_methods_cannot_move_delivers_nothing() {
 
 #[test]
 fn a_minimum_that_counts_differently_is_listed_and_never_easier_to_reach() {
-    for (ignores, display, minimum, is_listed) in
-        [("no", "incl", "24.00", false), ("yes", "incl", "24.00", true), ("no", "excl", "28.56", true)]
-    {
+    for (ignores, display, minimum) in [("no", "incl", "24.00"), ("yes", "incl", "24.00"), ("no", "excl", "28.56")] {
         let terms = json!({"requires": "min_amount", "min_amount": "24", "ignore_discounts": ignores});
         let (location, free) = (json!({"type": "country", "code": "DE"}), method("Free", "free_shipping", &terms));
         let read = settings(&shop(&location, vec![free], &[("tax_display_cart", display)]));
         assert_eq!(offered(&read, None), format!("Home: Free 0.00 from {minimum}"));
-        assert_eq!(lists(&read, "The minimum of Free in Home"), is_listed);
+        assert_eq!(lists(&read, "The rule \"minimum before coupons\" of Free in Home"), ignores == "yes");
+        assert_eq!(lists(&read, "How tax counts towards the minimum of Free in Home"), display == "excl");
     }
 }
 

@@ -8,7 +8,7 @@ mod pickups;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use cart_client::shipping::{ShippingTerms, Surcharges};
+use cart_client::shipping::ShippingTerms;
 use cart_client::{Rate, Region, ShippingTax};
 use events::{Currency, Money, Percent};
 use rust_decimal::Decimal;
@@ -18,7 +18,7 @@ use super::file::File;
 use super::json;
 use super::lists::List;
 use super::taxes::Prices;
-use crate::settings::model::{REST_OF_WORLD, Settings, Zone, plain_method, zone_rate};
+use crate::settings::model::{REST_OF_WORLD, Settings, TO_DELIVER, Zone, no_delivery, plain_method, zone_rate};
 
 /// One of WooCommerce's zones.
 #[derive(Default)]
@@ -140,17 +140,15 @@ fn add_pickups(all: &mut Vec<Area>, home: &str, methods: Vec<Value>) {
 
 /// The default method of a zone that has no other. No cart can use it, unless the old shop has turned shipping off.
 fn placeholder(file: &File, zone: &str, currency: Currency, wanted: &mut Settings) -> ShippingTerms {
-    let free = plain_method(None, Money::zero(currency));
     if file.setting("ship_to_countries") == "disabled" {
         wanted.notices.push(format!("Shipping is turned off in WooCommerce, so the zone {zone} charges none."));
-        return free;
+        return plain_method(None, Money::zero(currency));
     }
     wanted.leave_out(
         format!("Delivery in {zone}"),
-        "WooCommerce has no method there that can move. To deliver, give the zone's method a price, and clear its \
-         limit to shipping classes.",
+        format!("WooCommerce has no method there that can move. {TO_DELIVER}"),
     );
-    ShippingTerms { surcharges: Some(Surcharges { listed_classes_only: true, ..Surcharges::default() }), ..free }
+    no_delivery(currency)
 }
 
 /// The countries that the shop sells and ships to.

@@ -102,6 +102,12 @@ impl PastSale {
             total: order.total,
         })
     }
+
+    /// The subtotal after the discount on all lines.
+    pub fn goods(&self) -> Decimal {
+        let lines = self.lines.iter().map(|line| line.unit_price.decimal() * Decimal::from(line.quantity));
+        lines.sum::<Decimal>() - self.discount.decimal()
+    }
 }
 
 /// The sale of an order in Shopify's export.
@@ -123,8 +129,10 @@ pub(super) fn of_rows(order: &OrderRecord, rows: &[Row<'_>]) -> Option<PastSale>
     };
     let mut sale = PastSale::new(order, order.items.iter().filter_map(line).collect())?;
     let has_column = |part| rows.iter().any(|row| row.sheet.has(Column::Address(Side::Shipping, part)));
+    // Shopify never charges for a pickup, so an order that paid has only lost its address.
     sale.pickup = (has_column(Part::Country) || has_column(Part::CountryName))
         && order.shipping_address.as_ref().and_then(Place::of).is_none()
+        && sale.shipping.is_zero()
         && sale.lines.iter().any(|line| line.requires_shipping);
     sale.taxes = taxes(rows).unwrap_or_default();
     // The file gives a free shipping code as a discount of that amount.

@@ -9,7 +9,7 @@ use chrono::{DateTime, Utc};
 use events::Money;
 use rust_decimal::Decimal;
 
-use super::{LATEST, commonest, country_name, goods, grouped, needs_shipping, present, share};
+use super::{LATEST, commonest, country_name, grouped, needs_shipping, present, share};
 use crate::settings::model::{Settings, Zone, plain_method, stored_name};
 
 /// The number of orders that show a method to be part of the shop's terms.
@@ -17,6 +17,7 @@ const ENOUGH: usize = 3;
 /// Pairs of days without a use, and of the uses that were to be expected in them. Any pair shows a retired method.
 const RETIRED: [(i64, usize); 3] = [(7, 20), (30, 4), (365, 1)];
 
+/// With a shipping address, these can be the shop or a carrier's parcel shop.
 const PICKUP_NAMES: &[&str] =
     &["pickup", "pick up", "pick-up", "collect", "abhol", "retrait", "afhal", "ophalen", "recog", "ritiro"];
 /// Shopify offers these only near the shop.
@@ -56,12 +57,6 @@ impl Shipment {
     }
 }
 
-/// Whether the goods were collected. A merchant's own rate for that has an address, but says so in its name.
-pub fn is_pickup(sale: &PastSale) -> bool {
-    let is_named = sale.method.as_ref().is_some_and(|name| mentions(&name.to_lowercase(), PICKUP_NAMES));
-    sale.pickup || (is_named && sale.shipping.is_zero())
-}
-
 /// All shipments of a shop, newest first.
 pub struct Shipments {
     all: Vec<Shipment>,
@@ -78,7 +73,7 @@ impl Shipments {
                 pickup: sale.pickup,
                 country: sale.place.country_code,
                 placed_at: sale.placed_at,
-                goods: goods(sale),
+                goods: sale.goods(),
                 price: sale.shipping,
             }
         };
@@ -98,8 +93,7 @@ impl Shipments {
             match objection(&used, &all).or(is_rare.then(|| RARE.to_owned())) {
                 Some(reason) => list(wanted, format!("Pickup method {}", used[0].name), &used, all.len(), &reason),
                 None => {
-                    let price = usual_price(&used).unwrap_or(used[0].price);
-                    methods.push(ShippingTerms { pickup: true, ..plain_method(Some(&used[0].name), price) });
+                    methods.push(ShippingTerms { pickup: true, ..plain_method(Some(&used[0].name), used[0].price) })
                 }
             }
         }
@@ -298,13 +292,16 @@ fn objection(used: &[&Shipment], all: &[&Shipment]) -> Option<String> {
         (4..word.len()).contains(&letters.len()) && letters.bytes().all(|byte| byte.is_ascii_uppercase())
     };
     // A carrier's service can have such a name too.
-    let is_main = used.len() * 2 >= all.len() && !used.iter().all(|it| it.is_free());
-    if later >= ENOUGH && RETIRED.iter().any(|&(min_days, min_uses)| days >= min_days && expected >= min_uses) {
-        Some(format!("It was last used on {}.", last.placed_at.date_naive()))
-    } else if last.name.split(|c: char| !c.is_ascii_alphanumeric()).any(is_code) && !is_main {
+    let is_free = used.iter().all(|it| it.is_free());
+    let is_main = used.len() * 2 >= all.len() && !is_free;
+    if last.name.split(|c: char| !c.is_ascii_alphanumeric()).any(is_code) && !is_main {
         Some("Its name seems to contain a discount code.".to_owned())
+    } else if later >= ENOUGH && RETIRED.iter().any(|&(min_days, min_uses)| days >= min_days && expected >= min_uses) {
+        Some(format!("It was last used on {}.", last.placed_at.date_naive()))
     } else if !last.pickup && mentions(&last.key, LOCAL_NAMES) {
         Some("It seems to be for nearby addresses only.".to_owned())
+    } else if !last.pickup && is_free && mentions(&last.key, PICKUP_NAMES) {
+        Some("Its orders have a shipping address, but it seems to be a pickup.".to_owned())
     } else {
         None
     }

@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 
 use addresses::Country;
 use cart_client::taxes::SetTaxRate;
-use catalogue_files::{PastSale, PastTax};
+use catalogue_files::{PastSale, PastSaleLine, PastTax};
 use events::{Percent, ZERO_TAX_CLASS};
 use rust_decimal::Decimal;
 
-use super::{LATEST, goods, grouped, present, share, sum};
+use super::{LATEST, grouped, present, share};
 use crate::settings::model::{Settings, TaxRule, stored_name};
 use crate::settings::tax_rates::label;
 
@@ -75,13 +75,12 @@ pub fn rates(sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRule> {
         let open = Vec::from_iter(country.regions().filter(|region| is_regional && !has_rate(region)));
         let federal = if country.code == "CA" { federal(country, &own, &sales, wanted) } else { None };
         if !open.is_empty() {
-            let codes = Vec::from_iter(open.iter().map(|it| if federal.is_some() { it.name } else { it.code }));
-            let charged = if federal.is_some() { "only the federal GST" } else { "no tax" };
-            wanted.notices.push(format!(
-                "{}: the orders show no rate for {}, so {charged} is charged there. Add the taxes that you collect.",
-                country.name,
-                codes.join(", ")
-            ));
+            let names = Vec::from_iter(open.iter().map(|it| it.name)).join(", ");
+            let gap = match federal {
+                Some(_) => format!("the orders show no provincial rate for {names}, so only the GST is charged there"),
+                None => "no tax is charged in a state or province for which the orders show no rate".to_owned(),
+            };
+            wanted.notices.push(format!("{}: {gap}. Add the taxes that you collect.", country.name));
         }
         rules.extend(federal.into_iter().chain(own));
     }
@@ -206,8 +205,10 @@ fn fits(sale: &PastSale, taxes: &[PastTax], on_shipping: u32) -> bool {
 
 /// The part of the subtotal after discounts that is taxed.
 fn taxable(sale: &PastSale) -> Decimal {
-    let taxed = sum(sale, |line| line.tax_class.as_deref() != Some(ZERO_TAX_CLASS));
-    goods(sale) * taxed.checked_div(sum(sale, |_| true)).unwrap_or_default()
+    let amount = |line: &PastSaleLine| line.unit_price.decimal() * Decimal::from(line.quantity);
+    let taxed = sale.lines.iter().filter(|line| line.tax_class.as_deref() != Some(ZERO_TAX_CLASS));
+    let part = taxed.map(amount).sum::<Decimal>().checked_div(sale.lines.iter().map(amount).sum());
+    sale.goods() * part.unwrap_or_default()
 }
 
 fn total(taxes: &[PastTax]) -> Decimal {

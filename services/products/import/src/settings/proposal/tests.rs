@@ -1,10 +1,11 @@
 use catalogue_files::{Contents, ReadOptions};
 use chrono::{NaiveDate, TimeDelta};
-use events::Currency;
+use events::Money;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::*;
+use crate::settings::model::plain_method;
 use crate::settings::tax_rates::label;
 use crate::settings::zones::{give_names, shown};
 
@@ -155,10 +156,9 @@ fn orders_without_a_shipping_address_show_a_pickup_at_home() {
     assert_eq!(zones(&settings), ["GB: Standard 6.00; Old Town shop 0.00 (pickup)"]);
     assert!(rates(&settings).iter().all(|rate| !rate.starts_with("FR")));
     assert_says(&settings, "Old Town shop: these terms explain 2 of 2 orders");
+    assert_says(&settings, "Enter your shop's address");
 
     assert_eq!(zones(&proposed("GB", &[pickup("FR"), pickup("GB")])), ["GB: Old Town shop 0.00 (pickup)"]);
-    let named = [several(3, "GB", "Standard", 600), several(3, "GB", "Click & Collect", 0)].concat();
-    assert_eq!(zones(&proposed("GB", &named)), ["GB: Standard 6.00; Click & Collect 0.00 (pickup)"]);
 }
 
 #[test]
@@ -170,6 +170,7 @@ fn rare_and_doubtful_methods_are_listed() {
         (2, "GB", "Letter", 100),
         (1, "GB", "Courier", 3000),
         (6, "GB", "Local Delivery", 200),
+        (60, "GB", "Click & Collect", 0),
         (3, "FR", "Free with STAFF40", 0),
         (1, "FR", "Friends", 0),
         (1, "FR", "Friends", 100),
@@ -210,6 +211,15 @@ fn shipping_is_free_for_all_only_if_small_orders_had_it() {
 fn an_order_without_shipping_opens_no_zone() {
     let settings = proposed("GB", &[several(3, "GB", "Standard", 600), several(3, "US", "", 0)].concat());
     assert_eq!(zones(&settings), ["GB: Standard 6.00"]);
+}
+
+#[test]
+fn a_shop_whose_orders_show_no_method_delivers_nothing() {
+    for place in ["GB", "FR"] {
+        let settings = proposed("GB", &[order(place, 2000, "Friends", 0)]);
+        assert_eq!(zones(&settings), ["GB: No delivery"]);
+        assert_says(&settings, "Zone United Kingdom: No order shows what delivery there costs");
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The shipping methods of one zone.
 
-use cart_client::shipping::{ClassPrice, ShippingTerms, Surcharges};
+use cart_client::shipping::{ClassPrice, MAX_METHODS, ShippingTerms, Surcharges};
 use events::{Currency, Money};
 use serde_json::Value;
 
@@ -28,9 +28,15 @@ pub(super) fn read(
             Ok(Some(terms)) if area.is_widened && is_free(&terms) && !terms.pickup => {
                 wanted.leave_out(label, "It is free in a few states, and Prost would offer it to the whole country.")
             }
+            Ok(Some(_)) if all.len() == MAX_METHODS => {
+                wanted.leave_out(label, format!("A zone can have at most {MAX_METHODS} methods."))
+            }
+            Ok(Some(terms)) if terms.clone().checked(currency).is_err() => {
+                wanted.leave_out(label, "It has too many shipping classes, or one whose name is too long.")
+            }
             Ok(Some(mut terms)) => {
-                if let Some(difference) = adapt_minimum(file, method, prices, &mut terms) {
-                    wanted.leave_out(format!("The minimum of {name} in {zone}"), difference);
+                if let Some(minimum) = &mut terms.min_subtotal {
+                    adapt_minimum(file, method, prices, minimum, &format!("{name} in {zone}"), wanted);
                 }
                 taxed.extend((!is_free(&terms)).then(|| method["settings"]["tax_status"] != "none"));
                 all.push(terms);
@@ -51,27 +57,31 @@ pub(super) fn read(
 }
 
 /// WooCommerce compares a minimum with the subtotal that its cart displays, and Prost with that of the stored prices,
-/// after discounts. Raises the minimum if it would be easier to reach, and returns how the two shops still differ.
-fn adapt_minimum(file: &File, method: &Value, prices: &Prices, terms: &mut ShippingTerms) -> Option<String> {
-    let (minimum, mut differences) = (terms.min_subtotal.as_mut()?, Vec::new());
-    if json::flag(&method["settings"]["ignore_discounts"]) {
-        differences.push(format!(
-            "WooCommerce compares {minimum} with the subtotal before coupons, and Prost after discounts. A code can \
-             now cost a shopper the free shipping."
-        ));
-    }
+/// after discounts. Raises the minimum if it would be easier to reach, and lists how the two shops still differ.
+fn adapt_minimum(file: &File, method: &Value, prices: &Prices, minimum: &mut Money, name: &str, wanted: &mut Settings) {
+    let (stated, label) = (*minimum, format!("How tax counts towards the minimum of {name}"));
     match file.setting("tax_display_cart") {
         "excl" if prices.include_tax => {
-            let net = *minimum;
-            *minimum = json::money(prices.as_stored(net.decimal(), ""), net.currency()).unwrap_or(net);
-            differences.push(format!("It is {net} without tax, and arrives as {minimum} with your standard rate."));
+            *minimum = json::money(prices.as_stored(stated.decimal(), ""), stated.currency()).unwrap_or(stated);
+            let reason =
+                format!("WooCommerce has {stated} without tax. Prost gets {minimum}, with your standard rate.");
+            wanted.leave_out(label, reason);
         }
         "incl" if !prices.include_tax && file.setting("calc_taxes") == "yes" => {
-            differences.push(format!("WooCommerce counts tax towards {minimum}, and Prost does not."));
+            wanted.leave_out(
+                label,
+                format!("WooCommerce has {stated} with tax. In Prost, a cart must reach it without tax."),
+            );
         }
         _ => {}
     }
-    (!differences.is_empty()).then(|| differences.join(" "))
+    if json::flag(&method["settings"]["ignore_discounts"]) {
+        let reason = format!(
+            "The method moves, but its minimum applies after discounts. A cart of {minimum} with a code had free \
+             shipping in WooCommerce, and now pays for it. Lower the minimum if it should not."
+        );
+        wanted.leave_out(format!("The rule \"minimum before coupons\" of {name}"), reason);
+    }
 }
 
 /// `None` for free shipping that needs a coupon, which arrives with the discounts. Errors: why it is left out.
