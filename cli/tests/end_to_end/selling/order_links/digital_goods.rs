@@ -73,7 +73,7 @@ impl Buyer {
         let gifts = [self.email("A gift for you").await, self.email("A gift for you").await];
         for to in ["ben@reader.test", "eva@reader.test"] {
             let text = &gifts.iter().find(|gift| gift.to == [to]).expect("an email").text;
-            assert!(text.contains(&format!("> For {to}")) && text.contains("25.00"), "{text}");
+            assert!(text.contains(&format!("> For {}", to.replace('.', "[.]"))) && text.contains("25.00"), "{text}");
             assert!(!text.contains("/orders/") && !text.contains("P-1000") && !text.contains(ADDRESS), "{text}");
         }
     }
