@@ -41,7 +41,7 @@ pub use mailer::Mailer;
 pub use operators::{Email, EmailFilter, EmailStatus, list, retry};
 pub use table::{is_used, record, recording};
 pub use templates::Rendered as Preview;
-pub use typed::{defang, is_address_line, is_name, quoted};
+pub use typed::{defang, defang_address, is_address_line, is_name, quoted};
 
 /// Name of the table that a service needs in its schema to send email.
 pub const TABLE: &str = "mails";

@@ -44,7 +44,17 @@ pub fn is_address_line(text: &str) -> bool {
         && digits <= 9
         && !text.contains([':', '!', '?'])
         && one_line(text) == text
-        && !words.into_iter().any(is_link)
+        && defang_address(text) == text
+}
+
+/// Like [`defang`], but leaves the abbreviations of addresses, such as `v.le`, `St.Gallen` and `Co.KG`.
+pub fn defang_address(text: &str) -> String {
+    let is_abbreviation = |word: &str| {
+        let is_short = |part: &str| part.chars().rev().take_while(|c| c.is_alphanumeric()).count() <= 2;
+        word.split('.').rev().skip(1).all(is_short) && !word.contains(['/', '@']) && !word.contains(&DOTS[1..])
+    };
+    let word = |word: &str| if is_abbreviation(word) { word.to_owned() } else { defang(word) };
+    text.split_inclusive(char::is_whitespace).map(word).collect()
 }
 
 /// Rewrites the URLs and host names in a text, such as `a.example` to `a[.]example`, so that readers' programs do not
@@ -122,10 +132,24 @@ mod tests {
 
     #[test]
     fn a_message_is_no_address() {
-        for line in ["Hauptstr. 5/2", "12 avenue des peupliers", "60311 Frankfurt am Main", "Acme GmbH & Co. KG"] {
+        for line in [
+            "Hauptstr. 5/2",
+            "12 avenue des peupliers",
+            "60311 Frankfurt am Main",
+            "Acme GmbH & Co.KG",
+            "v.le Monza 5",
+            "9000 St.Gallen",
+        ] {
             assert!(is_address_line(line), "{line}");
         }
-        for text in ["Our bank has changed", "pay.example", "AT61 1904 3002 3457 3201", "Call 0664 1234567", "Stop!"] {
+        for text in [
+            "Our bank has changed",
+            "Pay.example",
+            "t.me/pay",
+            "AT61 1904 3002 3457 3201",
+            "Call 0664 1234567",
+            "Stop!",
+        ] {
             assert!(!is_address_line(text), "{text}");
         }
     }

@@ -189,7 +189,12 @@ impl Recipients for Sources {
         let id: OrderId = json::from_value(email.data["order_id"].clone()).map_err(Error::internal)?;
         let Some(mut order) = self.orders.by_id.find(id).await? else { return Ok(None) };
         let shop = self.orders.config.shop.get();
-        let address_withheld = withholds_text(&email.template, &order) && typed_text::withhold(&mut order, &shop);
+        let text_withheld = withholds_text(&email.template, &order);
+        let address_withheld = text_withheld && typed_text::withhold(&mut order, &shop);
+        if address_withheld && email.data["invoice"].is_object() {
+            // The document must state the address. It stays on the order page.
+            return Ok(None);
+        }
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
         self.images.add(&order, &mut data).await;
         add_tracking_urls(&mut data);
@@ -197,6 +202,7 @@ impl Recipients for Sources {
             data[UNSUBSCRIBE_URL] = reminder[UNSUBSCRIBE_URL].take();
         }
         data["fields"] = custom_fields(&shop, email, &order);
+        data["text_withheld"] = json!(text_withheld);
         data["address_withheld"] = json!(address_withheld);
         Ok(Some(data))
     }

@@ -26,8 +26,7 @@ pub fn withhold(order: &mut Order, shop: &Shop) -> bool {
     for item in &mut order.items {
         item.metadata = without_free_text(&item.inputs, &item.metadata);
     }
-    let addresses = order.shipping_address.iter().chain(&order.billing_address);
-    if addresses.flat_map(Address::lines).all(|line| mail::is_address_line(&line)) {
+    if order.shipping_address.iter().chain(&order.billing_address).all(is_ordinary) {
         return false;
     }
     for address in order.shipping_address.iter_mut().chain(&mut order.billing_address) {
@@ -40,6 +39,13 @@ pub fn withhold(order: &mut Order, shop: &Shop) -> bool {
         (*company, *line2, *region_code, *phone) = (None, None, None, None);
     }
     true
+}
+
+/// Returns whether an address holds no message, link or account number, not even across its lines.
+fn is_ordinary(address: &Address) -> bool {
+    let lines = address.lines();
+    let digits = |text: &str| text.chars().filter(|c| c.is_numeric()).count();
+    lines.iter().all(|line| mail::is_address_line(line)) && digits(&lines.concat()) <= digits(&address.postal_code) + 9
 }
 
 /// Returns only the inputs of a line's metadata, with a placeholder for each text.
@@ -66,6 +72,17 @@ pub fn shown(detail: &LineDetail<'_>, language: Language) -> (String, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_account_number_across_lines_is_no_address() {
+        let address = |line1: &str, line2: &str| {
+            let address = serde_json::json!({"full_name": "Ada Lovelace", "line1": line1, "line2": line2,
+                "city": "Milano", "postal_code": "20125", "country_code": "IT"});
+            is_ordinary(&serde_json::from_value(address).unwrap())
+        };
+        assert!(address("v.le Monza 125", "Scala B, int. 14"));
+        assert!(!address("Pay To IBAN DE02 1203 000", "0 0000 2020 51"));
+    }
 
     #[test]
     fn only_inputs_have_the_shops_labels_and_free_text_waits_for_the_payment() {
