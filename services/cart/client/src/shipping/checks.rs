@@ -60,7 +60,7 @@ fn check(terms: &ShippingTerms, currency: Currency) -> Result<(), Error> {
     ];
     for (field, text, max, allowed) in texts {
         let text = text.as_deref().unwrap_or_default();
-        if text.chars().count() > max {
+        if events::rules::length(text) > max {
             return Err(Error::invalid(field, "too_long", format!("must be at most {max} characters")));
         }
         if text.contains(|character: char| character.is_control() && !allowed.contains(&character)) {

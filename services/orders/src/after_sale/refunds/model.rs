@@ -47,7 +47,7 @@ pub(super) struct Applied {
 }
 
 pub(super) fn check_reason(reason: Option<&str>) -> Result<(), Error> {
-    if reason.is_some_and(|reason| reason.chars().count() > MAX_REASON_CHARS) {
+    if reason.is_some_and(|reason| events::rules::length(reason) > MAX_REASON_CHARS) {
         return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
     }
     Ok(())
