@@ -200,6 +200,7 @@ mod tests {
             "gateway/site/src",
             "gateway/src/routes/test_payments.rs",
             "gateway/src/routes/unsubscribe.rs",
+            "services/cart/client/src/plain_metadata.rs",
             "services/orders/invoice/src",
             "services/orders/src/accounting/invoices",
             "services/payments/src/page.rs",
