@@ -198,8 +198,9 @@ impl ImportsApi for Imports {
     async fn propose_zones(&self, caller: &Caller) -> Result<Import, Error> {
         let (actor, kinds) = (writing_actor(caller)?, job::allowed_kinds(caller, Access::Write));
         let sales = proof::repository::latest(&self.database.read().await?, proof::repository::KEPT).await?;
+        let unsure = proof::repository::without_pickup(&self.database.read().await?).await?;
         let seller = self.shop.get().seller.clone();
-        let proposed = erased::spawn_blocking(move || serde_json::to_vec(&proposal::propose(sales, &seller)));
+        let proposed = erased::spawn_blocking(move || serde_json::to_vec(&proposal::propose(sales, &unsure, &seller)));
         let file = proposed.await.map_err(Error::internal)?.map_err(Error::internal)?;
         let operation = Operation::new(ProductsClient::PROPOSE_ZONES, caller, None, &())?;
         let queue = idempotency::write(&self.database, operation, move |tx| {

@@ -7,6 +7,8 @@ use cart_client::trials::TrialPrice;
 use catalogue_files::PastSale;
 use events::Money;
 
+use crate::settings::proposal::is_fast;
+
 /// A paid method is usual if at least one in this many buyers chose it over a more expensive one.
 const USUAL_ONE_IN: usize = 10;
 
@@ -67,23 +69,30 @@ impl<'a> Offer<'a> {
         let is_alike = |it: &&TrialPrice| it.method_id == method.method_id && it.shipping.is_zero() == is_free;
         // The subtotals of the orders that used it, and of those that paid more for another.
         let (mut used, mut declined) = (Vec::new(), Vec::new());
+        let is_ordinary = |sale: &PastSale| !sale.method.as_deref().is_some_and(is_fast);
         for other in all.iter().filter(|it| !it.sale.pickup && !it.sale.waives_shipping) {
             let Some(price) = other.prices.iter().find(is_alike) else { continue };
             match other.saving(price) {
                 -1..=1 if other.chosen.is_some_and(|it| it.method_id == price.method_id) => {
                     used.push(other.sale.goods())
                 }
-                2.. => declined.push(other.sale.goods()),
+                2.. => declined.push(other.sale),
                 _ => {}
             }
         }
         let Some(&lowest) = used.iter().min() else { return false };
         let is_majority = used.len() >= declined.len();
         if !is_free {
+            // If only larger or only smaller orders paid more for ordinary shipping, they had no choice.
+            let others = Vec::from_iter(declined.iter().filter(|it| is_ordinary(it)).map(|it| it.goods()));
+            let is_tier = others.iter().all(|it| *it < lowest) || others.iter().min() > used.iter().max();
+            if is_tier && others.len() > 1 && is_ordinary(self.sale) {
+                return false;
+            }
             return is_majority || (used.len() > 1 && used.len() * USUAL_ONE_IN >= used.len() + declined.len());
         }
         // If the smallest orders all paid, the old shop had a higher threshold. A single one may have wanted express.
-        is_majority && (self.sale.goods() >= lowest || declined.iter().filter(|&&it| it < lowest).count() < 2)
+        is_majority && (self.sale.goods() >= lowest || declined.iter().filter(|it| it.goods() < lowest).count() < 2)
     }
 }
 

@@ -24,6 +24,7 @@ database::statements! {
     TRIM_SALES = "DELETE FROM moved_sales WHERE key IN (SELECT key FROM moved_sales ORDER BY placed_at DESC, key OFFSET $1)";
     PRUNE_SALES = "DELETE FROM moved_sales WHERE saved_at < now() - $1::float8 * interval '1 second'";
     LATEST_SALES = "SELECT sale FROM moved_sales ORDER BY placed_at DESC, key LIMIT $1";
+    SALES_WITHOUT_PICKUP = "SELECT sale ->> 'number' FROM moved_sales WHERE sale -> 'pickup' IS NULL";
     SOLD_VARIANTS = "SELECT id, NULL, NULL FROM products
         WHERE ltrim(lower(sku COLLATE \"C\"), '0') = ANY (ARRAY(SELECT ltrim(lower(sold COLLATE \"C\"), '0') FROM unnest($1::text[]) AS sold))
           AND num_nulls(deleted_at) = 1
@@ -54,6 +55,11 @@ pub async fn prune(tx: &Transaction, age: Duration) -> Result<(), Error> {
 /// The latest sales, newest first.
 pub async fn latest(db: &Connection, count: i64) -> Result<Vec<PastSale>, Error> {
     db.query(LATEST_SALES, &[&count]).await?.iter().map(|row| Ok(row.try_get::<_, Json<PastSale>>(0)?.0)).collect()
+}
+
+/// The numbers of the sales that 0.4.0 stored, which did not record pickups.
+pub async fn without_pickup(db: &Connection) -> Result<Vec<String>, Error> {
+    Ok(db.query(SALES_WITHOUT_PICKUP, &[]).await?.iter().map(|row| row.get(0)).collect())
 }
 
 /// The variants that these sales name.

@@ -107,6 +107,16 @@ fn express_orders_are_no_difference_but_a_lower_threshold_is() {
 }
 
 #[test]
+fn a_price_for_other_subtotals_is_no_free_choice() {
+    let with = |dearer, subtotals: [i64; 2]| {
+        let sales = [[20, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, dearer, 6))];
+        with_methods(&sales.concat(), &[("Letter", 2, 0), (dearer, 6, 0)])
+    };
+    assert_eq!([with("Parcel", [40, 50]), with("Parcel", [5, 10])], ["2 CheaperMethod Letter"; 2]);
+    assert_eq!([with("Parcel", [25, 50]), with("Express", [40, 50])], [""; 2]);
+}
+
+#[test]
 fn the_old_shops_settings_are_evidence_for_a_method_that_nobody_chose() {
     let stating = |goods, lowest| PastSale { cheapest_delivery: Some(euros(lowest)), ..sale(goods, "Parcel", 5) };
     let sales = [stating(20, 5), stating(130, 0)];

@@ -20,13 +20,15 @@ use rust_decimal::Decimal;
 use shop_settings::Seller;
 
 use self::methods::Shipments;
+pub use self::methods::is_fast;
 use super::model::{Settings, TO_DELIVER, Tariff, Zone, no_delivery, zone_rate};
 
 /// The number of orders that show a present price or rate.
 const LATEST: usize = 50;
 
-/// Proposes the terms that these sales show. They come newest first.
-pub fn propose(mut sales: Vec<PastSale>, seller: &Seller) -> Settings {
+/// Proposes the terms that these sales show. They come newest first. `unsure` has the numbers of those that were stored
+/// without saying whether they were collected.
+pub fn propose(mut sales: Vec<PastSale>, unsure: &[String], seller: &Seller) -> Settings {
     let mut wanted = Settings { format: "Shopify".to_owned(), ..Settings::default() };
     let seller_country = seller.country_code.as_deref().unwrap_or_default();
     sales.retain(|sale| sale.place.country_code.checked().is_ok() && !sale.shipping.is_negative());
@@ -42,6 +44,18 @@ pub fn propose(mut sales: Vec<PastSale>, seller: &Seller) -> Settings {
         let region_code = seller.region_code.clone();
         sale.place = Place { country_code: home, region_code, postal_code: None, city: None };
     }
+    let paid = Vec::from_iter(sales.iter().filter(|it| !it.shipping.is_zero()).map(|it| it.method.clone()));
+    let mut ignored = 0;
+    for sale in sales.iter_mut().filter(|it| !it.waives_shipping && needs_shipping(it)) {
+        sale.waives_shipping = unsure.contains(&sale.number) && !paid.contains(&sale.method);
+        ignored += usize::from(sale.waives_shipping);
+    }
+    wanted.notices.extend((ignored > 0).then(|| {
+        format!(
+            "Import your orders again: {} from an earlier version may be pickups or free deliveries.",
+            orders(ignored)
+        )
+    }));
     let sales = Vec::from_iter(&sales);
     wanted.notices.push(format!(
         "These zones and rates come from the latest {}. The shop will ship only to their countries, so add any others.",

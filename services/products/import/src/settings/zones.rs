@@ -254,6 +254,7 @@ pub(super) fn shown(zone: &Zone) -> String {
         text.extend(terms.pickup.then_some(" (pickup)"));
         text.extend(limit.map(|_| ", only with these classes"));
         text.extend(terms.min_subtotal.map(|minimum| format!(" from {minimum}")));
+        text.extend(terms.max_subtotal.map(|maximum| format!(" up to {maximum}")));
         text.extend(terms.free_from.map(|minimum| format!(", free over {minimum}")));
         text
     };

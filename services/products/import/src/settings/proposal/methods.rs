@@ -45,6 +45,10 @@ impl Shipment {
         self.price.is_zero()
     }
 
+    fn paid_for_ordinary(&self) -> bool {
+        !self.is_free() && !is_fast(&self.key)
+    }
+
     fn used(&self, method: &ShippingTerms) -> bool {
         self.pickup == method.pickup && method.name.as_ref().is_some_and(|name| name.to_lowercase() == self.key)
     }
@@ -53,7 +57,8 @@ impl Shipment {
     fn fits(&self, method: &ShippingTerms) -> bool {
         let reaches = |limit: Money| self.goods >= limit.decimal();
         let has_price = if method.free_from.is_some_and(reaches) { self.is_free() } else { self.price == method.price };
-        has_price && method.min_subtotal.is_none_or(reaches) && self.used(method)
+        let is_within = method.max_subtotal.is_none_or(|limit| self.goods <= limit.decimal());
+        has_price && is_within && method.min_subtotal.is_none_or(reaches) && self.used(method)
     }
 }
 
@@ -117,11 +122,15 @@ impl Shipments {
         // A free method is judged against the paid ones.
         groups.sort_by_key(|used| used.iter().all(|it| it.is_free()));
         let mut methods = Vec::<ShippingTerms>::new();
+        let free_from = lowest_free(&orders);
         for used in groups {
+            // The only method for carts below a threshold competes with none of the orders above it.
+            let limit = free_from.filter(|&from| methods.is_empty() && used.iter().all(|it| it.goods < from));
+            let rivals = orders.iter().filter(|it| limit.is_none_or(|limit| it.goods < limit)).count();
             let method = match usual_price(&used) {
                 _ if methods.len() == MAX_METHODS / 2 => Err(RARE),
                 None => self.free_method(&used, &orders, &methods),
-                Some(price) if self.is_rare(&used, price, orders.len(), methods.first()) => Err(RARE),
+                Some(price) if self.is_rare(&used, price, rivals, methods.first()) => Err(RARE),
                 Some(price) => Ok(paid_method(&used, price, &place, wanted)),
             };
             match method {
@@ -129,7 +138,12 @@ impl Shipments {
                 Err(reason) => list(wanted, label(&used), &used, all.len(), reason),
             }
         }
-        methods.sort_by_key(|method| (method.min_subtotal.is_some(), method.price.minor()));
+        let mut methods = Vec::from_iter(methods.iter().map(|it| limited(it, &methods, &orders, &place, wanted)));
+        methods.sort_by_key(|it| (it.min_subtotal.or(it.max_subtotal).is_some(), it.price.minor()));
+        if let Some(minimum) = methods.first().and_then(|it| it.min_subtotal) {
+            let reason = "No order shows what it costs. Add a method for smaller carts.";
+            wanted.leave_out(format!("Shipping to {place} below {minimum}"), reason);
+        }
         methods
     }
 
@@ -173,7 +187,7 @@ impl Shipments {
         }
         // Nobody pays for ordinary shipping who can have it for free.
         let cheapest = offered.iter().filter(|it| !it.price.is_zero()).min_by_key(|it| it.price.minor());
-        let is_rival = |it: &Shipment| cheapest.is_some_and(|method| it.used(method)) && !mentions(&it.key, FAST_NAMES);
+        let is_rival = |it: &Shipment| cheapest.is_some_and(|method| it.used(method)) && !is_fast(&it.key);
         let compared = Vec::from_iter(orders.iter().copied().filter(|it| it.key == first.key || is_rival(it)));
         let lowest =
             lowest_free(&compared).ok_or("Similar orders paid for shipping, so it was not open to everyone.")?;
@@ -185,12 +199,15 @@ impl Shipments {
         let is_for_small_carts = self.delivered().filter(|it| it.goods < lowest).count() * 4
             <= self.delivered().count()
             && orders.len() - above < ENOUGH;
-        let is_open = !has_rivals && is_for_small_carts && everywhere.iter().all(|it| it.is_free());
+        let mut smaller = self.delivered().filter(|it| it.goods < lowest && it.paid_for_ordinary());
+        let has_minimum = smaller.any(|paid| everywhere.iter().any(|it| it.country == paid.country));
+        let is_open = !has_rivals && !has_minimum && is_for_small_carts && everywhere.iter().all(|it| it.is_free());
         let min_subtotal = (!is_open).then(|| threshold(lowest, &compared).ok_or(RARE)).transpose()?;
         Ok(ShippingTerms { min_subtotal, ..method })
     }
 
-    /// Whether a country's orders show each price of these `methods`, and fit them as well as the country's `own`.
+    /// Whether a country's orders show each price of these `methods`, and fit them as well as the country's `own`,
+    /// which they must not undercut.
     pub fn confirm(&self, country: Region, methods: &[ShippingTerms], own: &[ShippingTerms]) -> bool {
         let orders = Vec::from_iter(self.delivered().filter(|it| it.country == country));
         let is_shown = |method: &ShippingTerms| {
@@ -201,10 +218,22 @@ impl Shipments {
         // Paying where a method would have been free contradicts it.
         let is_contradicted = |method: &ShippingTerms| {
             let minimum = method.min_subtotal.unwrap_or(method.price).decimal();
-            let paid = |it: &&Shipment| !it.is_free() && it.goods >= minimum && !mentions(&it.key, FAST_NAMES);
+            let paid = |it: &&Shipment| it.paid_for_ordinary() && it.goods >= minimum;
             method.price.is_zero() && orders.iter().any(paid)
         };
-        methods.iter().all(|method| is_shown(method) && !is_contradicted(method)) && fitting(methods) >= fitting(own)
+        let undercuts = |method: &ShippingTerms| {
+            let key = |it: &ShippingTerms| it.name.as_deref().map(str::to_lowercase);
+            let Some(own) = own.iter().find(|it| key(it) == key(method)) else { return false };
+            let is_free_sooner = method.free_from.is_some_and(|from| match own.free_from {
+                Some(own) => from.minor() < own.minor(),
+                None => orders.iter().any(|it| it.used(method) && !it.is_free() && it.goods >= from.decimal()),
+            });
+            let [min, own_min] = [method, own].map(|it| it.min_subtotal.map(Money::minor));
+            let [max, own_max] = [method, own].map(|it| it.max_subtotal.map_or(i64::MAX, Money::minor));
+            method.price.minor() < own.price.minor() || is_free_sooner || min < own_min || max > own_max
+        };
+        methods.iter().all(|it| is_shown(it) && !is_contradicted(it) && !undercuts(it))
+            && fitting(methods) >= fitting(own)
     }
 
     /// Such as `Standard: these terms explain 48 of 52 orders.` Each method counts the orders that used it.
@@ -236,14 +265,47 @@ fn paid_method(used: &[&Shipment], price: Money, place: &str, wanted: &mut Setti
         wanted.leave_out(threshold_label(name, place), reason);
     }
     let others = Vec::from_iter(paid.iter().map(|it| it.price).filter(|other| *other != price));
-    if let Some(other) = commonest(others.iter().copied()).filter(|_| others.len() * 5 > paid.len()) {
+    let higher = Vec::from_iter(others.iter().copied().filter(|other| other.minor() > price.minor()));
+    let matters = higher.len() >= 2 || paid[0].price.minor() > price.minor() || others.len() * 5 > paid.len();
+    if let Some(other) = commonest(higher.into_iter()).or(commonest(others.iter().copied())).filter(|_| matters) {
         let reason = format!(
-            "{} paid another price than {price}, such as {other}. Add methods if it depends on weight or subtotal.",
+            "{} paid another price than {price}, such as {other}. Check it, and add methods if it depends on the cart.",
             share(others.len(), paid.len())
         );
         wanted.leave_out(format!("Other prices of {name} to {place}"), reason);
     }
     ShippingTerms { free_from, ..plain_method(Some(name), price) }
+}
+
+/// Lists a paid method beside which buyers paid more for ordinary shipping, and limits it if their subtotals differ.
+fn limited(
+    method: &ShippingTerms,
+    offered: &[ShippingTerms],
+    orders: &[&Shipment],
+    place: &str,
+    wanted: &mut Settings,
+) -> ShippingTerms {
+    let (mut method, price) = (method.clone(), method.price);
+    let is_dearer = |it: &&Shipment| {
+        it.paid_for_ordinary() && offered.iter().any(|other| other.price.minor() > price.minor() && it.used(other))
+    };
+    let dearer = Vec::from_iter(orders.iter().copied().filter(is_dearer));
+    let Some(paid) = commonest(dearer.iter().map(|it| it.price)).filter(|_| !price.is_zero()) else { return method };
+    let own = Vec::from_iter(orders.iter().filter(|it| it.used(&method)).map(|it| it.goods));
+    let [lowest, highest] = [own.iter().min(), own.iter().max()].map(|it| it.copied().unwrap_or_default());
+    if dearer.iter().all(|it| it.goods > highest) {
+        method.max_subtotal = Money::from_decimal(highest.max(Decimal::ZERO), price.currency()).ok();
+    } else if dearer.iter().all(|it| it.goods < lowest) {
+        method.min_subtotal = threshold(lowest, &dearer);
+    }
+    let advice = match method.min_subtotal.or(method.max_subtotal) {
+        Some(_) => "It is limited to the subtotals that had it. Check whether the limit was a weight.",
+        None => "Set a weight or subtotal limit, unless shoppers may choose.",
+    };
+    let (name, count) = (method.name.as_deref().unwrap_or_default(), super::orders(dearer.len()));
+    let reason = format!("{count} paid more, such as {paid}, although {name} costs {price}. {advice}");
+    wanted.leave_out(format!("Limits of {name} to {place}"), reason);
+    method
 }
 
 /// The commonest of the present prices that few orders exceeded. `None` if no order paid.
@@ -268,7 +330,14 @@ fn lowest_free(orders: &[&Shipment]) -> Option<Decimal> {
     };
     let (lowest, latest) = (best(orders)?, &orders[..orders.len().min(LATEST)]);
     let is_raised = latest.iter().filter(|it| !it.is_free() && it.goods >= lowest).count() >= ENOUGH;
-    if is_raised { best(latest).map(|raised| raised.max(lowest)) } else { Some(lowest) }
+    let lowest = if is_raised { best(latest)?.max(lowest) } else { lowest };
+    // Several paid orders in a row ended the threshold, whatever came before them.
+    let above = Vec::from_iter(latest.iter().enumerate().filter(|(_, it)| it.goods >= lowest));
+    let mut runs = above.chunk_by(|one, other| one.1.is_free() == other.1.is_free());
+    match runs.find(|run| run.len() >= ENOUGH && !run[0].1.is_free()).and_then(|run| run.last()) {
+        Some(&(first, _)) => best(&latest[..=first]).map(|raised| raised.max(lowest)),
+        None => Some(lowest),
+    }
 }
 
 /// A round amount up to 15 % below the smallest free order, and above the smaller orders that paid. `None` if it is
@@ -334,6 +403,11 @@ fn by_use<'a>(orders: &[&'a Shipment]) -> Vec<Vec<&'a Shipment>> {
     let mut groups = Vec::from_iter(grouped(orders, |it| it.key.clone()).into_values());
     groups.sort_by_key(|used| Reverse((used.len(), used[0].price.minor())));
     groups
+}
+
+/// Whether a method's name says that it is faster than ordinary shipping.
+pub fn is_fast(name: &str) -> bool {
+    mentions(&name.to_lowercase(), FAST_NAMES)
 }
 
 fn mentions(key: &str, names: &[&str]) -> bool {

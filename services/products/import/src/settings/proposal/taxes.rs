@@ -8,7 +8,7 @@ use catalogue_files::{PastSale, PastSaleLine, PastTax};
 use events::{Percent, ZERO_TAX_CLASS};
 use rust_decimal::Decimal;
 
-use super::{LATEST, grouped, present, share};
+use super::{LATEST, commonest, grouped, present, share};
 use crate::settings::model::{Settings, TaxRule, stored_name};
 use crate::settings::tax_rates::label;
 
@@ -129,13 +129,24 @@ fn of_area(area: Area, sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRul
     let latest = present(&orders, |it| total(&it.taxes));
     let taxed = Vec::from_iter(latest.iter().filter(|it| !it.taxes.is_empty()));
     // Within a country, lower rates are those of reduced classes. Within a state, other rates are local.
-    let rank = |(taxes, used): &(Vec<PastTax>, Vec<&Taxed<'_>>)| {
+    let rank = |(percent, used): &(Decimal, Vec<&Taxed<'_>>)| {
         let is_common = used.len() * 4 >= taxed.len() || (used.len() >= 2 && used.len() * 10 >= taxed.len());
-        ((area.region.is_none() && is_common).then(|| total(taxes)), used.len(), total(taxes))
+        ((area.region.is_none() && is_common).then_some(*percent), used.len(), *percent)
     };
-    let best = grouped(&taxed, |it| it.taxes.clone()).into_iter().max_by_key(rank);
-    let (taxes, used) = best.filter(|_| taxed.len() * 3 >= latest.len()).unwrap_or_default();
-    let others = Vec::from_iter(orders.iter().filter(|it| !it.taxes.is_empty() && total(&it.taxes) != total(&taxes)));
+    let best = grouped(&taxed, |it| total(&it.taxes)).into_iter().max_by_key(rank);
+    let (percent, used) = best.filter(|_| taxed.len() * 3 >= latest.len()).unwrap_or_default();
+    let mut taxes = commonest(used.iter().map(|it| &it.taxes)).cloned().unwrap_or_default();
+    let others = Vec::from_iter(orders.iter().filter(|it| !it.taxes.is_empty() && total(&it.taxes) != percent));
+    if area.country.code == "US" && !taxes.is_empty() {
+        // One city's tax does not name that of the whole state.
+        taxes.retain(|tax| used.iter().filter(|it| it.taxes.contains(tax)).count() * 2 > used.len());
+        let local = Percent::from_decimal(percent - total(&taxes)).filter(|it| *it != Percent::ZERO);
+        taxes.extend(local.map(|percent| PastTax { name: "Local tax".to_owned(), percent }));
+        if local.is_some() || !others.is_empty() {
+            let (state, percent) = (area.name(), percent.normalize());
+            wanted.notices.push(format!("{state}: local rates vary, and {percent} % is proposed for the whole state."));
+        }
+    }
     for (percent, paid) in grouped(&others, |it| total(&it.taxes)) {
         let scope = if area.region.is_some() { "the places" } else { "the products" };
         let reason = format!("{} paid it. Add it for {scope} that have it.", share(paid.len(), orders.len()));
@@ -147,10 +158,8 @@ fn of_area(area: Area, sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRul
     let rule = |(tax, at): (&PastTax, i32)| {
         let rule = area.rule(tax, at + 1, Some(on_shipping & (1 << at) != 0));
         let evidence = if is_stated {
-            format!(
-                "The file states this tax for {}.",
-                share(orders.iter().filter(|it| it.taxes.contains(tax)).count(), orders.len())
-            )
+            let count = orders.iter().filter(|it| it.taxes.contains(tax) || total(&it.taxes) == percent).count();
+            format!("The file states this tax for {}.", share(count, orders.len()))
         } else {
             let count = orders.iter().filter(|it| fits(it.sale, &taxes, on_shipping)).count();
             format!("The file states no rate. This one gives the tax of {}.", share(count, orders.len()))

@@ -34,6 +34,11 @@ fn several(count: i64, place: &'static str, method: &'static str, shipping: i64)
     (0..count).map(|at| order(place, 1100 + 400 * at, method, shipping)).collect()
 }
 
+/// Orders of `lowest`, 3.00 more and so on.
+fn from(lowest: i64, count: i64, place: &'static str, method: &'static str, shipping: i64) -> Vec<Order> {
+    (0..count).map(|at| order(place, lowest + 300 * at, method, shipping)).collect()
+}
+
 fn taxed(place: &'static str, taxes: &[(&'static str, i64)]) -> Order {
     Order { lines: vec![1010, 1210, 3010], taxes: taxes.to_vec(), ..order(place, 0, "Standard", 990) }
 }
@@ -69,7 +74,7 @@ impl Order {
 }
 
 /// Reads the orders from an export. They come oldest first, this many hours apart.
-fn proposed_at(hours: i64, home: &str, orders: &[Order]) -> Settings {
+fn sales(hours: i64, orders: &[Order]) -> Vec<PastSale> {
     let mut file =
         "Name,Created at,Lineitem quantity,Lineitem name,Lineitem price,Financial Status,Shipping,Taxes,Total,\
         Shipping Method,Billing Country,Billing Province,Shipping Country,Shipping Province,\
@@ -83,8 +88,11 @@ fn proposed_at(hours: i64, home: &str, orders: &[Order]) -> Settings {
     else {
         panic!("not a file of orders")
     };
-    let sales = file.entries().map(|entry| entry.sale.unwrap_or_else(|| panic!("{:?}", entry.issues))).collect();
-    propose(sales, &Seller { country_code: Some(home.to_owned()), ..Seller::default() })
+    file.entries().map(|entry| entry.sale.unwrap_or_else(|| panic!("{:?}", entry.issues))).collect()
+}
+
+fn proposed_at(hours: i64, home: &str, orders: &[Order]) -> Settings {
+    propose(sales(hours, orders), &[], &Seller { country_code: Some(home.to_owned()), ..Seller::default() })
 }
 
 fn proposed(home: &str, orders: &[Order]) -> Settings {
@@ -208,6 +216,87 @@ fn shipping_is_free_for_all_only_if_small_orders_had_it() {
 }
 
 #[test]
+fn a_free_method_keeps_its_minimum_although_few_orders_were_below_it() {
+    let orders = [several(10, "DE", "Standard", 490), from(5000, 45, "DE", "Free", 0), from(5500, 3, "AT", "Free", 0)];
+    let settings = proposed("DE", &orders.concat());
+    assert_eq!(zones(&settings), ["DE: Standard 4.90; Free 0.00 from 50.00", "AT: Free 0.00 from 50.00"]);
+    assert_says(&settings, "Shipping to Austria below 50.00 EUR");
+
+    let orders = [from(5000, 48, "DE", "Free", 0), from(2000, 2, "DE", "Standard", 495)];
+    assert_eq!(zones(&proposed("DE", &orders.concat())), ["DE: Standard 4.95; Free 0.00 from 50.00"]);
+}
+
+#[test]
+fn a_shared_zone_does_not_undercut_a_countrys_own_terms() {
+    let with = |orders: &[Vec<Order>]| zones(&proposed("DE", &orders.concat()));
+    let standard = |count, place, price| several(count, place, "Standard", price);
+    let orders = [standard(40, "DE", 490), standard(20, "AT", 490), standard(3, "AT", 900)];
+    assert_eq!(with(&orders), ["DE: Standard 4.90", "AT: Standard 9.00"]);
+
+    let free = |lowest, count, place| from(lowest, count, place, "Standard", 0);
+    let orders = [standard(10, "DE", 490), free(5000, 20, "DE"), standard(3, "AT", 490), free(10_000, 3, "AT")];
+    assert_eq!(with(&orders), ["DE: Standard 4.90, free over 50.00", "AT: Standard 4.90, free over 100.00"]);
+}
+
+#[test]
+fn a_cheaper_method_beside_an_ordinary_one_is_listed_and_keeps_to_its_subtotals() {
+    for (lowest, expected) in [
+        (6000, "GB: Large Letter 2.00; Parcel 6.00"),
+        (20_000, "GB: Parcel 6.00; Large Letter 2.00 up to 187.00"),
+        (1000, "GB: Parcel 6.00; Large Letter 2.00 from 100.00"),
+    ] {
+        let orders = [from(10_000, 30, "GB", "Large Letter", 200), from(lowest, 20, "GB", "Parcel", 600)];
+        let settings = proposed("GB", &orders.concat());
+        assert_eq!(zones(&settings), [expected]);
+        assert_says(&settings, "20 orders paid more, such as 6.00 EUR, although Large Letter costs 2.00 EUR");
+    }
+}
+
+#[test]
+fn a_threshold_ends_when_large_orders_pay_in_a_row() {
+    let standard = |lowest, count, price| from(lowest, count, "DE", "Standard", price);
+    let orders = [standard(1000, 10, 490), standard(5000, 20, 0), standard(5500, 4, 490)].concat();
+    let settings = proposed("DE", &orders);
+    assert_eq!(zones(&settings), ["DE: Standard 4.90"]);
+    assert_says(&settings, "Free shipping with Standard to Germany: 20 of 34 orders paid nothing");
+    let raised = proposed("DE", &[orders, standard(10_000, 2, 0)].concat());
+    assert_eq!(zones(&raised), ["DE: Standard 4.90, free over 100.00"]);
+}
+
+#[test]
+fn higher_prices_are_listed() {
+    for (runs, expected) in [
+        ([(10, 1500), (40, 400)], "10 of 50 orders paid another price than 4.00 EUR, such as 15.00"),
+        ([(30, 400), (2, 500)], "2 of 32 orders paid another price than 4.00 EUR, such as 5.00"),
+        ([(30, 400), (1, 500)], "1 of 31 orders paid another price than 4.00 EUR, such as 5.00"),
+    ] {
+        let orders = runs.map(|(count, price)| several(count, "GB", "Standard", price));
+        assert_says(&proposed("GB", &orders.concat()), expected);
+    }
+}
+
+#[test]
+fn a_citys_tax_does_not_name_that_of_its_state() {
+    let state = ("Texas State Tax", 6250);
+    let mut orders = Vec::from_iter(["Austin", "Dallas", "Waco"].map(|city| taxed("US-TX", &[state, (city, 2000)])));
+    for _ in 0..3 {
+        let settings = proposed("US", &orders);
+        assert_eq!(rates(&settings), ["US-TX 1 Texas State Tax 6.25", "US-TX 2 Local tax 2"]);
+        assert_says(&settings, "Texas: local rates vary, and 8.25 %");
+        orders.push(taxed("US-TX", &[state]));
+    }
+}
+
+#[test]
+fn free_orders_that_may_be_pickups_show_no_free_method() {
+    let sales = sales(1, &several(3, "GB", "Old Town shop", 0));
+    let unsure = Vec::from_iter(sales.iter().map(|sale| sale.number.clone()));
+    let settings = propose(sales, &unsure, &Seller::default());
+    assert_eq!(zones(&settings), ["GB: No delivery"]);
+    assert_says(&settings, "Import your orders again: 3 orders");
+}
+
+#[test]
 fn an_order_without_shipping_opens_no_zone() {
     let settings = proposed("GB", &[several(3, "GB", "Standard", 600), several(3, "US", "", 0)].concat());
     assert_eq!(zones(&settings), ["GB: Standard 6.00"]);
@@ -276,7 +365,7 @@ fn the_rates_of_different_products_do_not_add_up() {
         Tax 1 Name,Tax 2 Name\n1,2024-05-01,2,Item,100,paid,26,226,DE,Reduced 7%,VAT 19%\n";
     let options = ReadOptions::new(Currency::EUR, NaiveDate::from_ymd_opt(2024, 6, 1).unwrap());
     let Ok(Contents::Records(file)) = catalogue_files::open(file.into(), &options) else { panic!("not orders") };
-    assert_eq!(rates(&propose(Vec::from_iter(file.entry(0).sale), &Seller::default())), ["DE 1 VAT 19"]);
+    assert_eq!(rates(&propose(Vec::from_iter(file.entry(0).sale), &[], &Seller::default())), ["DE 1 VAT 19"]);
 }
 
 /// A place with its taxes, and the rates that they become.
@@ -366,6 +455,25 @@ fn shops() -> impl Strategy<Value = (Vec<(Taxation, Rules)>, bool, Vec<Order>)> 
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 100, rng_seed: RngSeed::Fixed(89), max_shrink_iters: 0, ..ProptestConfig::default() })]
+
+    #[test]
+    fn former_terms_and_a_country_of_large_orders_give_nothing_away(now in rules(), other in rules()) {
+        let free = now.free.map(|(limit, name)| (limit - 2500, name));
+        let former = Rules { price: now.price - 100, free, subtotals: other.subtotals, ..now.clone() };
+        let mut orders = [former.orders(PLACES[2], true), now.orders(PLACES[2], true)].concat();
+        orders.retain(|order| order.lines[0] > 0);
+        orders.extend(now.free.iter().flat_map(|&(limit, name)| from(limit, 3, "AT", name, 0)));
+        let settings = proposed("DE", &orders);
+        let is_listed = settings.left_out.iter().any(|(label, _)| label == "Other prices of Standard to Germany");
+        for method in settings.tariff.as_ref().unwrap().zones.iter().flat_map(|zone| &zone.methods) {
+            let is_free = method.price.is_zero();
+            prop_assert!(is_free || is_listed || method.price.minor() >= now.price);
+            if let Some(limit) = if is_free { method.min_subtotal.or(Some(method.price)) } else { method.free_from } {
+                // Within the last 10.00, too few orders paid to show the change.
+                prop_assert!(now.free.is_some_and(|free| limit.minor() >= free.0 - 1000), "{:?}", zones(&settings));
+            }
+        }
+    }
 
     #[test]
     fn a_shops_orders_give_its_rules_back((shop, tax_included, orders) in shops()) {
