@@ -175,7 +175,8 @@ pub struct Destination {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[graphql(skip)]
     pub taxed_by_rates: bool,
-    /// Whether the default method adds prices per item or shipping class to the shipping rate.
+    /// Whether delivery can cost more than the shipping rate: the default method has prices per item or shipping class,
+    /// needs a minimum subtotal, or is a pickup.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_surcharges: bool,
     /// The id that the countries of one zone share, which is also that of its default method; null if the country was
