@@ -167,8 +167,19 @@ impl Recipients for Sources {
         let order = email.data["order_id"].as_str().and_then(|id| id.parse::<OrderId>().ok());
         let stands_alone =
             email.user_id.uuid().is_nil() || email.template == CONFIRMED && email.data[ANNOUNCES].is_null();
-        let Some(order) = order.filter(|_| !stands_alone) else { return Ok(dispatch::at_once(email)) };
-        Ok(self.correspondence.find(order).await?.map_or_else(|| dispatch::at_once(email), |it| it.dispatch(email)))
+        let correspondence = match order.filter(|_| !stands_alone) {
+            Some(order) => self.correspondence.find(order).await?,
+            None => None,
+        };
+        let mut decision = correspondence.map_or_else(|| dispatch::at_once(email), |it| it.dispatch(email));
+        // A code that stays with a previous address is sent alone.
+        if let Dispatch::Send(enclosed) = &mut decision
+            && let Some(code) = enclosed.iter().find(|it| it.template == GIFT_CARD)
+            && self.address(code).await?.is_some()
+        {
+            enclosed.retain(|it| it.template != GIFT_CARD);
+        }
+        Ok(decision)
     }
 
     async fn data(&self, email: &Due) -> Result<Option<Value>, Error> {
