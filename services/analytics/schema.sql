@@ -225,6 +225,8 @@ CREATE TABLE webhooks (
     shop text,
     -- cursor in the feed of customer events; null stands for created_at
     customers_read_at timestamp with time zone,
+    -- An encrypted list of the secrets before the previous one, with their expiries
+    older_secrets text,
     CONSTRAINT webhooks_pkey PRIMARY KEY (id)
 ) WITH (fillfactor=50);
 -- Last defined in migration 0014_customer_webhooks

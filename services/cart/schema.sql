@@ -30,6 +30,8 @@ CREATE TABLE apps (
     secret text,
     previous_secret text,
     previous_secret_expires_at timestamp with time zone,
+    -- An encrypted list of the secrets before the previous one, with their expiries
+    older_secrets text,
     CONSTRAINT apps_pkey PRIMARY KEY (id),
     CONSTRAINT apps_tombstone CHECK (deleted = (secret IS NULL) AND NOT (deleted AND enabled))
 );

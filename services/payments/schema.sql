@@ -82,6 +82,8 @@ CREATE TABLE apps (
     previous_secret_expires_at timestamp with time zone,
     -- Set until the cart service has stored this version
     pending_since timestamp with time zone,
+    -- An encrypted list of the secrets before the previous one, with their expiries
+    older_secrets text,
     CONSTRAINT apps_pkey PRIMARY KEY (id),
     CONSTRAINT apps_tombstone CHECK (deleted = (secret IS NULL) AND NOT (deleted AND enabled))
 );
@@ -115,6 +117,8 @@ CREATE TABLE disputes (
     updated_at timestamp with time zone,
     -- Whether an earlier status was lost
     was_lost boolean NOT NULL DEFAULT false,
+    -- The provider's ids of the refunds that pay the dispute out
+    refund_references text[] NOT NULL DEFAULT '{}'::text[],
     CONSTRAINT disputes_pkey PRIMARY KEY (payment_id, reference),
     CONSTRAINT disputes_payment_id_fkey FOREIGN KEY (payment_id) REFERENCES payments(id),
     CONSTRAINT disputes_amount_check CHECK (amount >= 0::numeric),

@@ -301,6 +301,10 @@ CREATE TABLE users (
     is_imported boolean NOT NULL DEFAULT false,
     -- The address book is as an import wrote it, so a later import may replace it
     addresses_imported boolean NOT NULL DEFAULT false,
+    -- Addresses that keep earlier gift card codes: a list of {email, replaced_at}, oldest first
+    previous_emails jsonb,
+    -- False for an expired guest, and for a closure by 0.4.0 or earlier
+    closed_on_request boolean NOT NULL DEFAULT false,
     CONSTRAINT users_pkey PRIMARY KEY (id),
     CONSTRAINT users_staff_role_id_fkey FOREIGN KEY (staff_role_id) REFERENCES staff_roles(id) ON DELETE SET NULL,
     CONSTRAINT users_addresses_within_limit CHECK (jsonb_array_length(addresses) <= 20) NOT VALID,
@@ -337,13 +341,14 @@ CREATE TRIGGER users_erase_metadata BEFORE UPDATE OF deleted_at ON users
     FOR EACH ROW WHEN (new.deleted_at IS NOT NULL)
     EXECUTE FUNCTION erase_metadata();
 
--- Last defined in migration 0018_address_book
+-- Last defined in migration 0027_previous_emails
 CREATE FUNCTION erase_addresses()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
     NEW.addresses := NULL;
+    NEW.previous_emails := NULL;
     RETURN NEW;
 END $function$;
 
