@@ -100,7 +100,7 @@ async fn the_summary_the_tax_report_and_the_files_agree() {
     assert_eq!(amounts, ["36.86", "3.69", "7.55", "25.62", "4.27", "4.24", "34.13"]);
     let report = shop.client().await.tax_report(&shop.admin, around(0)).await.unwrap();
     assert!(
-        report.csv.ends_with("GB,,19,S,EUR,17.93,3.40,21.33,1,\nGB,,7,S,EUR,11.96,0.84,12.80,1,\n"),
+        report.csv.ends_with("GB,,19,S,EUR,17.93,3.40,21.33,1,,17.93\nGB,,7,S,EUR,11.96,0.84,12.80,1,,11.96\n"),
         "{}",
         report.csv
     );

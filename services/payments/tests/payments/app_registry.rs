@@ -28,7 +28,11 @@ struct Fixture {
 
 impl Fixture {
     async fn new() -> Fixture {
-        let cart = foundation_with("cart", "cart", include_str!("../../../cart/migrations/0033_apps.up.sql"));
+        let apps = concat!(
+            include_str!("../../../cart/migrations/0033_apps.up.sql"),
+            include_str!("../../../cart/migrations/0037_older_secrets.up.sql")
+        );
+        let cart = foundation_with("cart", "cart", apps);
         let test = TestDatabase::new(&[payments::migrations().unwrap(), cart]).await;
         let admin = Caller::of_service("test", &keys()).unwrap();
         Fixture { database: test.database("payments", "payments"), test, admin }

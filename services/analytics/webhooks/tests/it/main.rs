@@ -227,7 +227,8 @@ async fn replaced_secrets_sign_until_they_expire_and_a_rotation_stores_none_in_i
     shop.sql("UPDATE webhooks SET previous_secret_expires_at = now()").await;
     shop.api.send_test(&shop.admin, id).await.unwrap();
     let requests = receiver.received(2).await;
-    let signers = |index: usize| [&old, &new, &newest].map(|issued| is_signed_with(&requests[index], issued.secret.as_deref()));
+    let signers =
+        |index: usize| [&old, &new, &newest].map(|issued| is_signed_with(&requests[index], issued.secret.as_deref()));
     assert_eq!([signers(0), signers(1)], [[true, true, true], [true, false, true]]);
 }
 

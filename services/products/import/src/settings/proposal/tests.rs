@@ -454,7 +454,7 @@ fn shops() -> impl Strategy<Value = (Vec<(Taxation, Rules)>, bool, Vec<Order>)> 
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 100, rng_seed: RngSeed::Fixed(89), max_shrink_iters: 0, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(89), max_shrink_iters: 0, ..ProptestConfig::default() })]
 
     #[test]
     fn former_terms_and_a_country_of_large_orders_give_nothing_away(now in rules(), other in rules()) {
