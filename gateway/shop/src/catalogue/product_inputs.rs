@@ -59,8 +59,11 @@ pub struct LineDetail {
     key: String,
     /// The stored value.
     value: String,
-    /// The name of the product's input. Any other entry is marked as the customer's, such as Customer note “gift”.
+    /// The name of the product's input, or else the key.
     label: String,
+    /// The name of the product's input. Any other entry is marked as the customer's, such as Customer note “gift”, so
+    /// that it cannot pass for an option that was paid for.
+    display_label: String,
     /// The value for display, such as Yes for a ticked box.
     text: String,
     /// The input's part of the unit price; null if it has none.
@@ -72,7 +75,8 @@ pub fn details(inputs: &[LineInput], metadata: &Metadata, language: Language) ->
     let detail = |detail: events::LineDetail<'_>| LineDetail {
         key: detail.key.to_owned(),
         value: detail.value.to_owned(),
-        label: plain_metadata::label(&detail, language),
+        label: detail.label.to_owned(),
+        display_label: plain_metadata::label(&detail, language),
         text: detail.text,
         surcharge: detail.input.and_then(|input| input.surcharge),
     };

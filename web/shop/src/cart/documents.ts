@@ -15,7 +15,7 @@ export const CartFields = graphql(`
       metadata: details {
         key
         value
-        label
+        label: displayLabel
         text
         surcharge { ...MoneyFields }
       }

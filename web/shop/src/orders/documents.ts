@@ -110,7 +110,7 @@ export const OrderQuery = graphql(
           metadata: details {
             key
             value
-            label
+            label: displayLabel
             text
           }
         }
@@ -213,7 +213,7 @@ export const LinkedOrderQuery = graphql(
           metadata: details {
             key
             value
-            label
+            label: displayLabel
             text
           }
         }

@@ -106,7 +106,7 @@ export const PackingSlipFields = graphql(
         metadata: details {
           key
           value
-          label
+          label: displayLabel
           text
         }
         unitPrice { ...MoneyFields }

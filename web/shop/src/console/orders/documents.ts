@@ -276,7 +276,7 @@ export const OrderQuery = graphql(
           metadata: details {
             key
             value
-            label
+            label: displayLabel
             text
           }
           privateMetadata {

@@ -115,7 +115,7 @@ export const OrderExportQuery = graphql(
               metadata: details {
                 key
                 value
-                label
+                label: displayLabel
                 text
               }
               unitPrice {
