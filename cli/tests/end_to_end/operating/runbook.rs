@@ -143,7 +143,7 @@ fn the_runbook_names_only_existing_containers() {
         let is_once = matches!(words[4], "run" | "exec");
         let named: Vec<&str> = words[5..]
             .iter()
-            .filter(|word| !word.starts_with('-') && word.parse::<u32>().is_err())
+            .filter(|word| !word.starts_with('-') && !word.contains(":/") && word.parse::<u32>().is_err())
             .map(|word| word.split('=').next().expect("a name"))
             .collect();
         for name in named.iter().take(if is_once { 1 } else { named.len() }) {
