@@ -9,7 +9,7 @@ use std::{
 /// Set by the `./prost` script to the checkout's commit.
 pub const CHECKOUT: &str = "PROST_CHECKOUT";
 
-/// Where the manual installs the unit.
+/// The path at which the manual installs the systemd unit.
 const SYSTEMD_UNIT: &str = "/etc/systemd/system/prost.service";
 
 /// Whether the `./prost` script started this process.

@@ -115,7 +115,7 @@ fn read(details: &Value, transaction: &Value) -> Option<Dispute> {
     })
 }
 
-/// What a dispute has cost the seller, without fees and holds.
+/// A dispute's cost to the seller, without fees and holds.
 enum Settlement {
     /// The debits less the credits; `None` if they are not all in one currency.
     Debited(Option<Money>),

@@ -108,9 +108,9 @@ fn express_orders_are_no_difference_but_a_lower_threshold_is() {
 
 #[test]
 fn a_price_for_other_subtotals_is_no_free_choice() {
-    let with = |dearer, subtotals: [i64; 2]| {
-        let sales = [[20, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, dearer, 6))];
-        with_methods(&sales.concat(), &[("Letter", 2, 0), (dearer, 6, 0)])
+    let with = |costlier, subtotals: [i64; 2]| {
+        let sales = [[20, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, costlier, 6))];
+        with_methods(&sales.concat(), &[("Letter", 2, 0), (costlier, 6, 0)])
     };
     assert_eq!([with("Parcel", [40, 50]), with("Parcel", [5, 10])], ["2 CheaperMethod Letter"; 2]);
     assert_eq!([with("Parcel", [25, 50]), with("Express", [40, 50])], [""; 2]);

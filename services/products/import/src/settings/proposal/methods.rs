@@ -286,23 +286,25 @@ fn limited(
     wanted: &mut Settings,
 ) -> ShippingTerms {
     let (mut method, price) = (method.clone(), method.price);
-    let is_dearer = |it: &&Shipment| {
+    let paid_more = |it: &&Shipment| {
         it.paid_for_ordinary() && offered.iter().any(|other| other.price.minor() > price.minor() && it.used(other))
     };
-    let dearer = Vec::from_iter(orders.iter().copied().filter(is_dearer));
-    let Some(paid) = commonest(dearer.iter().map(|it| it.price)).filter(|_| !price.is_zero()) else { return method };
+    let paying_more = Vec::from_iter(orders.iter().copied().filter(paid_more));
+    let Some(paid) = commonest(paying_more.iter().map(|it| it.price)).filter(|_| !price.is_zero()) else {
+        return method;
+    };
     let own = Vec::from_iter(orders.iter().filter(|it| it.used(&method)).map(|it| it.goods));
     let [lowest, highest] = [own.iter().min(), own.iter().max()].map(|it| it.copied().unwrap_or_default());
-    if dearer.iter().all(|it| it.goods > highest) {
+    if paying_more.iter().all(|it| it.goods > highest) {
         method.max_subtotal = Money::from_decimal(highest.max(Decimal::ZERO), price.currency()).ok();
-    } else if dearer.iter().all(|it| it.goods < lowest) {
-        method.min_subtotal = threshold(lowest, &dearer);
+    } else if paying_more.iter().all(|it| it.goods < lowest) {
+        method.min_subtotal = threshold(lowest, &paying_more);
     }
     let advice = match method.min_subtotal.or(method.max_subtotal) {
         Some(_) => "It is limited to the subtotals that had it. Check whether the limit was a weight.",
         None => "Set a weight or subtotal limit, unless shoppers may choose.",
     };
-    let (name, count) = (method.name.as_deref().unwrap_or_default(), super::orders(dearer.len()));
+    let (name, count) = (method.name.as_deref().unwrap_or_default(), super::orders(paying_more.len()));
     let reason = format!("{count} paid more, such as {paid}, although {name} costs {price}. {advice}");
     wanted.leave_out(format!("Limits of {name} to {place}"), reason);
     method
