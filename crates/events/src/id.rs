@@ -89,6 +89,10 @@ id!(/// Id of an order, assigned by the cart service at checkout.
     OrderId, now_v7, "01994b5e-9a3f-7a6c-93b7-1d5e8f4c2a09");
 id!(/// Id of a stock reservation, which covers all line items of one order.
     ReservationId, now_v7, "01994b5e-9b88-74d5-bc12-a70e3f9d6c48");
+id!(/// Id of a place that holds stock.
+    LocationId, now_v7, "01994a00-3b7e-7d42-a590-c18f6e2d74b3");
+id!(/// Id of an expected delivery of one variant.
+    IncomingStockId, now_v7, "01994a00-5c91-7e08-b7d4-29a3f6e1c805");
 id!(/// Id of a payment.
     PaymentId, now_v7, "01994b5e-9c5a-7e93-84fd-52b6c0e9d71f");
 id!(/// Id of a gift card. It is no secret, and cannot be used to pay.

@@ -15,6 +15,7 @@ mod market;
 mod metadata;
 mod money;
 mod order_status;
+mod order_units;
 mod orders;
 pub mod payment_method;
 mod payments;
@@ -43,6 +44,7 @@ pub use metadata::{
 };
 pub use money::{Currency, Money, MoneyError};
 pub use order_status::OrderStatus;
+pub use order_units::*;
 pub use orders::*;
 pub use payments::*;
 pub use percent::Percent;

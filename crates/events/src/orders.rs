@@ -11,7 +11,7 @@ use crate::envelope::event;
 use crate::rules::filled;
 use crate::{
     Address, CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId,
-    OrderLine, OrderStatus, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
+    OrderLine, OrderStatus, OrderUnits, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
 };
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
@@ -338,6 +338,10 @@ pub struct RestockRequested {
     /// none. Those that are still on backorder are no longer owed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub written_off: Vec<StockLine>,
+    /// The order's units after the change, so that the available and the committed stock change together. Releases
+    /// before 0.5.0 leave it out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub units: Option<OrderUnits>,
 }
 event!(RestockRequested, Orders, "order.restock_requested", "order", order_id);
 

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use crate::envelope::event;
 use crate::{
     CartId, CategoryId, LineInput, Money, OrderId, OrderLine, ProductGroupId, ProductId, PurchaseRules, ReservationId,
-    Surcharge,
+    SoldBundle, Surcharge,
 };
 
 /// A product was added to the catalogue. Published instead of version 1 if `PRODUCTS_EVENT_VERSION` is 2.
@@ -174,6 +174,9 @@ pub struct StockReserved {
     /// Products that now cost less than in `OrderPlaced`. The order is charged these prices. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lowered_prices: Vec<ProductPrice>,
+    /// The order's bundles, whose components are in `lines` in their place. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bundles: Vec<SoldBundle>,
 }
 event!(StockReserved, Products, "product.stock_reserved", "order", order_id);
 
@@ -233,7 +236,7 @@ event!(StockReleased, Products, "product.stock_released", "order", order_id);
 pub struct StockRestocked {
     /// Id of the order.
     pub order_id: OrderId,
-    /// The totals of the request. A product whose stock only a write-off changed has the quantity 0.
+    /// The totals of the request. A product whose stock changed only by a write-off or with a bundle has the quantity 0.
     pub lines: Vec<StockLine>,
 }
 event!(StockRestocked, Products, "product.stock_restocked", "order", order_id);

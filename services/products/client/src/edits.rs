@@ -257,6 +257,11 @@ pub struct UpdateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub stock_policy: Option<StockPolicy>,
+    /// The stock at which it counts as low. `null` returns to the shop's threshold.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[garde(inner(inner(range(min = 0, max = 1_000_000))))]
+    #[schema(value_type = Option<i32>)]
+    pub low_stock_threshold: Option<Option<i32>>,
     /// Shipping weight in grams.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(range(min = 0))))]

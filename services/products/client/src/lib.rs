@@ -1,5 +1,6 @@
 //! Interface of the products service: its operations, their types, and [`ProductsClient`].
 
+pub mod bundles;
 mod categories;
 pub mod costs;
 pub mod customer_groups;
@@ -8,6 +9,7 @@ mod edits;
 pub mod files;
 mod groups;
 pub mod imports;
+pub mod locations;
 pub mod missed_searches;
 pub mod order_stock;
 pub mod price_lists;
@@ -17,6 +19,7 @@ mod rest;
 pub mod reviews;
 mod rules;
 mod search;
+pub mod stockroom;
 pub mod sync;
 pub mod translations;
 mod types;
@@ -51,7 +54,7 @@ pub use types::{
 pub use uploads::{
     MAX_PICTURE_BYTES, PICTURE_UPLOAD, PictureFile, PictureQuery, check_picture_name, picture_too_large,
 };
-pub use variant::{ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
+pub use variant::{Availability, ContentUnit, NetContent, PastPrice, ProductOption, StockPolicy};
 
 service::client! {
     /// Calls the products service, in this process or over HTTP.

@@ -82,6 +82,10 @@ pub struct ProductFilter {
     /// Only variants whose stock is counted and at most this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_stock: Option<i32>,
+    /// `true`: only variants at or below their low-stock threshold; `false`: only the others. A variant without its own
+    /// threshold uses `max_stock`, or else the shop's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub low_stock: Option<bool>,
 }
 
 /// Lists of free text in a query string. They are JSON, because the values may contain commas.

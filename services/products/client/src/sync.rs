@@ -1,7 +1,7 @@
 //! Synchronisation with other systems: lookup by SKU, bulk stock and prices, the change feed and private metadata.
 
 use events::rules::filled;
-use events::{Metadata, Money, ProductId};
+use events::{LocationId, Metadata, Money, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -56,6 +56,16 @@ pub struct SkuUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0)]
     pub expected_stock_quantity: Option<i32>,
+    /// The units on the shelf, including those that are sold and not yet shipped. Give it in place of `stock_quantity`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 1000000000)]
+    pub on_hand: Option<i32>,
+    /// The units on hand that the caller read. If they have changed since, the item fails with `stock_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_on_hand: Option<i32>,
+    /// The location of `on_hand`. Default: the default location.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_id: Option<LocationId>,
     /// The version that the caller read. If it has changed since, the item fails with `product_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use events::rules::filled;
-use events::{CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
+use events::{BundleComponent, CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use service::Page;
 use uuid::Uuid;
 
 use crate::prices::PriceTier;
-use crate::{NetContent, ProductOption, StockPolicy};
+use crate::{Availability, NetContent, ProductOption, StockPolicy};
 
 /// Version of the public catalogue without its stock. See [`crate::ProductsApi::version`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct Product {
     /// Units in stock that are not reserved; never negative. It limits sales only if stock is tracked without
     /// backorders.
     pub stock_quantity: i32,
-    /// Whether at least one unit can be bought now.
+    /// Whether the smallest quantity that its quantity rule allows can be bought now.
     pub in_stock: bool,
     /// Main category, if any.
     #[graphql(skip)]
@@ -130,6 +130,16 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "PurchaseRules::is_empty")]
     #[graphql(skip)]
     pub rules: PurchaseRules,
+    /// The contents of a bundle, from which its stock and stock policy follow. Absent for other variants.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
+    pub components: Vec<BundleComponent>,
+    /// The date of the first expected delivery that has units left for a new backorder; null if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_on: Option<NaiveDate>,
+    /// The stock at which it counts as low; null if the shop's threshold applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub low_stock_threshold: Option<i32>,
 }
 
 /// A product's prices without price lists.
@@ -194,6 +204,19 @@ impl Product {
             price_tiers: Vec::new(),
             option_labels: BTreeMap::new(),
             field_texts: BTreeMap::new(),
+            components: Vec::new(),
+            expected_on: None,
+            low_stock_threshold: None,
+        }
+    }
+
+    /// Returns whether and how soon it can be bought.
+    pub fn availability(&self) -> Availability {
+        let least = self.rules.quantity.map_or(1, |rule| rule.min.cast_signed());
+        match (self.in_stock, self.stock_policy) {
+            (false, _) => Availability::SoldOut,
+            (true, StockPolicy::Backorder) if self.stock_quantity < least => Availability::Backorder,
+            (true, _) => Availability::InStock,
         }
     }
 
@@ -263,7 +286,7 @@ impl Precondition {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct StockAdjustment {
-    /// New available quantity, e.g. after a stock-take.
+    /// New available quantity, without the units that are sold and not yet shipped. For a count, use `/stock/counts`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     #[schema(maximum = 1000000000)]
@@ -273,8 +296,7 @@ pub struct StockAdjustment {
     #[garde(skip)]
     #[schema(minimum = -1000000000, maximum = 1000000000)]
     pub adjust: Option<i32>,
-    /// Stock that the caller last read. If it has changed, the adjustment is rejected, so that a count cannot restore
-    /// sold units.
+    /// Stock that the caller last read. If it has changed, the adjustment is rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     pub expected_stock: Option<i32>,

@@ -47,6 +47,17 @@ pub(crate) fn are_option_names<'a>(names: impl ExactSizeIterator<Item = &'a str>
     Ok(())
 }
 
+/// Whether and how soon a variant can be bought.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, graphql::Enum)]
+pub enum Availability {
+    /// The smallest quantity that is sold is in stock, or the stock is not tracked.
+    InStock,
+    /// It can be bought, and ships when more stock arrives.
+    Backorder,
+    /// It cannot be bought now.
+    SoldOut,
+}
+
 /// Whether stock limits the sales of a variant.
 #[derive(
     Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
