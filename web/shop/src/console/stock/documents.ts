@@ -1,0 +1,7 @@
+import { graphql } from '@/graphql/tada'
+
+export const LocationsQuery = graphql(`
+  query Locations {
+    locations { id name sellsOnline isDefault }
+  }
+`)
