@@ -20,7 +20,7 @@ import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useReading } from '../parts/data/useReading'
 import type { ConsoleReturn } from '../returns/steps'
 import { EditOrderMutation, OrderEditPreviewQuery } from './documents'
-import { changesOf, newRow, quantityOf, rowsOf, withUnit } from './editForm'
+import { changesOf, newRow, quantityOf, removedUnits, rowsOf, withUnit } from './editForm'
 import type { Row } from './editForm'
 import EditLines from './EditLines.vue'
 import EditRow from './EditRow.vue'
@@ -133,6 +133,7 @@ async function confirm() {
         :key="row.key"
         :row="row"
         :currency="currency"
+        :removed="removedUnits(rows, row.product?.id)"
         @update="update(row, $event)"
         @remove="remove(row)"
         @swap="swap(row, $event)"

@@ -14,8 +14,8 @@ import { priceOf, quantityOf } from './editForm'
 import type { Row } from './editForm'
 import VariantChoice from './VariantChoice.vue'
 
-/** A line of an edit. The quantity of a `returned` line is fixed. */
-const props = defineProps<{ row: Row; currency: string; returned?: boolean }>()
+/** A line of an edit. The quantity of a `returned` line is fixed. The edit removes `removed` units of its variant. */
+const props = defineProps<{ row: Row; currency: string; returned?: boolean; removed?: number }>()
 const emit = defineEmits<{ update: [fields: Partial<Row>]; remove: []; swap: [variant: DraftProduct] }>()
 
 const catalogLanguage = useCatalogLanguage()
@@ -25,6 +25,7 @@ const isDetailed = ref(false)
 /** The same variant replaces a returned unit, or one whose metadata changes. */
 const withSame = computed(() => props.returned || props.row.metadata.length > 0)
 const quantity = computed(() => quantityOf(props.row))
+const needed = computed(() => (quantity.value ?? 0) - (props.removed ?? 0))
 const isRemoved = computed(() => props.row.before > 0 && quantity.value === 0)
 const swappable = computed(() => {
   const { product, giftCard } = props.row.item ?? {}
@@ -109,8 +110,12 @@ function keepOpen(event: KeyboardEvent) {
     <p v-if="quantity === null" role="alert" class="w-full text-error">
       {{ $t('consoleAfterSale.picker.invalid', { n: row.max }) }}
     </p>
-    <p v-else-if="row.product && isShort({ product: row.product, quantity })" role="alert" class="w-full text-warning">
-      {{ $t('consoleEdits.short', { n: row.product.stockQuantity }) }}
+    <p
+      v-else-if="row.product && needed > 0 && isShort({ product: row.product, quantity: needed })"
+      role="alert"
+      class="w-full text-warning"
+    >
+      {{ $t('consoleEdits.short', { n: Math.max(0, row.product.stockQuantity) + (removed ?? 0) }) }}
     </p>
     <LineInputs
       v-if="row.product"
@@ -141,6 +146,12 @@ function keepOpen(event: KeyboardEvent) {
     <p v-if="priceOf(row, currency) === null" role="alert" class="w-full text-error">
       {{ $t('consoleEdits.invalidPrice') }}
     </p>
-    <VariantChoice v-if="swappable && isSwapping" :product-id="swappable.id" :with-same="withSame" @pick="swap" />
+    <VariantChoice
+      v-if="swappable && isSwapping"
+      :product-id="swappable.id"
+      :with-same="withSame"
+      :holds-same="!returned"
+      @pick="swap"
+    />
   </div>
 </template>

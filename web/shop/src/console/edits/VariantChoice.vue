@@ -8,8 +8,11 @@ import ProductSummary from '../drafts/ProductSummary.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import { SwapVariantsQuery } from './documents'
 
-/** The other variants of a product that are for sale. `withSame` also offers the variant itself, as a replacement. */
-const props = defineProps<{ productId: string; withSame?: boolean }>()
+/**
+ * The other variants of a product that are for sale. `withSame` also offers the variant itself, as a replacement. That
+ * needs no stock if the order still holds the units (`holdsSame`).
+ */
+const props = defineProps<{ productId: string; withSame?: boolean; holdsSame?: boolean }>()
 const emit = defineEmits<{ pick: [variant: DraftProduct] }>()
 
 const { data, error, fetching, executeQuery } = useQuery({
@@ -34,7 +37,7 @@ const variants = computed(
       v-for="variant in variants"
       :key="variant.id"
       type="button"
-      :disabled="isShort({ product: variant, quantity: 1 })"
+      :disabled="!(holdsSame && variant.id === productId) && isShort({ product: variant, quantity: 1 })"
       class="block w-full rounded p-2 text-left hover:bg-muted focus-visible:-outline-offset-2 disabled:opacity-75"
       @click="emit('pick', variant)"
     >

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { DraftProduct } from '../drafts/draftForm'
 import type { ConsoleItem } from '../orders/useOrders'
-import { changesOf, newRow, rowsOf, withUnit } from './editForm'
+import { changesOf, newRow, removedUnits, rowsOf, withUnit } from './editForm'
 
 const mug = { id: 'mug', name: 'Mug' } as DraftProduct
 const items = [
@@ -10,7 +10,8 @@ const items = [
   { id: 'custom', name: 'Engraving', product: null, unshippedQuantity: 1 },
   { id: 'shipped', name: 'Tea', product: { id: 'tea' }, unshippedQuantity: 0 },
 ].map((item) => ({ ...item, metadata: [] })) as unknown as ConsoleItem[]
-const typed = (quantities: Record<string, string>) => rowsOf(items).map((row) => ({ ...row, typed: quantities[row.key] ?? row.typed }))
+const typed = (quantities: Record<string, string>) =>
+  rowsOf(items).map((row) => ({ ...row, typed: quantities[row.key] ?? row.typed }))
 
 it('lists unshipped lines, and numbers a product’s second line', () => {
   expect(rowsOf(items).map(({ name }) => name)).toEqual(['Mug', 'Mug (2)', 'Engraving'])
@@ -18,9 +19,17 @@ it('lists unshipped lines, and numbers a product’s second line', () => {
 
 it('removes units by line and adds them by product', () => {
   expect(changesOf(withUnit(typed({ first: '5', custom: '0' }), { ...mug, id: 'tea' }), 'EUR')).toEqual({
-    add: [{ productId: 'mug', quantity: 3 }, { productId: 'tea', quantity: 1 }],
+    add: [
+      { productId: 'mug', quantity: 3 },
+      { productId: 'tea', quantity: 1 },
+    ],
     remove: [{ itemId: 'custom', quantity: 1 }],
   })
+})
+
+it('counts the removed units of a variant over its lines', () => {
+  expect(removedUnits(typed({ first: '1', second: '0', custom: '0' }), 'mug')).toBe(2)
+  expect(removedUnits(typed({ first: '5', second: '' }), 'mug')).toBe(0)
 })
 
 it('changes nothing when a removed unit is added again', () => {
@@ -33,10 +42,19 @@ it.each(['', '-1', '0.5', '2'])('sends nothing while a custom line of one unit h
 
 it('swaps an engraved line for one with its metadata, until the old line is put back', () => {
   const metadata = [{ key: 'Engraving', value: 'Anna' }]
-  const rows = rowsOf(items.slice(0, 1).map((item) => ({ ...item, metadata: metadata.map((entry) => ({ ...entry, label: entry.key, text: entry.value })) })))
+  const rows = rowsOf(
+    items
+      .slice(0, 1)
+      .map((item) => ({
+        ...item,
+        metadata: metadata.map((entry) => ({ ...entry, label: entry.key, text: entry.value })),
+      })),
+  )
   const blue = newRow({ ...mug, id: 'blue' }, 2, rows[0])
   const added = { productId: 'blue', quantity: 2, metadata }
-  expect(changesOf([...rows.map((row) => ({ ...row, typed: '0' })), blue], 'EUR')?.add).toEqual([{ ...added, replacesItemId: 'first' }])
+  expect(changesOf([...rows.map((row) => ({ ...row, typed: '0' })), blue], 'EUR')?.add).toEqual([
+    { ...added, replacesItemId: 'first' },
+  ])
   expect(changesOf([...rows, blue], 'EUR')?.add).toEqual([added])
 })
 
