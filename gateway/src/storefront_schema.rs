@@ -6,13 +6,14 @@
 use std::collections::BTreeSet;
 
 /// Operations for staff whose description has no permission in parentheses, because they need none or it varies.
-const STAFF_OPERATIONS: [&str; 10] = [
+const STAFF_OPERATIONS: [&str; 11] = [
     "acceptStaffInvitation",
     "beginTotpSetup",
     "confirmTotpSetup",
     "createFirstAdmin",
     "disableTotp",
     "invitation",
+    "locations",
     "regenerateRecoveryCodes",
     "setTranslation",
     "translationExport",

@@ -1,5 +1,6 @@
-//! Products, variants, categories and stock.
+//! Products, variants and categories.
 
+pub mod bundles;
 pub mod details;
 pub mod files;
 pub mod group_mutations;

@@ -13,6 +13,7 @@ pub mod price_lists;
 pub mod pricing;
 pub mod secrets;
 pub mod settings;
+pub mod stock;
 pub mod storefront;
 pub mod system;
 pub mod translations;

@@ -54,7 +54,7 @@ fn field_of(code: &str) -> Option<&'static str> {
         "discount_code_taken" => Some("code"),
         "variant_already_exists" => Some("options"),
         "category_name_already_exists" => Some("name"),
-        "staff_role_name_taken" | "customer_group_exists" => Some("name"),
+        "staff_role_name_taken" | "customer_group_exists" | "location_already_exists" => Some("name"),
         "already_staff" | "customer_exists" => Some("email"),
         "quantity_too_large" => Some("quantity"),
         "payment_method_unavailable" => Some("payment_method"),

@@ -31,6 +31,11 @@ pub fn id_of<T: FromStr>(id: &ID, field: &str) -> Result<T, Error> {
     id.parse().map_err(|_| Error::invalid(field, "invalid", "must be a valid id"))
 }
 
+/// Like [`id_of`], for an input that may be left out.
+pub fn optional_id<T: FromStr>(id: Option<&ID>, field: &str) -> Result<Option<T>, Error> {
+    id.map(|id| id_of(id, field)).transpose()
+}
+
 #[cfg(test)]
 mod tests {
     use graphql::input::Input;

@@ -17,6 +17,7 @@ use gateway_admin::books::margins::MarginQueries;
 use gateway_admin::books::reports::ReportQueries;
 use gateway_admin::books::summary::BookQueries;
 use gateway_admin::books::tax_report::TaxReportQueries;
+use gateway_admin::catalogue::bundles::BundleMutations;
 use gateway_admin::catalogue::files::{FileMutations, FileQueries};
 use gateway_admin::catalogue::group_mutations::GroupMutations;
 use gateway_admin::catalogue::import_mutations::ImportMutations;
@@ -63,6 +64,9 @@ use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
 use gateway_admin::settings::posts::PostMutations;
 use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
 use gateway_admin::settings::shop::ShopMutations;
+use gateway_admin::stock::incoming::{IncomingStockMutations, IncomingStockQueries};
+use gateway_admin::stock::locations::{LocationMutations, LocationQueries};
+use gateway_admin::stock::on_hand::{OnHandMutations, OnHandQueries};
 use gateway_admin::storefront::editor::{EditorMutations, EditorQueries};
 use gateway_admin::storefront::visitors::VisitorQueries;
 use gateway_admin::system::backups::BackupQueries;
@@ -125,6 +129,9 @@ pub struct Query(
     EditQueries,
     ProductQueries,
     GroupQueries,
+    OnHandQueries,
+    IncomingStockQueries,
+    LocationQueries,
     FileQueries,
     ImportQueries,
     PageQueries,
@@ -194,6 +201,10 @@ pub struct Mutation(
     ProductMutations,
     GroupMutations,
     InputMutations,
+    BundleMutations,
+    OnHandMutations,
+    IncomingStockMutations,
+    LocationMutations,
     FileMutations,
     ImportMutations,
     WooCommerceMutations,

@@ -1,5 +1,6 @@
 //! Products, variants, categories and stock.
 
+pub mod bundles;
 pub mod details;
 pub mod fields;
 pub mod groups;
@@ -8,4 +9,5 @@ pub mod offers;
 pub mod product_inputs;
 pub mod queries;
 pub mod reviews;
+pub mod stock;
 pub mod types;

@@ -25,6 +25,7 @@ use futures_util::future::{BoxFuture, Shared, try_join_all};
 use gateway_core::clients::Clients;
 use gateway_core::connections::{Connection, PageArguments};
 use gateway_core::meter::Meter;
+use orders_client::batch::OrderBatchApi;
 use orders_client::edits::{OrderEdit, OrderEditsApi};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::invoices::InvoicesApi;
@@ -37,6 +38,7 @@ use orders_client::{OrdersApi, TimelineEntry};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use products_client::costs::{CostKey, CostLookup, CostsApi};
+use products_client::stockroom::StockroomApi;
 use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{
     AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery, StockEntry,
@@ -48,6 +50,7 @@ use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
 
 use crate::books::invoices::Invoice;
 use crate::catalogue::groups::ProductGroup;
+use crate::catalogue::stock::Stock;
 use crate::catalogue::types::{Category, Product};
 use crate::checkout::net_prices::included_taxes;
 use crate::orders::order::Order;
@@ -183,7 +186,9 @@ struct Batches {
     facets: Batch<ProductFilter, Arc<ProductFacets>>,
     category_facets: Batch<CategoryId, Arc<ProductFacets>>,
     related: Batch<(ProductId, Option<i64>), Vec<Product>>,
+    stocks: Batch<ProductId, Stock>,
     stock_histories: Batch<(ProductId, PageArguments), Connection<StockEntry>>,
+    orders: Batch<OrderId, Order>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
     summaries: Batch<OrderId, OrderSummary>,
@@ -425,6 +430,16 @@ impl Loaders {
         Ok(self.batches().related.load((id, first), fetch).await?.unwrap_or_default())
     }
 
+    /// Loads the stock of a product; `None` if it is deleted.
+    pub async fn stock(&self, caller: &Caller, id: ProductId) -> Result<Option<Stock>, Error> {
+        let (products, caller) = (self.clients.products.clone(), caller.clone());
+        let fetch = async move |ids: Vec<ProductId>| {
+            let found = products.stock_of_products(&caller, &ids).await?;
+            Ok(found.into_iter().map(|stock| (stock.product_id, Stock(stock))).collect())
+        };
+        self.batches().stocks.load(id, fetch).await
+    }
+
     /// Loads a page of a product's stock history.
     pub async fn stock_history(
         &self,
@@ -443,6 +458,16 @@ impl Loaders {
         };
         let found = self.batches().stock_histories.load((id, page.clone()), fetch).await?;
         Ok(found.unwrap_or_else(|| page.nothing()))
+    }
+
+    /// Loads an order for a caller with ORDERS_READ; `None` if it no longer exists.
+    pub async fn order(&self, caller: &Caller, id: OrderId) -> Result<Option<Order>, Error> {
+        let (orders, caller) = (self.clients.orders.clone(), caller.clone());
+        let fetch = async move |ids: Vec<OrderId>| {
+            let found = orders.orders_by_ids(&caller, &ids).await?;
+            Ok(found.into_iter().map(|order| (order.id, Order::new(order, caller.clone()))).collect())
+        };
+        self.batches().orders.load(id, fetch).await
     }
 
     /// Loads an order's history, oldest first. The cache key can omit the caller: the caller changes only with a login,

@@ -26,6 +26,7 @@ mod shop_operations;
 mod shop_payments;
 mod shop_reports;
 mod specification;
+mod stock;
 mod support;
 mod sync;
 mod totp;

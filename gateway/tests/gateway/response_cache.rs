@@ -16,6 +16,8 @@ use crate::support::{Running, post};
 
 const JSON: &str = "application/json";
 const LIST: &str = "{ products(first: 2) { edges { node { id sku stockQuantity } } } }";
+/// Fields of `Product` that change without the catalogue's version. They are errors for anonymous callers.
+const STAFF_FIELDS: [&str; 3] = ["stock", "stockHistory", "stockMovements"];
 
 /// Starts a gateway whose catalogue has this version.
 fn at(version: u128) -> Running {
@@ -149,8 +151,10 @@ async fn errors_are_never_cached() {
     assert_eq!(running.shop.take_calls(), ["products", "products"]);
 
     // A partial error is not cached either.
-    let history = json!({"query": "{ products(first: 1) { edges { node { stockHistory { edges { cursor } } } } } }"});
-    assert_eq!(calls_of_two_posts(&running, history, None).await, ["products", "products"]);
+    for field in STAFF_FIELDS {
+        let query = format!("{{ products(first: 1) {{ edges {{ node {{ {field} {{ __typename }} }} }} }} }}");
+        assert_eq!(calls_of_two_posts(&running, json!({"query": query}), None).await, ["products", "products"]);
+    }
     for bad in ["{", "{ nothing }", "{ products { nothing } }"] {
         assert_eq!(calls_of_two_posts(&running, json!({"query": bad}), None).await, Vec::<&str>::new());
     }
@@ -255,7 +259,8 @@ async fn each_market_and_language_has_its_own_entry() {
 
 /// Lists all types that are reachable from the cached fields. Before adding one, make sure that its content cannot
 /// change without the catalogue's version changing, and that it is the same for all anonymous callers.
-const TYPES: [&str; 29] = [
+const TYPES: [&str; 27] = [
+    "BundleComponent",
     "Category",
     "CategoryFacet",
     "CategoryRules",
@@ -279,9 +284,6 @@ const TYPES: [&str; 29] = [
     "ProductRating",
     "QuantityRule",
     "ShopperInput",
-    "StockChange",
-    "StockChangeConnection",
-    "StockChangeEdge",
     "Swatch",
     "UnitPrice",
     "ValueCount",
@@ -306,7 +308,8 @@ async fn cached_fields_reach_only_catalogue_types() {
         }
         let name = of["name"].as_str().unwrap();
         if of["kind"] == "OBJECT" && seen.insert(name) {
-            to_visit.extend(fields(name).unwrap());
+            to_visit
+                .extend(fields(name).unwrap().iter().filter(|it| STAFF_FIELDS.iter().all(|name| it["name"] != *name)));
         }
     }
     assert_eq!(seen, BTreeSet::from(TYPES));

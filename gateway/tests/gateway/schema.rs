@@ -24,8 +24,16 @@ async fn the_storefront_schema_is_served_without_fields_for_staff() {
     for kept in ["\tcheckout(", "\torderStatus(", "input CheckoutInput ", "enum OrderStatus ", "scalar DateTime"] {
         assert!(sdl.contains(kept), "{kept}");
     }
-    for dropped in ["\tcreateApp(", "\tcreateFirstAdmin(", "\tprivateMetadata:", "\tincludeDrafts:", "type OrderNote "]
-    {
+    for dropped in [
+        "\tcreateApp(",
+        "\tcreateFirstAdmin(",
+        "\tprivateMetadata:",
+        "\tincludeDrafts:",
+        "type OrderNote ",
+        "type Stock ",
+        "type StockMovement ",
+        "type Location ",
+    ] {
         assert!(!sdl.contains(dropped), "{dropped}");
     }
 }

@@ -40,7 +40,8 @@ fn nobody() -> Login {
     Login { email: String::new(), password: Secret::new(""), totp_code: None }
 }
 
-/// A fake shop with three categories of two products each, one customer, and one order of all products.
+/// A fake shop with three categories of two products each, one customer, and one order of all products. The last
+/// product is a bundle.
 pub struct Shop {
     pub categories: Vec<Category>,
     pub products: Vec<Product>,
@@ -92,7 +93,10 @@ impl Shop {
             updated_at: time(),
             ..Product::new(ProductId::new(), format!("Product {n}"), format!("SKU-{n}"), euros("12.50"))
         };
-        let products: Vec<Product> = (0..6).map(product).collect();
+        let mut products: Vec<Product> = (0..6).map(product).collect();
+        let part =
+            |product_id| BundleComponent { product_id, name: "Untranslated".into(), sku: "PART".into(), quantity: 2 };
+        products[5].components = vec![part(products[0].id), part(ProductId::new())];
         let buyer = User {
             id: UserId::new(),
             email: "ann@example.com".into(),
@@ -260,6 +264,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         line_total: product.price,
         metadata: Default::default(),
         inputs: Vec::new(),
+        components: Vec::new(),
     };
     Order {
         terms_version: None,

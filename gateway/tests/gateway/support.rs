@@ -55,6 +55,7 @@ impl Running {
             .with::<dyn users_client::totp::TotpApi>(shop.clone())
             .with::<dyn users_client::api_keys::ApiKeysApi>(api_keys.clone())
             .with::<dyn products_client::ProductsApi>(shop.clone())
+            .with::<dyn products_client::stockroom::StockroomApi>(shop.clone())
             .with::<dyn products_client::sync::ProductSyncApi>(Arc::new(crate::sync::EverySku))
             .with::<dyn cart_client::zones::ZonesApi>(shop.clone())
             .with::<dyn cart_client::CartApi>(shop.clone())

@@ -61,8 +61,11 @@ pub struct UpdateProductInput {
     price: Option<MoneyInput>,
     /// The description as plain text.
     description: MaybeUndefined<String>,
-    /// The new number of units available for sale. Reserved units are not affected.
+    /// The new number of units available for sale, without those that are sold and not yet shipped. For the units on the
+    /// shelf, use `countStock`.
     stock_quantity: Option<i32>,
+    /// The stock at which it counts as low, 0 to 1,000,000. Null returns to the shop's threshold.
+    low_stock_threshold: MaybeUndefined<i32>,
     /// The id of the product's category.
     category_id: MaybeUndefined<ID>,
     /// The main image: a path on this server, or an https URL.
@@ -145,6 +148,7 @@ impl UpdateProductInput {
             image_url: self.image_url.clone().into(),
             images: self.images.clone(),
             stock_quantity: self.stock_quantity,
+            low_stock_threshold: self.low_stock_threshold.into(),
             expected_stock: self.expected_stock.filter(|_| !is_checked_by_seen),
             metadata: metadata::changes(self.metadata.clone()),
             private_metadata: metadata::changes(self.private_metadata.clone()),
@@ -193,7 +197,8 @@ pub struct AdjustStockInput {
     pub product_id: ID,
     /// The number of units to add; negative to remove units.
     change: Option<i32>,
-    /// The new number of units available for sale, e.g. after a stock count.
+    /// The new number of units available for sale, without those that are sold and not yet shipped. For the units on the
+    /// shelf, use `countStock`.
     set_to: Option<i32>,
     /// The stock quantity that the client last read. If it has changed since, nothing is updated and the userError is
     /// STOCK_CHANGED.

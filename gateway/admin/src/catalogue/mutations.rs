@@ -145,7 +145,8 @@ impl ProductMutations {
         DeleteProductPayload::new(delete.await.map(Product::from))
     }
 
-    /// Sets or adjusts the stock that is available for sale (CATALOGUE_WRITE). Reserved units are not affected.
+    /// Sets or adjusts the stock that is available for sale (CATALOGUE_WRITE). Committed units are not affected, and the
+    /// difference is recorded at the default location. To record a count, use `countStock`.
     async fn adjust_stock(
         &self,
         ctx: &Context<'_>,

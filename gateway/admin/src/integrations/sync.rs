@@ -2,7 +2,7 @@
 
 use gateway_core::connections::cost;
 use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::MoneyInput;
+use gateway_core::scalars::{MoneyInput, optional_id};
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
@@ -123,10 +123,18 @@ fn change_query(first: Option<i32>, after: Option<String>) -> Result<ChangeQuery
 pub struct SkuUpdateInput {
     /// The product's SKU.
     sku: String,
-    /// The new number of units available for sale. It excludes the units of all orders placed so far, shipped or not.
+    /// The new number of units available for sale. It excludes the units of all orders placed so far, shipped or not. For
+    /// the units on the shelf, give onHand instead.
     stock_quantity: Option<i32>,
     /// The stock quantity that the client last read. If it has changed since, the item fails with STOCK_CHANGED.
     expected_stock_quantity: Option<i32>,
+    /// The units on the shelf, including those that are sold and not yet shipped, as in `countStock`.
+    on_hand: Option<i32>,
+    /// The location's units on hand that the client last read. If they have changed since, the item fails with
+    /// STOCK_CHANGED.
+    expected_on_hand: Option<i32>,
+    /// The id of the location of onHand. Defaults to the default location.
+    location_id: Option<ID>,
     /// The `Product.version` that the client last read. If it has changed since, the item fails with PRODUCT_CHANGED.
     expected_version: Option<i32>,
     /// The price per unit; must not be negative.
@@ -141,6 +149,9 @@ impl SkuUpdateInput {
             sku: self.sku.clone(),
             stock_quantity: self.stock_quantity,
             expected_stock_quantity: self.expected_stock_quantity,
+            on_hand: self.on_hand,
+            expected_on_hand: self.expected_on_hand,
+            location_id: optional_id(self.location_id.as_ref(), "location_id")?,
             expected_version: self.expected_version.map(i64::from),
             price: self.price.as_ref().map(|price| price.money("price")).transpose()?,
             compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
@@ -219,7 +230,7 @@ async fn update(scope: &Scope, input: UpdateProductsBySkuInput) -> Result<Vec<Sk
         return Err(Error::invalid("items", "too_many", "must have at most 1,000 items"));
     }
     let parsed: Vec<Result<SkuUpdate, Error>> = input.items.iter().map(SkuUpdateInput::update).collect();
-    // An item with an invalid amount is sent without values, which changes nothing and finds its product's id.
+    // An item with an invalid amount or id is sent without values, which changes nothing and finds its product's id.
     let sent = |(item, parsed): (SkuUpdateInput, &Result<SkuUpdate, Error>)| match parsed {
         Ok(update) => update.clone(),
         Err(_) => SkuUpdate { sku: item.sku, ..SkuUpdate::default() },

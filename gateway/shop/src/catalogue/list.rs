@@ -56,6 +56,9 @@ pub struct ProductFilter {
     fields: Option<Vec<FieldFilter>>,
     /// Only variants whose stock is counted and at most this.
     max_stock: Option<i32>,
+    /// true: only variants at or below their low-stock threshold; false: only the others. A variant without its own
+    /// threshold uses maxStock, or else the shop's.
+    low_stock: Option<bool>,
     /// The language in which products are searched, sorted and returned, such as fr. Texts without a translation are in
     /// the shop's first language. Defaults to the header Prost-Language.
     language: Option<String>,
@@ -126,6 +129,7 @@ impl ProductFilter {
             options: self.options.as_deref().map(service_options),
             fields: self.fields.map(|fields| fields.into_iter().map(field).collect()),
             max_stock: self.max_stock,
+            low_stock: self.low_stock,
         })
     }
 }

@@ -7,13 +7,16 @@ use futures_util::future::try_join_all;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, or_null};
 use graphql::{ComplexObject, Context, Decimal, Result, SimpleObject};
-use products_client::{PastPrice, StockEntry};
-use service::Permission;
+use products_client::stockroom::StockroomApi;
+use products_client::{Availability, PastPrice, StockEntry};
+use service::{Found, Permission};
 
+use crate::catalogue::bundles::BundleComponent;
 use crate::catalogue::details::{NetContent, ProductOption, UnitPrice, label};
 use crate::catalogue::fields::ProductField;
 use crate::catalogue::groups::ProductGroup;
 use crate::catalogue::list::{ListSource, ProductConnection};
+use crate::catalogue::stock::{Stock, StockMovement};
 use crate::checkout::net_prices;
 use crate::integrations::metadata::items;
 use crate::scope::Scope;
@@ -165,7 +168,50 @@ impl Product {
         scope.loaders.related(&scope.caller, self.0.id, first.map(i64::from)).await.map_err(fault)
     }
 
-    /// The product's manual stock adjustments, newest first (CATALOGUE_READ).
+    /// Whether and how soon it can be bought. It is SOLD_OUT exactly if inStock is false.
+    fn availability(&self) -> Availability {
+        self.0.availability()
+    }
+
+    /// The contents of one unit of a bundle, from which its stock follows; empty for other variants.
+    #[graphql(complexity = "1 + 4 * child_complexity")]
+    async fn components(&self, ctx: &Context<'_>) -> Result<Vec<BundleComponent>> {
+        let scope = Scope::of_catalogue(ctx);
+        let loads = self.0.components.iter().map(|component| BundleComponent::translated(&scope, component));
+        try_join_all(loads).await.map_err(fault)
+    }
+
+    /// Its units on hand, committed, available and incoming (CATALOGUE_READ).
+    async fn stock(&self, ctx: &Context<'_>) -> Option<Stock> {
+        let scope = Scope::of_catalogue(ctx);
+        let load = async {
+            scope.caller.require(Permission::CatalogueRead)?;
+            scope.loaders.stock(&scope.caller, self.0.id).await
+        };
+        or_null(ctx, load.await).flatten()
+    }
+
+    /// The changes of its stock on hand, newest first (CATALOGUE_READ).
+    // Not batched, so each product costs a call.
+    #[graphql(complexity = "cost(first, child_complexity).saturating_add(100)")]
+    async fn stock_movements(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
+        #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
+    ) -> Option<Connection<StockMovement>> {
+        let scope = Scope::of_catalogue(ctx);
+        let load = async {
+            scope.caller.require(Permission::CatalogueRead)?;
+            let page = PageArguments::new(ctx, first, after)?;
+            let found =
+                scope.clients.products.stock_movements(&scope.caller, self.0.id, &page.query()).await.found()?;
+            Ok(found.map_or_else(|| page.nothing(), |found| page.connection(found, StockMovement)))
+        };
+        or_null(ctx, load.await)
+    }
+
+    /// The manual changes of its available stock, newest first (CATALOGUE_READ). For the units on hand, use stockMovements.
     #[graphql(complexity = "cost(first, child_complexity)")]
     async fn stock_history(
         &self,

@@ -185,7 +185,7 @@ impl ShopType {
         self.0.minimum_order_value
     }
 
-    /// The stock level at or below which the console lists a variant as low.
+    /// The stock level at or below which the console lists a variant as low, unless it has its own threshold.
     fn low_stock_threshold(&self) -> u32 {
         self.0.low_stock_threshold
     }

@@ -31,6 +31,7 @@ pub struct Stock {
     /// The stock at each location, the default one first. Empty for a bundle.
     pub levels: Vec<StockLevel>,
     /// The orders that lack units while the available stock is negative. Older orders are served first. At most 20.
+    #[graphql(skip)]
     pub short_orders: Vec<ShortOrder>,
     /// False for a short time after an upgrade, while the units of earlier orders are missing from on hand and committed.
     pub complete: bool,

@@ -1,0 +1,41 @@
+//! The contents of bundles.
+
+use gateway_core::errors::or_null;
+use graphql::{ComplexObject, Context, SimpleObject};
+use service::Error;
+
+use crate::catalogue::types::Product;
+use crate::scope::Scope;
+
+/// A variant in a bundle. In an order, it has the name and SKU under which it was sold.
+#[derive(Debug, Clone, SimpleObject)]
+#[graphql(complex)]
+pub struct BundleComponent(#[graphql(flatten)] events::BundleComponent);
+
+impl From<events::BundleComponent> for BundleComponent {
+    fn from(component: events::BundleComponent) -> Self {
+        Self(component)
+    }
+}
+
+impl BundleComponent {
+    /// Returns a component with its name in the caller's language, if the caller can see its variant.
+    pub async fn translated(scope: &Scope, component: &events::BundleComponent) -> Result<Self, Error> {
+        let mut component = component.clone();
+        if scope.caller.language.is_some()
+            && let Some(Product(variant)) = scope.loaders.product(&scope.caller, component.product_id).await?
+        {
+            component.name.clone_from(&variant.name);
+        }
+        Ok(Self(component))
+    }
+}
+
+#[ComplexObject]
+impl BundleComponent {
+    /// The variant as it is now; null if it is deleted. Drafts need CATALOGUE_READ.
+    async fn product(&self, ctx: &Context<'_>) -> Option<Product> {
+        let scope = Scope::of_catalogue(ctx);
+        or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten()
+    }
+}
