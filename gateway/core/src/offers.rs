@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use cart_client::markets::{IncludedTax, MarketsApi, TaxedProduct};
 use chrono::{Days, NaiveDate, Utc};
 use events::{Money, Percent, with_local_tax};
-use products_client::{Product, StockPolicy};
+use products_client::{Availability, Product};
 use service::{Caller, Error, Found};
 use shop_settings::Shop;
 
@@ -39,8 +39,10 @@ pub fn advertised(price: Money, tax: &IncludedTax) -> Option<Money> {
 }
 
 /// Returns the day on which an order placed now is expected to ship; `None` unless the variant is on backorder.
+/// An overdue delivery gives no date, so the shop's estimate applies.
 pub fn backorder_date(variant: &Product, shop: &Shop) -> Option<NaiveDate> {
-    let is_on_backorder = variant.stock_policy == StockPolicy::Backorder && variant.stock_quantity <= 0;
-    let days = Days::new(shop.backorder_days().into());
-    is_on_backorder.then(|| Utc::now().with_timezone(&shop.time_zone).date_naive() + days)
+    (variant.availability() == Availability::Backorder).then(|| {
+        let today = Utc::now().with_timezone(&shop.time_zone).date_naive();
+        variant.expected_on.filter(|day| *day >= today).unwrap_or(today + Days::new(shop.backorder_days().into()))
+    })
 }

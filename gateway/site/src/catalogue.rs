@@ -1,12 +1,12 @@
 //! Catalogue reads and product attributes that the pages, the sitemap and the feed share.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use events::CorrelationId;
 use gateway_core::clients::Clients;
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
-use products_client::{GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi, StockPolicy};
+use products_client::{GroupsApi, MAX_IDS, Product, ProductFilter, ProductGroup, ProductsApi};
 use service::{Caller, Error, Page, PageQuery};
 use shop_settings::Shop;
 
@@ -55,32 +55,25 @@ pub async fn add_tax(clients: &Clients, caller: &Caller, variants: Vec<&mut Prod
     Ok(())
 }
 
+/// Gives the published components of bundles their names in the caller's language.
+pub async fn translate_components(clients: &Clients, caller: &Caller, variants: &mut [Product]) -> Result<(), Error> {
+    let ids: HashSet<_> = variants.iter().flat_map(|variant| &variant.components).map(|it| it.product_id).collect();
+    if ids.is_empty() || caller.language.is_none() {
+        return Ok(());
+    }
+    let ids: Vec<_> = ids.into_iter().take(MAX_IDS).collect();
+    let found = clients.products.products_by_ids(caller, &ids).await?;
+    for component in variants.iter_mut().flat_map(|variant| &mut variant.components) {
+        if let Some(variant) = found.iter().find(|variant| variant.id == component.product_id) {
+            component.name.clone_from(&variant.name);
+        }
+    }
+    Ok(())
+}
+
 /// Returns when a backorder ships. Google asks for a time, and noon in UTC is on the same day almost everywhere.
 pub fn available_at(variant: &Product, shop: &Shop) -> Option<String> {
     backorder_date(variant, shop).map(|day| format!("{day}T12:00Z"))
-}
-
-/// Whether a variant can be bought, as the storefront shows it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Availability {
-    /// It can be shipped now.
-    InStock,
-    /// It can be ordered, but is not in stock.
-    Backorder,
-    /// It cannot be ordered.
-    OutOfStock,
-}
-
-impl Availability {
-    /// Returns the availability of a variant.
-    pub fn of(variant: &Product) -> Availability {
-        match variant.stock_policy {
-            StockPolicy::Untracked => Availability::InStock,
-            _ if variant.stock_quantity > 0 => Availability::InStock,
-            StockPolicy::Backorder => Availability::Backorder,
-            StockPolicy::Tracked => Availability::OutOfStock,
-        }
-    }
 }
 
 /// Returns the name that schema.org and Google have for an option, if they have one.

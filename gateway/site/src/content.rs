@@ -6,7 +6,7 @@ use gateway_core::clients::Clients;
 use gateway_core::offers::backorder_date;
 use gateway_core::paths::{blog_path, category_path, page_path, post_path, product_path, variant_path};
 use products_client::reviews::Rating;
-use products_client::{Category, GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
+use products_client::{Availability, Category, GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
 use serde::Serialize;
 use serde_json::{Value, json};
 use service::pagination::MAX_LIMIT;
@@ -16,7 +16,7 @@ use shop_settings::Shop;
 use crate::address::Route;
 use crate::blog;
 use crate::catalogue::{
-    Availability, add_tax, available_at, feed_id, gtin, listed, properties, property_of, shortened,
+    add_tax, available_at, feed_id, gtin, listed, properties, property_of, shortened, translate_components,
 };
 use crate::edition::Edition;
 
@@ -112,6 +112,7 @@ impl Describer<'_> {
             Route::Product(slug, chosen) => {
                 let (group, named) = find_product(clients, &caller, slug).await?;
                 let mut variants = clients.products.variants(&caller, group.id).await?;
+                translate_components(clients, &caller, &mut variants).await?;
                 let taxed = add_tax(clients, &caller, variants.iter_mut().collect()).await;
                 let mut content = self.product(&group, &variants, named.or(*chosen)).ok_or_else(missing)?;
                 if let Err(error) = taxed {
@@ -245,13 +246,22 @@ impl Describer<'_> {
     }
 
     fn variant_link(&self, group: &ProductGroup, variant: &Product) -> Link {
-        let availability = match Availability::of(variant) {
+        let availability = match variant.availability() {
             Availability::InStock => self.language().text("In stock"),
             Availability::Backorder => self.language().text("On backorder"),
-            Availability::OutOfStock => self.language().text("Out of stock"),
+            Availability::SoldOut => self.language().text("Out of stock"),
         };
         let date = backorder_date(variant, self.shop).map(|day| format!(" ({day})")).unwrap_or_default();
-        let note = format!("{} · {availability}{date}", self.money(variant.price));
+        let mut note = format!("{} · {availability}{date}", self.money(variant.price));
+        if variant.rules.download {
+            note = format!("{note} · {}", self.language().text("Digital download"));
+        }
+        if !variant.components.is_empty() {
+            let contents: Vec<_> =
+                variant.components.iter().map(|it| format!("{} × {}", it.quantity, it.name)).collect();
+            let contents = self.language().fill("Contains: {contents}", &[("contents", &contents.join(", "))]);
+            note = format!("{note} · {contents}");
+        }
         Link { path: variant_path(group, variant), name: variant.name.clone(), note: Some(note) }
     }
 
@@ -283,10 +293,10 @@ impl Describer<'_> {
     }
 
     fn structured_variant(&self, group: &ProductGroup, variant: &Product) -> Value {
-        let availability = match Availability::of(variant) {
+        let availability = match variant.availability() {
             Availability::InStock => "https://schema.org/InStock",
             Availability::Backorder => "https://schema.org/BackOrder",
-            Availability::OutOfStock => "https://schema.org/OutOfStock",
+            Availability::SoldOut => "https://schema.org/OutOfStock",
         };
         let image = variant.image_url.as_deref().map(|url| self.edition.origin.url(url));
         let mut product = json!({

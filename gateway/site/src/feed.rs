@@ -15,7 +15,7 @@ use events::{Market, Money};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use gateway_core::clients::Clients;
 use gateway_core::paths::variant_path;
-use products_client::{ContentUnit, NetContent, ProductFilter};
+use products_client::{Availability, ContentUnit, NetContent, ProductFilter};
 use serde_json::json;
 use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery};
@@ -23,9 +23,7 @@ use shop_settings::Shop;
 use tokio::sync::OwnedSemaphorePermit;
 
 use crate::assets::path_not_found;
-use crate::catalogue::{
-    Availability, Listed, add_tax, available_at, feed_id, gtin, listed, properties, shortened, visitor,
-};
+use crate::catalogue::{Listed, add_tax, available_at, feed_id, gtin, listed, properties, shortened, visitor};
 use crate::edition::{Edition, market_of, split_language};
 use crate::templates::render;
 use crate::{Site, XML};
@@ -140,14 +138,19 @@ pub fn items(variants: &[Listed], shop: &Shop, edition: &Edition) -> Result<Stri
 fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition) -> Vec<(&'static str, String)> {
     let price = |money: Money| format!("{} {}", money.amount(), money.currency().code());
     let description = variant.description.as_ref().filter(|text| !text.trim().is_empty()).unwrap_or(&variant.name);
-    let availability = match Availability::of(variant) {
+    let availability = match variant.availability() {
         Availability::InStock => "in_stock",
         Availability::Backorder => "backorder",
-        Availability::OutOfStock => "out_of_stock",
+        Availability::SoldOut => "out_of_stock",
     };
     let gtin = gtin(variant);
     let unit_price = variant.net_content.and_then(|content| content.unit_price(variant.price));
     let image = variant.image_url.as_ref().or(group.images.first());
+    // To Google, several units of one product are a multipack, and only different products are a bundle.
+    let multipack = match variant.components.as_slice() {
+        [only] if only.quantity > 1 => Some(only.quantity.to_string()),
+        _ => None,
+    };
     let single = [
         ("id", Some(feed_id(variant))),
         ("title", Some(shortened(&variant.name, MAX_TITLE_CHARS))),
@@ -163,6 +166,8 @@ fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition
         // A brand identifies a product only together with a GTIN or a part number, which Prost does not have.
         ("identifier_exists", gtin.is_none().then(|| "no".to_owned())),
         ("gtin", gtin),
+        ("is_bundle", (variant.components.len() > 1).then(|| "yes".to_owned())),
+        ("multipack", multipack),
         ("unit_pricing_measure", variant.net_content.map(measure)),
         ("unit_pricing_base_measure", unit_price.map(|(_, base)| format!("1 {}", unit(base)))),
         ("item_group_id", (!group.options.is_empty()).then(|| group.id.to_string())),

@@ -2,6 +2,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode};
 use events::{CategoryId, Currency, Language, Money, ProductId};
+use gateway_core::offers::backorder_date;
 use products_client::{ContentUnit, NetContent, Product, ProductGroup, ProductOption, StockPolicy};
 use scraper::{Html, Selector};
 use serde_json::{Value, json};
@@ -44,7 +45,7 @@ fn shirt() -> (ProductGroup, Vec<Product>) {
     let small =
         Product { stock_quantity: 1, in_stock: true, compare_at_price: Some(eur("25")), barcode, ..variant("S") };
     let medium = Product { stock_policy: StockPolicy::Backorder, barcode: Some("12345678".to_owned()), ..variant("M") };
-    let medium = Product { sku: "SHIRT M".to_owned(), ..medium };
+    let medium = Product { sku: "SHIRT M".to_owned(), in_stock: true, ..medium };
     let group = json!({
         "id": small.group_id, "name": MARKUP, "slug": "grün", "images": ["/pictures/a.jpg", "https://cdn.test/b?x&y"],
         "options": [{"name": "Size", "values": ["S", "M"]}], "variant_count": 2, "draft_count": 0,
@@ -98,6 +99,44 @@ fn a_product_page_keeps_markup_as_text() {
     assert_eq!(data["hasVariant"][1]["offers"]["availability"], "https://schema.org/BackOrder");
     assert!(data["hasVariant"][0]["offers"].get("availabilityStarts").is_none());
     assert!(data["hasVariant"][1]["offers"]["availabilityStarts"].is_string());
+}
+
+#[test]
+fn page_markup_and_feed_agree_on_availability_contents_and_dates() {
+    let (shop, edition) = (Shop::default(), edition("/"));
+    let describer = Describer { shop: &shop, edition: &edition, translated: &[] };
+    let (group, variants) = shirt();
+    let (group, [small, medium]) = (Arc::new(group), <[Product; 2]>::try_from(variants).unwrap());
+    let part = |name: &str, quantity| events::BundleComponent {
+        product_id: ProductId::new(),
+        name: name.to_owned(),
+        sku: name.to_owned(),
+        quantity,
+    };
+    let below_minimum = Product { in_stock: false, ..small.clone() };
+    let expected = Product { expected_on: "2099-05-04".parse().ok(), ..medium.clone() };
+    let gift_box = Product { components: vec![part(MARKUP, 2), part("Mug", 1)], ..small.clone() };
+    let six_pack = Product { components: vec![part("Mug", 6)], ..small.clone() };
+    let mut download = small;
+    download.rules.download = true;
+    for (variant, note, markup, attribute, value) in [
+        (below_minimum, "Out of stock", "/OutOfStock", "availability", "out_of_stock"),
+        (expected, "On backorder (2099-05-04)", "2099-05-04T12:00Z", "availability_date", "2099-05-04T12:00Z"),
+        (gift_box, format!("Contains: 2 × {MARKUP}, 1 × Mug").as_str(), "/InStock", "is_bundle", "yes"),
+        (six_pack, "Contains: 6 × Mug", "/InStock", "multipack", "6"),
+        (download, "Digital download", "/InStock", "availability", "in_stock"),
+    ] {
+        let content = describer.product(&group, std::slice::from_ref(&variant), None).unwrap();
+        assert!(content.json_ld.as_ref().unwrap().to_string().contains(markup), "{note}");
+        let (_, page) = parsed(&describer, Outcome::Found(Box::new(content)));
+        assert!(select(&page, "li", "")[0].ends_with(note), "{note}");
+        let items = feed::items(&[Listed { variant, group: group.clone() }], &shop, &edition).unwrap();
+        let xml = format!("{}{items}{}", feed::start(&shop, &edition).unwrap(), feed::END);
+        assert_eq!(texts(&xml, attribute), [value]);
+        assert!(texts(&xml, "is_bundle").is_empty() || attribute == "is_bundle", "{note}");
+    }
+    let overdue = Product { expected_on: "2020-01-01".parse().ok(), ..medium.clone() };
+    assert_eq!(backorder_date(&overdue, &shop), backorder_date(&medium, &shop));
 }
 
 #[test]

@@ -22,7 +22,8 @@ pub struct ProductOffer {
     /// The rate of the tax that the variant's price includes, in percent: 0 where checkout adds tax, and null if no
     /// shipping zone serves the country.
     included_tax_percent: Option<Decimal>,
-    /// The estimated shipping date, `Shop.backorderDays` from today; null unless the variant is on backorder.
+    /// The estimated shipping date: `Product.expectedOn` unless that is null or past, or else `Shop.backorderDays` from
+    /// today. Null unless the variant is on backorder.
     backorder_date: Option<Date>,
     /// The cheapest method that delivers one unit, with its price for that unit in the variant's currency. Apps' rates are
     /// not considered. Null if there is none, or if the variant is not shipped.
