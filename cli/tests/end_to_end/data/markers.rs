@@ -28,7 +28,7 @@ const STAYING: [(&str, &str); 6] = [
     ("Line metadata", ".metadata"),
     ("Private metadata", ".privateMetadata"),
     ("The name of a custom item", "DraftOrderItem.name"),
-    ("The reason for a stock", "AdjustStock.reason"),
+    ("The reason for a stock", "Stock.reason"),
     ("The note of a gift card", "CreateGiftCard.note"),
 ];
 /// Moves every time, and the time in every UUIDv7, back by years.

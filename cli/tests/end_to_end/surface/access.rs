@@ -56,9 +56,14 @@ pub fn staff(permission: Permission) -> Access {
     Access::of([Unknown, Forbidden, Forbidden, Done]).or(permission)
 }
 
+/// Callers with any permission.
+pub fn any_staff() -> Access {
+    Access { permissions: Permissions::ALL, ..Access::of([Unknown, Forbidden, Forbidden, Done]) }
+}
+
 /// Every admin and staff member, but no API key.
 pub fn any_member() -> Access {
-    Access { permissions: Permissions::ALL, ..Access::of([Unknown, Forbidden, Forbidden, Done]) }.not_for_keys()
+    any_staff().not_for_keys()
 }
 
 /// The owner, and callers with the permission.

@@ -19,6 +19,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "PriceTier",
     "ProductOffer",
     "BankTransferSettings",
+    "BundleComponent",
     "CashOnDeliverySettings",
     "Category",
     "CategoryFacet",
@@ -267,6 +268,18 @@ pub const STAFF_TYPES: &[&str] = &[
     "StockChange",
     "StockChangeConnection",
     "StockChangeEdge",
+    "Stock",
+    "StockExport",
+    "StockLevel",
+    "StockMovement",
+    "StockMovementConnection",
+    "StockMovementEdge",
+    "ShortOrder",
+    "CountResult",
+    "IncomingStock",
+    "IncomingStockConnection",
+    "IncomingStockEdge",
+    "Location",
     "StripeSetup",
     "TaxRate",
     "TaxRateConnection",
@@ -315,7 +328,9 @@ pub const GUARDED: &[(&str, Permission)] = &[
     ("Product.cost", CatalogueRead),
     ("Product.priceHistory", CatalogueRead),
     ("Product.privateMetadata", CatalogueRead),
+    ("Product.stock", CatalogueRead),
     ("Product.stockHistory", CatalogueRead),
+    ("Product.stockMovements", CatalogueRead),
     ("PasswordPage.password", SettingsRead),
     ("Shop.emailTexts", SettingsRead),
     ("Shop.notificationEmails", SettingsRead),
@@ -326,6 +341,8 @@ pub const GUARDED: &[(&str, Permission)] = &[
 pub const CROSSINGS: &[(&str, Permission)] = &[
     ("Order.customer", CustomersRead),
     ("Saga.customerEmail", CustomersRead),
+    ("ShortOrder.order", OrdersRead),
+    ("StockMovement.order", OrdersRead),
     ("User.cart", OrdersRead),
     ("User.orders", OrdersRead),
 ];
@@ -366,6 +383,7 @@ fn of_session(rule: FieldRule) -> FieldRule {
 pub fn rules() -> Vec<FieldRule> {
     [
         catalogue(),
+        stock(),
         imports(),
         accounts(),
         daily_work(),
@@ -529,6 +547,28 @@ fn catalogue() -> Vec<FieldRule> {
             json!({"id": "$category", "name": "$unique", "description": null}),
         ),
         change("Mutation.deleteCategory", staff(CatalogueWrite), json!({"id": "$category"})),
+    ]
+}
+
+fn stock() -> Vec<FieldRule> {
+    let (read, write) = (staff(CatalogueRead), staff(CatalogueWrite));
+    let items = json!([{"productId": "$product", "quantity": 2}]);
+    let transfer = json!({"fromLocationId": "$default_location", "toLocationId": "$location", "items": items});
+    let bundle = json!({"productId": "$product", "components": [{"productId": "$component", "quantity": 2}]});
+    vec![
+        change("Mutation.countStock", write, json!({"items": [{"productId": "$product", "onHand": 7}]})),
+        change("Mutation.adjustOnHand", write, json!({"productId": "$product", "change": 2, "reason": "found"})),
+        change("Mutation.transferStock", write, transfer),
+        field("Query.stockExport", read, json!({})),
+        field("Query.incomingStock", read, json!({"first": 5, "productId": "$product"})),
+        change("Mutation.createIncomingStock", write, json!({"expectedOn": "2099-05-04", "items": items})),
+        change("Mutation.updateIncomingStock", write, json!({"id": "$incoming", "quantity": 3})),
+        change("Mutation.receiveStock", write, json!({"items": [{"id": "$incoming", "quantity": 1}]})),
+        field("Query.locations", any_staff(), json!({})),
+        change("Mutation.createLocation", write, json!({"name": "$unique"})),
+        change("Mutation.updateLocation", write, json!({"id": "$location", "name": "$unique"})),
+        change("Mutation.deleteLocation", write, json!({"id": "$location"})),
+        change("Mutation.setBundle", write, bundle),
     ]
 }
 

@@ -112,7 +112,7 @@ impl<'a> Fixtures<'a> {
             "user" => self.owner.id.to_string(),
             "email" => self.owner.email.clone(),
             "password" => PASSWORD.to_owned(),
-            "product" => self.product().await,
+            "product" | "component" => self.product().await,
             "product_sku" => self.product_sku().await,
             "group" | "slug" => return self.group().await,
             "category" => self.in_catalogue("/categories", json!({"name": unique})).await,
@@ -122,6 +122,9 @@ impl<'a> Fixtures<'a> {
             }
             "redirect" => self.in_catalogue("/redirects", json!({"from": format!("/{unique}"), "to": "/"})).await,
             "review" => self.in_catalogue("/reviews", json!({"product_id": self.product().await, "rating": 4})).await,
+            "location" => self.in_catalogue("/locations", json!({"name": unique})).await,
+            "default_location" => self.default_location().await,
+            "incoming" => self.incoming_stock().await,
             "reviewable" | "bought" => return Box::pin(self.reviewable()).await,
             "price_list" => self.price_list().await,
             "customer_group" => self.customer_group().await,
@@ -233,6 +236,19 @@ impl<'a> Fixtures<'a> {
         let admin = self.world.person(Role::Admin).await;
         let request = self.world.request("products", Method::POST, path).bearer_auth(&admin.token).json(&new);
         id_of(&self.world.succeed(request).await.json)
+    }
+
+    async fn default_location(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let request = self.world.request("products", Method::GET, "/locations").bearer_auth(&admin.token);
+        id_of(&self.world.succeed(request).await.json[0])
+    }
+
+    async fn incoming_stock(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let new = json!({"expected_on": "2099-05-04", "items": [{"product_id": self.product().await, "quantity": 5}]});
+        let request = self.world.request("products", Method::POST, "/stock/incoming").bearer_auth(&admin.token);
+        id_of(&self.world.succeed(request.json(&new)).await.json[0])
     }
 
     /// Creates a price list, and the product of the sample import. Deletes old lists to stay below their limit.

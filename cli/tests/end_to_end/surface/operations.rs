@@ -111,6 +111,7 @@ pub fn rules() -> Vec<Rule> {
         connections(),
         members(),
         products(),
+        stock(),
         imports(),
         carts(),
         parcels(),
@@ -369,6 +370,40 @@ get("products", "/redirects", staff(CatalogueRead)).at("/redirects?q=old&limit=5
         get("products", "/images/{file}", PUBLIC).at("/images/$picture"),
         post("products", "/pictures", staff(CatalogueWrite).or(SettingsWrite)).upload("image/png", PNG).responds(201),
         get("products", "/pictures/{file}", PUBLIC).at("/pictures/$upload"),
+    ]
+}
+
+fn stock() -> Vec<Rule> {
+    let (read, write) = (staff(CatalogueRead), staff(CatalogueWrite));
+    let items = json!([{"product_id": "$product", "quantity": 2}]);
+    let count = json!({"items": [{"product_id": "$product", "on_hand": 7}], "reason": "Stocktake"});
+    let transfer = json!({"from_location_id": "$default_location", "to_location_id": "$location", "items": items});
+    vec![
+        get("products", "/stock", read).at("/stock?ids=$product"),
+        post("products", "/stock/counts", write).body(count),
+        post("products", "/stock/adjustments", write)
+            .body(json!({"product_id": "$product", "change": 2, "reason": "found"})),
+        post("products", "/stock/transfers", write).body(transfer).responds(204),
+        get("products", "/stock/incoming", read).at("/stock/incoming?product_id=$product&limit=5"),
+        post("products", "/stock/incoming", write)
+            .body(json!({"expected_on": "2099-05-04", "items": items}))
+            .responds(201),
+        patch("products", "/stock/incoming/{id}", write).at("/stock/incoming/$incoming").body(json!({"quantity": 3})),
+        post("products", "/stock/receipts", write).body(json!({"items": [{"id": "$incoming", "quantity": 1}]})),
+        get("products", "/stock/export", read),
+        get("products", "/products/{id}/stock-movements", read).at("/products/$product/stock-movements?limit=5"),
+        put("products", "/products/{id}/bundle", write)
+            .at("/products/$product/bundle")
+            .body(json!({"components": [{"product_id": "$component", "quantity": 2}]})),
+        get("products", "/locations", any_staff()),
+        post("products", "/locations", write).body(json!({"name": "$unique"})).responds(201),
+        patch("products", "/locations/{id}", write).at("/locations/$location").body(json!({"name": "$unique"})),
+        delete("products", "/locations/{id}", write).at("/locations/$location").responds(204),
+        get("products", "/order-stock/{id}/bundles", ADMIN).at("/order-stock/$order/bundles"),
+        post("products", "/order-stock/units", ADMIN)
+            .body(json!({"orders": [{"order_id": "$uuid", "version": 1, "lines": []}]})),
+        post("products", "/order-stock/parcel-checks", ADMIN)
+            .body(json!({"location_id": "$default_location", "parcels": [{"order_id": "$uuid", "lines": items}]})),
     ]
 }
 

@@ -22,6 +22,7 @@ const UNFINISHED: &str = "SELECT
   + (SELECT count(*) FROM payments.refunds WHERE status = 'pending' AND next_attempt_at < now() + interval '1 hour')
   + (SELECT count(*) FROM orders.invoices_due)
   + (SELECT count(*) FROM orders.delivery_reports)
+  + (SELECT count(*) FROM orders.stock_reports)
   + (SELECT count(*) FROM orders.sale_checks WHERE attempts < 3)
   + (SELECT count(*) FROM (
          SELECT failed_at FROM catalog.outbox UNION ALL SELECT failed_at FROM cart.outbox

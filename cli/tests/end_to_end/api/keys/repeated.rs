@@ -90,6 +90,9 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     // The edit's id is the key.
     ("products", Method::POST, "/order-stock/take"),
     ("products", Method::POST, "/order-stock/give-back"),
+    // An order's version is the key, and a check only reads.
+    ("products", Method::POST, "/order-stock/units"),
+    ("products", Method::POST, "/order-stock/parcel-checks"),
     // Nothing of a request with a provider's key is stored for a replay.
     ("users", Method::POST, "/connections/confirm"),
     ("users", Method::PUT, "/connections/email"),

@@ -106,6 +106,7 @@ impl Journey<'_> {
         admin.send("UpdateCustomer", json!({"id": customer})).await;
         admin.send("UpdateCustomerMetadata", json!({"id": account})).await;
         admin.send("AdjustStock", json!({"productId": product, "change": 1})).await;
+        admin.send("CountStock", json!({"items": [{"productId": product, "onHand": 60}]})).await;
 
         let text = admin.markers.of("an import");
         let record = json!({"email": email, "name": text, "phone": text, "note": text, "tags": [text]});
