@@ -37,7 +37,7 @@ const Product = graphql(`
     productGroup(slug: $slug) {
       name descriptionHtml options { label }
       inputs { key label type required maxLength min max choices choiceLabels surcharge { amount currencyCode } }
-      variants { id description imageUrl inStock quantityRule { min step } options { value } price { amount currencyCode } }
+      variants { id description imageUrl inStock components { name quantity } quantityRule { min step } options { value } price { amount currencyCode } }
     }
   }
 `)
@@ -66,9 +66,10 @@ export async function productPage(slug: string) {
       </article>
     </div>`)
 
-  const showVariant = ({ imageUrl, price, inStock } = first) => {
+  const showVariant = ({ imageUrl, price, inStock, components } = first) => {
     render('#image', image(imageUrl, group.name))
-    render('#offer', html`<p class="total">${money(price)}</p> <button ${!inStock && 'disabled'}>${inStock ? 'Add to cart' : 'Out of stock'}</button>`)
+    const contents = components.map(({ name, quantity }) => `${quantity} × ${name}`).join(', ')
+    render('#offer', html`${contents && html`<p>Contains ${contents}</p>`}<p class="total">${money(price)}</p> <button ${!inStock && 'disabled'}>${inStock ? 'Add to cart' : 'Out of stock'}</button>`)
   }
   showVariant()
   on('change', '#buy', (value) => showVariant(group.variants.find(({ id }) => id === value('id'))))
