@@ -2,13 +2,12 @@
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import SalePrice from '@/catalog/SalePrice.vue'
-import { stockLevel } from '@/catalog/stockLevel'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
-import { loweredPrice, variantUnits, warningsOf } from './lineWarnings'
+import { isBackordered, loweredPrice, variantUnits, warningsOf } from './lineWarnings'
 import QuantityRuleText from './QuantityRuleText.vue'
 import { withSurcharges } from './surcharges'
 import type { Cart, CartLine } from './useCart'
@@ -75,10 +74,7 @@ const catalogLanguage = useCatalogLanguage()
         {{ $t('cart.lowered') }}
         <MoneyText :value="lowered" />
       </p>
-      <p
-        v-if="line.product && stockLevel(line.product, variantUnits(line, cart.items)) === 'backorder'"
-        class="mt-0.5 text-sm text-muted"
-      >
+      <p v-if="isBackordered(line, cart.items)" class="mt-0.5 text-sm text-muted">
         {{ $t('catalog.stock.backorder') }}
       </p>
 

@@ -37,6 +37,7 @@ export const CartFields = graphql(`
         stockQuantity
         stockPolicy
         inStock
+        availability
         compareAtPrice { ...MoneyFields }
         price { ...MoneyFields }
       }

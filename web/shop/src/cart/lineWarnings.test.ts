@@ -5,7 +5,7 @@ import type { CartLine } from './useCart'
 const euros = (amount: string) => ({ amount, currencyCode: 'EUR' })
 
 type Product = NonNullable<CartLine['product']>
-type Given = Partial<Pick<Product, 'draft' | 'quantityRule' | 'stockPolicy'>> & { stockQuantity: number; price?: string }
+type Given = Partial<Pick<Product, 'draft' | 'inStock' | 'quantityRule' | 'stockPolicy'>> & { stockQuantity: number; price?: string }
 
 function line(quantity: number, product: Given | null): CartLine {
   return {
@@ -26,7 +26,8 @@ function line(quantity: number, product: Given | null): CartLine {
       draft: product.draft ?? false,
       stockPolicy: product.stockPolicy ?? 'TRACKED',
       stockQuantity: product.stockQuantity,
-      inStock: product.stockQuantity > 0,
+      inStock: product.inStock ?? true,
+      availability: product.inStock === false ? 'SOLD_OUT' : 'IN_STOCK',
       price: euros(product.price ?? '12.00'),
     },
   }
@@ -39,7 +40,7 @@ describe('a cart line', () => {
 
   it('warns of insufficient stock and of a sold-out product', () => {
     expect(warningsOf(line(3, { stockQuantity: 2 }))).toEqual([{ kind: 'short', available: 2 }])
-    expect(warningsOf(line(1, { stockQuantity: 0 }))).toEqual([{ kind: 'soldOut' }])
+    expect(warningsOf(line(1, { stockQuantity: 0, inStock: false }))).toEqual([{ kind: 'soldOut' }])
   })
 
   it('shares the stock with other lines of its variant', () => {
@@ -81,5 +82,5 @@ it('warns of a broken quantity rule, and offers only stock that meets it', () =>
   const warnings = (quantity: number, stockQuantity: number) => warningsOf(line(quantity, { stockQuantity, quantityRule: rule }))
   expect(warnings(7, 50)).toEqual([{ kind: 'quantity', rule }])
   expect(warnings(12, 8)).toEqual([{ kind: 'short', available: 6 }])
-  expect(warnings(6, 5)).toEqual([{ kind: 'soldOut' }])
+  expect(warningsOf(line(6, { stockQuantity: 5, quantityRule: rule, inStock: false }))).toEqual([{ kind: 'soldOut' }])
 })

@@ -22,6 +22,10 @@ export function variantUnits(line: CartLine, lines: readonly CartLine[] = [line]
   return lines.filter(({ product }) => product?.id === line.product?.id).reduce((sum, { quantity }) => sum + quantity, 0)
 }
 
+/** Whether some of the variant's units in the cart ship only when more stock arrives. */
+export const isBackordered = (line: CartLine, lines: readonly CartLine[]) =>
+  line.product?.availability === 'BACKORDER' || (line.product?.stockPolicy === 'BACKORDER' && line.product.stockQuantity < variantUnits(line, lines))
+
 export function warningsOf(line: CartLine, cart?: Pick<Cart, 'hasListPrices' | 'items'> | null): LineWarning[] {
   const { product, unitPrice, quantity } = line
   // An admin receives drafts, but cannot buy them either.
@@ -32,7 +36,7 @@ export function warningsOf(line: CartLine, cart?: Pick<Cart, 'hasListPrices' | '
   const available = product.stockPolicy === 'TRACKED' ? product.stockQuantity - (product.stockQuantity % (rule?.step ?? 1)) : Infinity
   const wanted = variantUnits(line, cart?.items)
   if (rule && allowedQuantity(wanted, rule) !== wanted) warnings.push({ kind: 'quantity', rule })
-  if (available < (rule?.min ?? 1)) warnings.push({ kind: 'soldOut' })
+  if (!product.inStock) warnings.push({ kind: 'soldOut' })
   else if (available < wanted) warnings.push({ kind: wanted > quantity ? 'shared' : 'short', available })
 
   const price = withSurcharges(product.price, line.metadata)

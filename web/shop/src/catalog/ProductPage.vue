@@ -36,6 +36,7 @@ import { useProduct } from './useProduct'
 const props = defineProps<{ slug: string }>()
 
 const FieldList = defineAsyncComponent(() => import('./details/FieldList.vue'))
+const BundleList = defineAsyncComponent(() => import('./details/BundleList.vue'))
 const { shop } = useShop()
 const StockRequest = defineAsyncComponent(() =>
   addBundle(checkoutTexts).then(() => import('@/reminders/StockRequest.vue')),
@@ -154,11 +155,15 @@ useStructuredData(
                 })
               }}
             </p>
+            <p v-if="variant.download" class="mt-1 flex items-center gap-2 text-toned">
+              <UIcon name="i-lucide-download" class="size-4 shrink-0" />
+              {{ $t(variant.requiresShipping ? 'catalog.product.withDownload' : 'catalog.product.download') }}
+            </p>
           </div>
           <ShippingNote
             v-if="variant.requiresShipping"
             :method="offer?.shipping"
-            :in-stock="variant.inStock && !offer?.backorderDate"
+            :in-stock="variant.availability === 'IN_STOCK'"
           />
           <OptionPicker
             v-if="product.options.length > 0"
@@ -174,6 +179,10 @@ useStructuredData(
             v-if="shop.reminders.backInStock && !variant.inStock && !variant.draft"
             :key="variant.id"
             :product-id="variant.id"
+          />
+          <BundleList
+            v-if="details?.id === variant.id && details.components.length > 0"
+            :components="details.components"
           />
           <PriceTiers
             v-if="details?.id === variant.id && details.priceTiers.length > 0"

@@ -14,7 +14,9 @@ export const ProductCardFields = graphql(`
     }
     stockQuantity
     stockPolicy
+    lowStockThreshold
     inStock
+    availability
     imageUrl
     category {
       id
@@ -189,7 +191,10 @@ export const ProductQuery = graphql(`
         imageUrl
         stockQuantity
         stockPolicy
+        lowStockThreshold
         inStock
+        availability
+        download
         barcode
         options {
           name

@@ -1,15 +1,14 @@
-/** The threshold for low stock. */
-const PLENTY = 6
+import { useShop } from '@/shop/useShop'
 
 export interface Stock {
+  availability: 'IN_STOCK' | 'BACKORDER' | 'SOLD_OUT'
   stockQuantity: number
   stockPolicy: 'TRACKED' | 'UNTRACKED' | 'BACKORDER'
+  lowStockThreshold: number | null
 }
 
-/** The stock level that shoppers see. Only tracked stock can run low or out. */
-export function stockLevel({ stockQuantity, stockPolicy }: Stock, wanted = 1): 'plenty' | 'low' | 'out' | 'backorder' {
-  if (stockPolicy === 'UNTRACKED') return 'plenty'
-  if (stockPolicy === 'BACKORDER') return stockQuantity < wanted ? 'backorder' : 'plenty'
-  if (stockQuantity <= 0) return 'out'
-  return stockQuantity < PLENTY ? 'low' : 'plenty'
+/** The server's availability, with a hint if tracked stock is about to run out. */
+export function stockLevel({ availability, stockQuantity, stockPolicy, lowStockThreshold }: Stock): 'plenty' | 'low' | 'out' | 'backorder' {
+  if (availability !== 'IN_STOCK') return availability === 'SOLD_OUT' ? 'out' : 'backorder'
+  return stockPolicy === 'TRACKED' && stockQuantity <= (lowStockThreshold ?? useShop().shop.value.lowStockThreshold) ? 'low' : 'plenty'
 }

@@ -21,7 +21,10 @@ const variant: Variant = {
   stockQuantity: 0,
   stockPolicy: 'TRACKED',
   quantityRule: null,
+  lowStockThreshold: null,
   inStock: false,
+  availability: 'SOLD_OUT',
+  download: false,
   imageUrl: '/pictures/w-1.svg',
   category: { id: 'c1', name: 'Wine' },
 }
@@ -61,7 +64,7 @@ it('states the exact price, the URL and that the product is sold out', () => {
 
 it('describes each published variant with its own offer', () => {
   const options = [{ name: 'Size', value: '1.5 l' }]
-  const magnum: Variant = { ...variant, options, barcode: '4 006381 333931', stockPolicy: 'BACKORDER', inStock: true }
+  const magnum: Variant = { ...variant, options, barcode: '4 006381 333931', stockPolicy: 'BACKORDER', inStock: true, availability: 'BACKORDER' }
   const group = { ...product, options: [{ name: 'Size', label: 'Size', values: ['1.5 l'], valueLabels: ['1.5 l'] }], variants: [magnum, { ...variant, draft: true }] }
   expect(structuredProduct(group, 'Dry.', ORIGIN)).toMatchObject({
     '@type': 'ProductGroup',

@@ -1,6 +1,5 @@
 import { urlPrefix } from '@/app/i18n/preferred'
 import { feedId } from './feedId'
-import { stockLevel } from './stockLevel'
 import type { Offer } from './useOffers'
 import type { Product, Variant } from './useProduct'
 
@@ -58,7 +57,7 @@ function identifiers({ id, barcode, ...variant }: Variant) {
   return /^(\d{8}|\d{12,14})$/.test(gtin) && sum % 10 === 0 ? { sku, gtin } : { sku }
 }
 
-const AVAILABILITY = { plenty: 'InStock', low: 'InStock', out: 'OutOfStock', backorder: 'BackOrder' }
+const AVAILABILITY = { IN_STOCK: 'InStock', SOLD_OUT: 'OutOfStock', BACKORDER: 'BackOrder' }
 
 function offer(variant: Variant, url: string, offers: readonly Offer[]) {
   const terms = offers.find(({ productId }) => productId === variant.id)
@@ -67,7 +66,7 @@ function offer(variant: Variant, url: string, offers: readonly Offer[]) {
     url,
     price: (terms?.priceWithAddedTax ?? variant.price).amount,
     priceCurrency: variant.price.currencyCode,
-    availability: `https://schema.org/${AVAILABILITY[stockLevel(variant)]}`,
+    availability: `https://schema.org/${AVAILABILITY[variant.availability]}`,
     ...(terms?.backorderDate && { availabilityStarts: `${terms.backorderDate}T12:00Z` }),
     itemCondition: 'https://schema.org/NewCondition',
   }

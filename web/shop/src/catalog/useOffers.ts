@@ -5,7 +5,6 @@ import { graphql } from '@/graphql/tada'
 import type { ResultOf } from '@/graphql/tada'
 import { market } from '@/shop/market'
 import { useShop } from '@/shop/useShop'
-import { stockLevel } from './stockLevel'
 import { usePriceTerms } from './usePriceTerms'
 import type { Product } from './useProduct'
 
@@ -31,7 +30,7 @@ export function useOffers(product: Readonly<Ref<Product | undefined>>) {
     query: OffersQuery,
     // A shop with one set of prices has no markets, but a link in its feed can still name a country.
     variables: computed(() => ({ groupId: product.value?.id ?? '', countryCode: market.value.countryCode ?? document.documentElement.dataset.country })),
-    pause: computed(() => !product.value?.variants.some((variant) => mayAddTax.value || (terms.value && variant.requiresShipping) || stockLevel(variant) === 'backorder')),
+    pause: computed(() => !product.value?.variants.some((variant) => mayAddTax.value || (terms.value && variant.requiresShipping) || variant.availability === 'BACKORDER')),
     requestPolicy: 'cache-and-network',
   })
   return computed(() => data.value?.productOffers ?? [])

@@ -6,6 +6,7 @@ import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
+import BundleContents from './BundleContents.vue'
 import { shownLines } from './current'
 import type { PricedOrder } from './current'
 import OrderTotals from './OrderTotals.vue'
@@ -44,6 +45,7 @@ const lines = computed(() => shownLines(props.order))
             {{ item.name }}
           </RouterLink>
           <span v-else :lang="catalogLanguage" class="font-medium text-highlighted">{{ item.name }}</span>
+          <BundleContents :components="item.components" />
           <MetadataList :entries="item.metadata" class="mt-0.5" />
           <p class="mt-0.5 text-sm text-muted">
             {{ $t('orders.pieces', { n: item.quantity, price: money(item.unitPrice) }) }}

@@ -11,7 +11,7 @@ import { returnRequest } from './afterSale'
 import type { AfterSale } from './afterSale'
 import { RequestReturnMutation } from './returnDocuments'
 import { isFinal } from './downloads'
-import { lineName } from './lineName'
+import { contentsText, lineName } from './lineName'
 
 const props = defineProps<{
   order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue' | 'downloads'>
@@ -36,6 +36,12 @@ const quantities = reactive<Record<string, string>>(
 const reason = ref<string>(REASONS[0])
 const comment = ref('')
 const reasons = computed(() => REASONS.map((value) => ({ value, text: t(`orders.returns.reasons.${value}`) })))
+
+const helpOf = ({ components, returnableQuantity }: (typeof items)[number]) =>
+  [
+    t('orders.returns.quantity', { max: returnableQuantity }),
+    ...(components.length > 0 ? [t('catalog.product.eachContains', { name: contentsText(components) })] : []),
+  ].join(' · ')
 
 function rules() {
   const { items: wanted, invalid } = returnRequest(items, quantities)
@@ -73,7 +79,7 @@ async function request() {
           :model-value="quantities[item.id] ?? ''"
           :name="item.id"
           :label="lineName(item, all, items)"
-          :help="$t('orders.returns.quantity', { max: item.returnableQuantity })"
+          :help="helpOf(item)"
           inputmode="numeric"
           class="max-w-32"
           @update:model-value="quantities[item.id] = $event"

@@ -9,6 +9,7 @@ export const OrderUnitFields = graphql(`
     giftCard
     requiresShipping
     download
+    components { name quantity }
   }
 `)
 

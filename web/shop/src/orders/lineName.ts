@@ -5,6 +5,14 @@ export interface Named {
   metadata?: readonly MetadataItem[]
 }
 
+/** A variant in a bundle, and its units in one bundle. */
+export interface BundlePart {
+  name: string
+  quantity: number
+}
+
+export const contentsText = (components: readonly BundlePart[]) => components.map(({ name, quantity }) => `${quantity} × ${name}`).join(', ')
+
 const described = ({ name, metadata = [] }: Named) => [name, ...metadata.map(({ key, value, label = key, text = value }) => `${label}: ${text}`)].join(' · ')
 
 /**

@@ -18,6 +18,12 @@ export const VariantDetailsQuery = graphql(
           text
           html
         }
+        components {
+          productId
+          name
+          quantity
+          product { id draft unlisted }
+        }
         priceTiers {
           minQuantity
           price { ...MoneyFields }
