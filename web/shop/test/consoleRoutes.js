@@ -325,7 +325,7 @@ async function showAfterSale(page) {
     const tracking = { __typename: 'Tracking', carrier: 'DHL', number: '0034', url: null }
     Object.assign(order.items[0], { shippedQuantity: 2, returnableQuantity: 2, refundFailedQuantity: 2 })
     Object.assign(order, {
-      fulfillments: one('Fulfillment', { number: 1, cancelledAt: null, amountToCollect: null, tracking, items: items('FulfillmentItem') }),
+      fulfillments: one('Fulfillment', { number: 1, cancelledAt: null, locationId: null, amountToCollect: null, tracking, items: items('FulfillmentItem') }),
       returns: one('Return', {
         number: `${order.number}-R1`, orderId: order.id, status: 'APPROVED', reason: 'DAMAGED', comment: 'The cap leaks.',
         staffMessage: null, withdrawalId: null, items: items('ReturnItem', { receivedQuantity: 0, restockedQuantity: 0 }),

@@ -24,6 +24,7 @@ const stubs = {
   ActionErrors: true,
   Checkbox: true,
   EditOrderDialog: true,
+  LocationSelect: true,
   RefundSummary: true,
 }
 

@@ -7,6 +7,8 @@ import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import ActionForm from '../parts/dialogs/ActionForm.vue'
 import { CancelOrderItemsMutation, RefundOrderItemsMutation } from './documents'
 import DestinationSelect from './DestinationSelect.vue'
+import LocationSelect from './LocationSelect.vue'
+import { lastOrigin } from './origins'
 import type { Destination } from './payout'
 import { chosenItems, linesOf } from './quantities'
 import type { Typed } from './quantities'
@@ -55,6 +57,15 @@ const isCancelling = computed(() =>
   scope.value === 'order' ? refundShipping.value === hasShipping && !destination.value : scope.value !== null,
 )
 
+const locationId = ref(lastOrigin(props.order.fulfillments))
+/** Only shipped units come back to a location. */
+const comesBack = computed(
+  () =>
+    restock.value &&
+    scope.value === null &&
+    items.some((item) => item.shippedQuantity > 0 && chosen.value?.some(({ itemId }) => itemId === item.id)),
+)
+
 const selection = computed(() => {
   if (!chosen.value || (chosen.value.length === 0 && !refundShipping.value)) return null
   return { orderId: props.order.id, items: chosen.value, restock: restock.value, refundShipping: refundShipping.value }
@@ -79,7 +90,11 @@ async function confirm() {
   }
   const payload = await (isCancelling.value
     ? cancel.run(input)
-    : refund.run({ ...input, onlyShipped: onlyShipped.value }))
+    : refund.run({
+        ...input,
+        onlyShipped: onlyShipped.value,
+        locationId: (comesBack.value && locationId.value) || null,
+      }))
   if (action.value.userErrors.value.length > 0) void reload()
   finish(payload, `consoleAfterSale.refund.${isCancelling.value ? 'cancelled' : 'done'}`)
 }
@@ -105,6 +120,7 @@ async function confirm() {
         :description="$t('consoleAfterSale.onlyShippedText')"
       />
       <UCheckbox v-if="lines.length > 0" v-model="restock" :label="$t('consoleAfterSale.restock')" />
+      <LocationSelect v-if="comesBack" v-model="locationId" :label="$t('consoleAfterSale.restockAt')" />
       <UCheckbox v-if="hasShipping" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     </div>
     <DestinationSelect v-model="destination" :order="order" />

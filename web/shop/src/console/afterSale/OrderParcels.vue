@@ -13,12 +13,14 @@ import { save } from '../parts/files/download'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import TimeText from '../parts/time/TimeText.vue'
+import { useLocations } from '../stock/useLocations'
 import ParcelDialog from './ParcelDialog.vue'
 
 const props = defineProps<{ order: ConsoleOrder }>()
 const emit = defineEmits<{ tried: [] }>()
 const { can } = useSession()
 const { money, region } = useFormat()
+const { hasSeveral, nameOf } = useLocations()
 
 const asked = shallowRef<{ parcel: ConsoleParcel; mode: 'track' | 'cancel' } | null>(null)
 const parcels = computed(() => withGoods(props.order.fulfillments, props.order.items))
@@ -48,6 +50,9 @@ function exportLabel(parcel: ConsoleParcel) {
             tone="quiet"
           />
           <ParcelLink v-else-if="parcel.tracking" :tracking="parcel.tracking" class="min-w-0 text-toned" />
+          <span v-if="hasSeveral && nameOf(parcel.locationId)" class="wrap-anywhere text-toned">
+            {{ $t('consoleAfterSale.origin.from', { name: nameOf(parcel.locationId) }) }}
+          </span>
           <TimeText :at="parcel.createdAt" class="ml-auto text-muted" />
         </div>
         <UnitList :lines="order.items" :items="parcel.items" />

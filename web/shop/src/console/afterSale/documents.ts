@@ -8,6 +8,7 @@ export const ParcelFields = graphql(`
     number
     createdAt
     cancelledAt
+    locationId
     amountToCollect { ...MoneyFields }
     items {
       itemId
@@ -103,6 +104,7 @@ export const PackingSlipFields = graphql(
         sku
         unshippedQuantity
         requiresShipping
+        components { productId name sku quantity }
         metadata: details {
           key
           value
@@ -133,6 +135,39 @@ export const PackingSlipQuery = graphql(
     }
   `,
   [PackingSlipFields],
+)
+
+export const ShelfFields = graphql(`
+  fragment ShelfFields on Product @_unmask {
+    id
+    name
+    stockPolicy
+    stock @include(if: $withStock) {
+      levels { locationId onHand }
+    }
+  }
+`)
+
+export const ParcelStockQuery = graphql(
+  `
+    query ParcelStock($ids: [ID!]!, $withStock: Boolean!) {
+      ordersByIds(ids: $ids) {
+        id
+        shippingMethod { methodId }
+        items {
+          id
+          unshippedQuantity
+          product { ...ShelfFields }
+          components {
+            quantity
+            product { ...ShelfFields }
+          }
+        }
+      }
+      shippingMethods { id locationId }
+    }
+  `,
+  [ShelfFields],
 )
 
 export const RefundPreviewQuery = graphql(`

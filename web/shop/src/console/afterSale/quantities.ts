@@ -1,5 +1,5 @@
 import { lineName } from '@/orders/lineName'
-import type { Named } from '@/orders/lineName'
+import type { BundlePart, Named } from '@/orders/lineName'
 import { readInteger } from '../parts/forms/numbers'
 
 /** An order line of which up to `max` units can be chosen. */
@@ -8,19 +8,20 @@ export interface Line {
   name: string
   max: number
   initial: number
+  components?: readonly BundlePart[]
 }
 
 /** The quantities that were typed, by item id. A line without an entry has its initial quantity. */
 export type Typed = Readonly<Record<string, string>>
 
 /** The items that have units to choose from. All units are chosen at first, unless `initial` is given. */
-export function linesOf<Item extends Named & { id: string }>(
+export function linesOf<Item extends Named & Pick<Line, 'components'> & { id: string }>(
   items: readonly Item[],
   max: (item: Item) => number,
   initial: (item: Item) => number = max,
 ): Line[] {
   const open = items.filter((item) => max(item) > 0)
-  return open.map((item) => ({ itemId: item.id, name: lineName(item, items, open), max: max(item), initial: initial(item) }))
+  return open.map((item) => ({ itemId: item.id, name: lineName(item, items, open), max: max(item), initial: initial(item), components: item.components }))
 }
 
 /** A line's quantity, or null if it is invalid. An empty field means 0. */

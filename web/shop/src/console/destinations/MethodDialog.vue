@@ -7,6 +7,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
+import LocationSelect from '../afterSale/LocationSelect.vue'
 import { splitErrors, useProblemTexts } from '../parts/forms/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
@@ -50,7 +51,7 @@ const inForm = (field: readonly string[] | null) =>
 const errors = computed(() =>
   splitErrors(
     userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })),
-    Object.keys(form),
+    Object.keys(form).filter((name) => name !== 'locationId'),
   ),
 )
 
@@ -161,6 +162,7 @@ async function submit() {
           <UTextarea v-model="form.description" :rows="2" class="w-full" />
         </UFormField>
         <template v-if="form.kind === 'pickup'">
+          <LocationSelect v-model="form.locationId" :label="$t('consoleDestinations.method.location')" />
           <SelectField
             v-model="form.pickupCountry"
             :label="$t('consoleDestinations.method.pickupCountry')"

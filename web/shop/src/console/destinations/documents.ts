@@ -20,6 +20,7 @@ export const DestinationTableQuery = graphql(
         isDefault
         name
         pickup
+        locationId
         pickupPlace {
           countryCode
           regionCode

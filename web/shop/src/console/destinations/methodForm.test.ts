@@ -13,6 +13,7 @@ const terms = {
   name: 'Express',
   pickup: false,
   pickupPlace: null,
+  locationId: null,
   description: null,
   price: euros('9.90'),
   freeFrom: euros('100.00'),
@@ -41,11 +42,11 @@ describe('a shipping method', () => {
     expect(surchargeProblemsOf(typed, 'EUR').map(({ name }) => name)).toEqual(['price2'])
   })
 
-  it('keeps its pickup place while it is a pickup', () => {
+  it('keeps its pickup place and location while it is a pickup', () => {
     const pickupPlace = { countryCode: 'US', regionCode: 'UT', postalCode: '84101', city: null }
-    const pickup = methodFormOf({ ...method, pickup: true, pickupPlace }, 'en')
-    expect(methodInputOf(pickup, 'EUR').pickupPlace).toEqual(pickupPlace)
-    expect(methodInputOf({ ...pickup, kind: 'delivery' }, 'EUR').pickupPlace).toBeNull()
+    const pickup = methodFormOf({ ...method, pickup: true, pickupPlace, locationId: 'shop' }, 'en')
+    expect(methodInputOf(pickup, 'EUR')).toMatchObject({ pickupPlace, locationId: 'shop' })
+    expect(methodInputOf({ ...pickup, kind: 'delivery' }, 'EUR')).toMatchObject({ pickupPlace: null, locationId: null })
   })
 
   it('needs no name if it is the default', () => {

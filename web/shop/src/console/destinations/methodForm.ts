@@ -17,6 +17,7 @@ const MAX_GRAMS = 1_000_000_000
 export function methodFormOf(method: Method | null, locale: string) {
   return {
     kind: method?.pickup ? 'pickup' : 'delivery',
+    locationId: method?.locationId ?? '',
     /** Empty for the seller's address. */
     pickupCountry: method?.pickupPlace?.countryCode ?? '',
     pickupRegion: method?.pickupPlace?.regionCode ?? '',
@@ -47,6 +48,7 @@ export function methodInputOf(form: MethodForm, currencyCode: string) {
   return {
     pickup: form.kind === 'pickup',
     pickupPlace: pickupPlaceOf(form),
+    locationId: (form.kind === 'pickup' && form.locationId) || null,
     name: form.name.trim() || null,
     description: form.description.trim() || null,
     price: readMoney(form.price, currencyCode),

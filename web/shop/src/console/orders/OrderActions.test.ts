@@ -16,6 +16,7 @@ const stubs = {
   Button: { template: '<button><slot /></button>' },
   Checkbox: { emits: ['update:modelValue'], template: '<i id="anyway" @click="$emit(\'update:modelValue\', true)" />' },
   QuantityPicker: { emits: ['update:modelValue'], template: '<i id="two" @click="$emit(\'update:modelValue\', { tea: \'2\' })" />' },
+  OriginSelect: { emits: ['change'], template: '<i id="origin" @click="$emit(\'change\', \'shop\')" />' },
   TrackingInputs: true,
 }
 
@@ -55,9 +56,11 @@ it('ships the whole order unless fewer units are chosen', async () => {
   await dialog.trigger('submit')
   await flushPromises()
   await dialog.get('#two').trigger('click')
+  await dialog.get('#origin').trigger('click')
   await dialog.trigger('submit')
 
   const [whole, part] = executeMutation.mock.calls.map(([{ input }]) => input)
   expect([whole.id, whole.items]).toEqual(['order', undefined])
   expect([part.orderId, part.items]).toEqual(['order', [{ itemId: 'tea', quantity: 2 }]])
+  expect([whole.locationId, part.locationId]).toEqual([null, 'shop'])
 })

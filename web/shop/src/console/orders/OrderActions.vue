@@ -5,6 +5,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import OriginSelect from '../afterSale/OriginSelect.vue'
 import { chosenItems, isEverything, linesOf, unitCount } from '../afterSale/quantities'
 import type { Line, Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
@@ -59,7 +60,11 @@ const lines = shallowRef<readonly Line[]>([])
 const quantities = ref<Typed>({})
 const chosen = computed(() => chosenItems(lines.value, quantities.value))
 const isPartial = computed(() => !isEverything(lines.value, quantities.value))
-const isIncomplete = computed(() => asked.value === 'ship' && (tracking.value === undefined || !chosen.value?.length))
+const locationId = ref<string | null | undefined>(null)
+const isIncomplete = computed(
+  () =>
+    asked.value === 'ship' && (tracking.value === undefined || locationId.value === undefined || !chosen.value?.length),
+)
 const toCollect = computed(() => {
   if (!isToCollect(props.order)) return null
   return asked.value === 'ship' ? props.order.current.amountToCollect : props.order.balanceDue
@@ -94,7 +99,13 @@ function ask(act: Act) {
 async function confirm(act: Act) {
   const items = isPartial.value ? chosen.value : null
   clearErrors()
-  const details = { reason: reason.value.trim(), tracking: tracking.value, items, shipAnyway: shipsAnyway.value }
+  const details = {
+    reason: reason.value.trim(),
+    tracking: tracking.value,
+    items,
+    locationId: locationId.value,
+    shipAnyway: shipsAnyway.value,
+  }
   // A refusal may be due to a flag that the page does not show yet.
   if (!(await acts[act](props.order, details))) return emit('opened')
   toast.add({ title: t(`${keyOf(act)}.${items ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
@@ -150,6 +161,7 @@ async function confirm(act: Act) {
         :legend="$t('consoleAfterSale.parcels.items')"
       />
       <p v-if="isPartial" class="text-sm text-muted">{{ $t('consoleAfterSale.parcels.rest') }}</p>
+      <OriginSelect :order-ids="[order.id]" :items="chosen" @change="locationId = $event" />
     </template>
   </ActionDialog>
 </template>

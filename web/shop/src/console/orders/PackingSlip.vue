@@ -94,6 +94,13 @@ const toCollect = computed(() => {
           <td class="py-2.5 pr-4 [overflow-wrap:anywhere]">
             <span :lang="catalogLanguage">{{ item.name }}</span>
             <MetadataList :entries="item.metadata" />
+            <ul v-if="item.components.length > 0" class="mt-1 border-l border-inverted pl-3">
+              <li v-for="{ productId, name, sku, quantity } in item.components" :key="productId">
+                {{ quantity * item.packed }} ×
+                <span :lang="catalogLanguage">{{ name }}</span>
+                <span class="ml-2 font-mono text-xs">{{ sku }}</span>
+              </li>
+            </ul>
             <span v-if="!item.requiresShipping" class="block text-xs font-semibold">
               {{ $t('consoleOrders.slip.notShipped') }}
             </span>

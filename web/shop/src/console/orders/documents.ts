@@ -272,6 +272,7 @@ export const OrderQuery = graphql(
           editId
           giftCard
           download
+          components { name quantity }
           requiresShipping
           metadata: details {
             key

@@ -14,6 +14,7 @@ interface Details {
   tracking: ReturnType<typeof parseTracking>
   /** The units to ship, or null for all that are left. */
   items: { itemId: string; quantity: number }[] | null
+  locationId?: string | null
   /** Whether staff have confirmed the order's flags. */
   shipAnyway: boolean
 }
@@ -31,8 +32,8 @@ export function useOrderActions() {
 
   const acts: Record<Act, (order: ConsoleOrder, details: Details) => Promise<boolean>> = {
     retry: async ({ id }) => (await actions.retry.run({ id })) !== null,
-    ship: async (order, { tracking, items, shipAnyway }) => {
-      const parcel = { tracking, shipAnyway, expectedAddressStamp: expectedStamp(order) }
+    ship: async (order, { tracking, items, locationId, shipAnyway }) => {
+      const parcel = { tracking, locationId, shipAnyway, expectedAddressStamp: expectedStamp(order) }
       const shipped = items ? actions.shipSome.run({ orderId: order.id, items, ...parcel }) : actions.ship.run({ id: order.id, ...parcel })
       return (await shipped) !== null
     },

@@ -3,6 +3,8 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import SelectField from '@/ui/SelectField.vue'
+import LocationSelect from '../afterSale/LocationSelect.vue'
+import { lastOrigin } from '../afterSale/origins'
 import { chosenItems, linesOf } from '../afterSale/quantities'
 import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
@@ -42,6 +44,7 @@ const comment = ref('')
 const outcome = ref('expect')
 const message = ref('')
 const restock = ref(true)
+const locationId = ref(lastOrigin(props.order.fulfillments))
 const isExpected = computed(() => outcome.value === 'expect')
 const effect = computed(() => {
   if (!isExpected.value) return 'consoleReturns.create.received'
@@ -57,7 +60,11 @@ async function confirm() {
       await advance(input, { status: 'APPROVED', message: message.value.trim() || null }),
       'consoleReturns.create.done',
     )
-  await advance(input, { status: 'RECEIVED', restock: restock.value })
+  await advance(input, {
+    status: 'RECEIVED',
+    restock: restock.value,
+    locationId: (restock.value && locationId.value) || null,
+  })
   emit('tried')
 }
 </script>
@@ -97,6 +104,7 @@ async function confirm() {
       <UTextarea v-model="message" :rows="1" autoresize maxlength="1000" class="w-full" />
     </UFormField>
     <UCheckbox v-else v-model="restock" :label="$t('consoleAfterSale.restock')" />
+    <LocationSelect v-if="!isExpected && restock" v-model="locationId" :label="$t('consoleAfterSale.restockAt')" />
     <UncollectedNotice v-if="items" :order="order" :items="items" />
     <p role="status" class="rounded bg-muted p-3 text-sm">{{ $t(effect) }}</p>
   </ActionDialog>

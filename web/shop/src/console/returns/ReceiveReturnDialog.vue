@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import LocationSelect from '../afterSale/LocationSelect.vue'
+import { lastOrigin } from '../afterSale/origins'
 import { chosenItems, linesOf, quantityOf, unitCount } from '../afterSale/quantities'
 import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
@@ -22,6 +24,7 @@ const lines = linesOf(
 )
 const received = ref<Typed>({})
 const restock = ref(true)
+const locationId = ref(lastOrigin(props.order.fulfillments))
 const restocked = ref<Typed>({})
 const receivedLines = computed(() =>
   linesOf(
@@ -37,7 +40,11 @@ const input = computed(() => {
     ? chosenItems(receivedLines.value, choosesRestocked.value ? restocked.value : {})
     : []
   if (!items?.length || !restockItems) return null
-  return { id: props.request.id, items, restockItems: restockItems.length > 0 ? restockItems : null }
+  return {
+    id: props.request.id,
+    items,
+    ...(restockItems.length > 0 && { restockItems, locationId: locationId.value || null }),
+  }
 })
 
 async function confirm() {
@@ -60,6 +67,7 @@ async function confirm() {
   >
     <QuantityPicker v-model="received" :lines="lines" :legend="$t('consoleReturns.received')" />
     <UCheckbox v-model="restock" :label="$t('consoleAfterSale.restock')" />
+    <LocationSelect v-if="restock" v-model="locationId" :label="$t('consoleAfterSale.restockAt')" />
     <QuantityPicker
       v-if="choosesRestocked"
       v-model="restocked"

@@ -4,7 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import { ApproveReturnMutation, ReceiveReturnMutation, RequestReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 
-type Goal = { status: 'APPROVED'; message: string | null } | { status: 'RECEIVED'; restock: boolean }
+type Goal = { status: 'APPROVED'; message: string | null } | { status: 'RECEIVED'; restock: boolean; locationId: string | null }
 
 /**
  * Opens a return and takes it to a status. Only an expected return emails the customer: a received one leaves that to its
@@ -26,7 +26,7 @@ export function useNewReturn() {
       latest = keep(await approve.run({ id: latest.id, ...email }))
     }
     if (latest?.status === 'APPROVED' && goal.status === 'RECEIVED') {
-      latest = keep(await receive.run({ id: latest.id, restock: goal.restock, notifyCustomer: false }))
+      latest = keep(await receive.run({ id: latest.id, restock: goal.restock, locationId: goal.locationId, notifyCustomer: false }))
     }
     return latest?.status === goal.status ? latest : null
   }

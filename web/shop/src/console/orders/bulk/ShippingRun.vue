@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import OriginSelect from '../../afterSale/OriginSelect.vue'
 import OrderReport from './OrderReport.vue'
 import type { ReportRow } from './OrderReport.vue'
 import { useShipments } from './useShipments'
@@ -16,12 +17,13 @@ const emit = defineEmits<{ done: []; close: [] }>()
 const { run, results, shippedCount, pending, userErrors, fault } = useShipments()
 
 const shipments = computed(() => props.rows.flatMap(({ shipment }) => shipment ?? []))
+const locationId = ref<string | null | undefined>(null)
 const hasStarted = computed(() => pending.value || results.size > 0)
 const isDone = computed(() => results.size > 0 && results.size === shipments.value.length)
 const report = computed(() => props.rows.map((row) => ({ ...row, ...results.get(row.shipment?.id ?? '') })))
 
 async function ship() {
-  await run(shipments.value)
+  await run(shipments.value, locationId.value)
   if (results.size > 0) emit('done')
 }
 </script>
@@ -39,7 +41,10 @@ async function ship() {
     <template #body>
       <!-- Not a form: barcode scanners end a number with Enter, which must not ship the orders. -->
       <div class="space-y-5">
-        <div v-show="!hasStarted" class="space-y-5"><slot /></div>
+        <div v-show="!hasStarted" class="space-y-5">
+          <slot />
+          <OriginSelect :order-ids="shipments.map(({ id }) => id)" @change="locationId = $event" />
+        </div>
         <div role="status" class="font-medium text-highlighted empty:m-0">
           <p v-if="hasStarted">{{ $t('consoleOrders.shipments.report', { n: shippedCount, total: rows.length }) }}</p>
           <p v-else-if="rows.length > 0">
@@ -55,7 +60,7 @@ async function ship() {
           </UButton>
           <UButton
             :loading="pending"
-            :disabled="disabled || shipments.length === 0"
+            :disabled="disabled || locationId === undefined || shipments.length === 0"
             @click="isDone ? emit('close') : ship()"
           >
             {{ isDone ? $t('console.done') : $t('consoleOrders.shipments.action', shipments.length - results.size) }}

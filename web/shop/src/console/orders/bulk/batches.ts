@@ -1,6 +1,6 @@
 const WRITE_BATCH_SIZE = 50
 /** The API takes 100 orders, but that many packing slips exceed its complexity limit. */
-const READ_BATCH_SIZE = 25
+export const READ_BATCH_SIZE = 25
 
 export const batchesOf = <Item>(items: readonly Item[], size = WRITE_BATCH_SIZE) =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size))

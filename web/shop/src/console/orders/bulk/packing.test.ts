@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { labelRow, parcelLabelRow, pickLines, whyNoLabel, whyNotShipped } from './packing'
 import type { OrderToShip } from './packing'
 
-const mug = { id: 'line', name: 'Mug', sku: 'MUG', metadata: [], unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', weightGrams: 625 } }
+const mug = { id: 'line', name: 'Mug', sku: 'MUG', metadata: [], components: [], unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', weightGrams: 625 } }
 const custom = { ...mug, name: 'Gift box', sku: null, product: null }
 const download = { ...custom, requiresShipping: false }
 const order = (changes: object) =>
@@ -29,6 +29,13 @@ it('unpaid orders, pickups and downloads get no label', () => {
 it('disputed orders, and test orders of a live shop, are not shipped in bulk', () => {
   const orders = [{}, { test: true }, { payments: [{ flags: [], notices: ['ADDRESS_CHANGED'] }] }].map(order)
   expect(orders.map((it) => whyNotShipped(it, { live: true }))).toEqual([null, 'NEEDS_REVIEW', 'NEEDS_REVIEW'])
+})
+
+it('a pick list adds a bundle’s components to the loose units', () => {
+  const components = [{ productId: 'mug', name: 'Mug', sku: 'MUG', quantity: 3 }, { productId: 'tea', name: 'Tea', sku: 'TEA', quantity: 1 }]
+  const box = { ...mug, name: 'Box', sku: 'BOX', metadata: [{ key: 'Card', value: 'For Anna' }], components }
+  const lines = pickLines([{ number: 'P-1', items: [mug] }, { number: 'P-2', items: [box] }])
+  expect(lines.map(({ name, quantity, orders }) => `${quantity} ${name} ${[...orders]}`)).toEqual(['8 Mug P-1,P-2', '2 Tea P-2'])
 })
 
 it('a pick list sums units by SKU, and keeps different products, metadata and custom lines apart', () => {

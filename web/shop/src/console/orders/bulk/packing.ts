@@ -49,16 +49,30 @@ export function parcelLabelRow(order: OrderToShip, parcel: Pick<ConsoleParcel, '
   return labelRow({ ...order, items, current: { amountToCollect: parcel.amountToCollect } }, region)
 }
 
+interface PickedItem extends Units {
+  name: string
+  sku: string | null
+  metadata: readonly MetadataItem[]
+  product: { id: string; sku: string } | null
+  components: readonly { productId: string; name: string; sku: string; quantity: number }[]
+}
+
 export interface PickedOrder {
   number: string
-  items: readonly (Units & { name: string; sku: string | null; metadata: readonly MetadataItem[]; product: { id: string; sku: string } | null })[]
+  items: readonly PickedItem[]
+}
+
+/** A bundle is picked as its components. Its metadata stays on the packing slip. */
+function unbundled(item: PickedItem): PickedItem[] {
+  if (item.components.length === 0) return [item]
+  return item.components.map(({ productId: id, name, sku, quantity }) => ({ ...item, name, sku, metadata: [], product: { id, sku }, unshippedQuantity: quantity * item.unshippedQuantity }))
 }
 
 /** The unshipped units, summed and sorted by SKU. Custom lines have none, and are summed by name. Other metadata makes another line. */
 export function pickLines(orders: readonly PickedOrder[]) {
   const lines = new Map<string, { sku: string; name: string; metadata: readonly MetadataItem[]; quantity: number; orders: Set<string> }>()
   for (const { number, items } of orders) {
-    for (const item of items.filter(isToPack)) {
+    for (const item of items.filter(isToPack).flatMap(unbundled)) {
       const sku = item.sku ?? item.product?.sku ?? ''
       const key = JSON.stringify([sku ? [sku, item.product?.id] : item.name, item.metadata.map((entry) => [entry.key, entry.value])])
       const line = lines.get(key) ?? { sku, name: item.name, metadata: item.metadata, quantity: 0, orders: new Set<string>() }

@@ -22,9 +22,9 @@ export function useShipments() {
   const results = reactive(new Map<string, { text: string; tone: 'good' | 'bad' }>())
 
   /** Stops at a request that fails. The next call resumes there, with the same idempotency key. */
-  async function run(shipments: readonly Shipment[]) {
+  async function run(shipments: readonly Shipment[], locationId?: string | null) {
     for (const batch of batchesOf(shipments.filter(({ id }) => !results.has(id)))) {
-      const payload = await send({ orders: batch.map((order) => ({ orderId: order.id, tracking: order.tracking, expectedAddressStamp: expectedStamp(order) })) })
+      const payload = await send({ locationId, orders: batch.map((order) => ({ orderId: order.id, tracking: order.tracking, expectedAddressStamp: expectedStamp(order) })) })
       if (!payload) return
       for (const { orderId, userErrors: [error] } of payload.results) {
         results.set(orderId, error ? { text: textOf(error), tone: 'bad' } : { text: t('consoleOrders.shipped'), tone: 'good' })
