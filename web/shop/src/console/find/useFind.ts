@@ -17,7 +17,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   const skipsProducts = computed(() => lacksCatalogue.value || /^$|@|^[\da-f-]{36}$|.{100}/i.test(toValue(text)))
   const catalogue = useQuery({
     query: FoundProductsQuery,
-    variables: computed(() => ({ filter: filterOf({ q: toValue(text), category: '', stock: '', status: '' }, 0) })),
+    variables: computed(() => ({ filter: filterOf({ q: toValue(text), category: '', stock: '', status: '' }) })),
     pause: skipsProducts,
     requestPolicy: 'cache-and-network',
   })

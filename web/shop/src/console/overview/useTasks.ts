@@ -31,7 +31,7 @@ export function useTasks() {
   const { can } = useSession()
   const orders = usePolledQuery({ query: OrderTasksQuery, variables: computed(() => ({ test: shop.value.live ? false : null })) }, EVERY_MS)
   const refunds = useRefundsDue()
-  const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }, shop.value.lowStockThreshold) }))
+  const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }) }))
   const stock = usePolledQuery({ query: LowStockQuery, variables: filter, pause: useLacks('CATALOGUE_READ') }, EVERY_MS)
   const hidesReviews = computed(() => !shop.value.reviews.enabled || !can('CATALOGUE_READ'))
   const productReviews = usePolledQuery({ query: ReviewTasksQuery, variables: {}, pause: hidesReviews }, EVERY_MS)

@@ -61,7 +61,7 @@ async function add() {
         <OptionValueFields v-model="form.options" :group="product.group" />
         <StatusSelect v-model="form.status" />
         <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-        <VariantFields v-model:form="form">
+        <VariantFields v-model:form="form" :unstocked="quantity === 0">
           <template #quantity><QuantityField v-if="form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
         </VariantFields>
         <ActionErrors domain="console" :errors="errors.general" :fault="fault" />

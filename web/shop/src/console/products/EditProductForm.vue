@@ -10,7 +10,7 @@ import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
 import ConflictNotice from './ConflictNotice.vue'
 import OptionValueFields from './OptionValueFields.vue'
-import { problemsOf } from './productForm'
+import { isBundle, problemsOf } from './productForm'
 import type { Product, Scope } from './productForm'
 import ProductFields from './ProductFields.vue'
 import SearchListing from './SearchListing.vue'
@@ -42,6 +42,10 @@ async function submit() {
   emit('saved')
 }
 
+// A variant can become a bundle while its policy has an unsaved change, which could then be neither seen nor saved.
+watchEffect(() => {
+  if (isBundle(props.product)) form.value.stockPolicy = original.value.stockPolicy
+})
 watchEffect(() => emit('dirty', changeCount.value > 0))
 onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consoleProducts.leave')))
 </script>
@@ -60,10 +64,10 @@ onBeforeRouteLeave(() => changeCount.value === 0 || window.confirm(t('consolePro
         <OptionValueFields v-model="form.options" :group="product.group" />
         <StatusSelect v-model="form.status" />
         <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-        <VariantFields v-model:form="form" />
+        <VariantFields v-model:form="form" :bundle="isBundle(product)" />
       </div>
       <ProductFields v-else v-model:form="form" :saved="original">
-        <VariantFields v-if="scope === 'simple'" v-model:form="form" />
+        <VariantFields v-if="scope === 'simple'" v-model:form="form" :bundle="isBundle(product)" />
         <SwatchFields v-model="form.swatches" :options="product.group.options" />
       </ProductFields>
     </ReadOnlyUnless>

@@ -9,6 +9,7 @@ import { useSession } from '@/account/useSession'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
+import BundleSection from './bundle/BundleSection.vue'
 import CustomFieldsSection from './CustomFieldsSection.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
@@ -16,7 +17,7 @@ import EditProductForm from './EditProductForm.vue'
 import FilesSection from './files/FilesSection.vue'
 import InputsSection from './inputs/InputsSection.vue'
 import PriceHistory from './PriceHistory.vue'
-import { statusOf } from './productForm'
+import { isBundle, statusOf } from './productForm'
 import SafetySection from './SafetySection.vue'
 import StatusTag from './StatusTag.vue'
 import StockPanel from './StockPanel.vue'
@@ -99,8 +100,7 @@ const isDirty = ref(false)
       />
       <FilesSection
         v-if="scope === 'simple'"
-        :id="product.id"
-        :requires-shipping="product.requiresShipping"
+        :product="product"
         class="border-t border-default pt-5"
         @changed="retry"
       />
@@ -108,13 +108,14 @@ const isDirty = ref(false)
     </EditProductForm>
     <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
       <StockPanel
-        v-if="product.stockPolicy !== 'UNTRACKED'"
+        v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)"
         :id="product.id"
         :quantity="product.stockQuantity"
         :backordered="product.backorderedQuantity"
       />
       <PriceHistory :product="product" />
     </div>
+    <BundleSection v-if="scope === 'simple'" :product="product" class="border-t border-default pt-5" @changed="retry" />
     <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
     <SafetySection :group="product.group" />
     <MetadataSection

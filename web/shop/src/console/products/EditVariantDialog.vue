@@ -4,9 +4,11 @@ import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
+import BundleSection from './bundle/BundleSection.vue'
 import EditProductForm from './EditProductForm.vue'
 import FilesSection from './files/FilesSection.vue'
 import PriceHistory from './PriceHistory.vue'
+import { isBundle } from './productForm'
 import StockPanel from './StockPanel.vue'
 import { useProduct } from './useProducts'
 
@@ -40,17 +42,13 @@ function close() {
         />
         <div class="min-w-0 space-y-8">
           <StockPanel
-            v-if="product.stockPolicy !== 'UNTRACKED'"
+            v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)"
             :id="id"
             :quantity="product.stockQuantity"
             :backordered="product.backorderedQuantity"
           />
-          <FilesSection
-            :id="id"
-            :requires-shipping="product.requiresShipping"
-            @changed="retry"
-            @uploading="isUploading = $event"
-          />
+          <BundleSection :product="product" @changed="retry" />
+          <FilesSection :product="product" @changed="retry" @uploading="isUploading = $event" />
           <PriceHistory :product="product" />
           <MetadataSection :id="id" owner="product" @saved="retry" />
         </div>

@@ -42,6 +42,9 @@ const state = computed(() =>
   }),
 )
 const createdCount = computed(() => included.value.filter(({ entry }) => entry.isCreated).length)
+const isUnstocked = computed(() =>
+  options.value.length > 0 ? included.value.every(({ entry }) => !Number(entry.quantity)) : quantity.value === 0,
+)
 
 let isFinished = false
 
@@ -77,7 +80,7 @@ onBeforeRouteLeave(
     <!-- Once the first variant exists, the shared fields are saved. -->
     <fieldset :disabled="created !== null" :inert="created !== null" class="min-w-0">
       <ProductFields v-model:form="form">
-        <VariantFields v-model:form="form" :for-several="options.length > 0">
+        <VariantFields v-model:form="form" :for-several="options.length > 0" :unstocked="isUnstocked">
           <template #quantity>
             <QuantityField v-if="options.length === 0 && form.stockPolicy !== 'UNTRACKED'" v-model="quantity" />
           </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useShop } from '@/shop/useShop'
 import SelectField from '@/ui/SelectField.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
@@ -10,8 +9,6 @@ import CategorySelect from './CategorySelect.vue'
 import { useCategoryTree } from './useProducts'
 
 const { t } = useI18n()
-const { shop } = useShop()
-const lowStock = computed(() => shop.value.lowStockThreshold)
 const { filters, withChanges, change, retype } = useFilters('q', 'status', 'category', 'stock', 'sort')
 const { categories } = useCategoryTree()
 
@@ -25,7 +22,7 @@ const tabs = computed(() =>
 const stockOptions = computed(() =>
   ['', 'in', 'low', 'out'].map((value) => ({
     value,
-    text: t(`consoleProducts.stockFilter.${value || 'any'}`, { max: lowStock.value }),
+    text: t(`consoleProducts.stockFilter.${value || 'any'}`),
   })),
 )
 </script>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
@@ -18,9 +17,8 @@ const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 
 const { can } = useSession()
 const { number } = useFormat()
-const { shop } = useShop()
 const { filters, paging, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
-const filter = computed(() => filterOf(filters.value, shop.value.lowStockThreshold))
+const filter = computed(() => filterOf(filters.value))
 
 const { products, total, isTotalExact, next, error, fetching, retry } = useProductTable(() => ({
   first: PER_PAGE,

@@ -7,8 +7,11 @@ import { CONTENT_UNITS, GIFT_CARD_TAX_CLASS, STOCK_POLICIES } from './productFor
 import type { ProductForm } from './productForm'
 import { useCurrencies, useTaxClasses } from './useProducts'
 
-/** The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. */
-defineProps<{ forSeveral?: boolean }>()
+/**
+ * The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. `unstocked`: it is
+ * new, and no stock was entered.
+ */
+const props = defineProps<{ forSeveral?: boolean; unstocked?: boolean; bundle?: boolean }>()
 const form = defineModel<ProductForm>('form', { required: true })
 
 const { t } = useI18n()
@@ -32,6 +35,21 @@ function toggleGiftCard() {
   const { taxClass, requiresShipping, stockPolicy } = form.value
   asGoods = { taxClass, requiresShipping, stockPolicy }
   Object.assign(form.value, { taxClass: GIFT_CARD_TAX_CLASS, requiresShipping: false, stockPolicy: 'UNTRACKED' })
+}
+
+const shippedPolicy = form.value.requiresShipping ? form.value.stockPolicy : 'TRACKED'
+let isPolicyChosen = false
+
+function choosePolicy(policy: string) {
+  isPolicyChosen = true
+  form.value.stockPolicy = policy as ProductForm['stockPolicy']
+}
+
+/** A download or service that is tracked without stock would be sold out. */
+function toggleShipping() {
+  form.value.requiresShipping = !form.value.requiresShipping
+  if (props.unstocked && !isPolicyChosen)
+    form.value.stockPolicy = form.value.requiresShipping ? shippedPolicy : 'UNTRACKED'
 }
 
 const policyOptions = computed(() =>
@@ -91,6 +109,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         <UInput v-model="form.cost" inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
       <UCheckbox
+        v-if="!bundle"
         :model-value="isGiftCard"
         :label="$t('consoleProducts.fields.giftCard')"
         :description="$t('consoleProducts.help.giftCard')"
@@ -112,12 +131,12 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <UFormField v-if="!forSeveral" name="barcode" :label="$t('consoleProducts.fields.barcode')">
         <UInput v-model="form.barcode" class="w-full" autocomplete="off" spellcheck="false" />
       </UFormField>
-      <UFormField name="stockPolicy">
+      <UFormField v-if="!bundle" name="stockPolicy">
         <SelectField
           :model-value="form.stockPolicy"
           :label="$t('consoleProducts.fields.stockPolicy')"
           :options="policyOptions"
-          @update:model-value="form.stockPolicy = $event as ProductForm['stockPolicy']"
+          @update:model-value="choosePolicy"
         />
       </UFormField>
       <slot name="quantity" />
@@ -134,9 +153,10 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       </UFormField>
       <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">
         <UCheckbox
-          v-model="form.requiresShipping"
+          :model-value="form.requiresShipping"
           :label="$t('consoleProducts.fields.requiresShipping')"
           :description="$t('consoleProducts.help.requiresShipping')"
+          @update:model-value="toggleShipping"
         />
       </UFormField>
     </div>

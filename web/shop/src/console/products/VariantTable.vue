@@ -108,7 +108,7 @@ const columns = computed(() => [
     <template #stock="{ row }">
       <StockFigure
         :quantity="row.stockPolicy === 'UNTRACKED' ? null : row.stockQuantity"
-        :in-stock="row.stockPolicy !== 'TRACKED'"
+        :in-stock="row.inStock"
         :backordered="row.backorderedQuantity"
       />
     </template>

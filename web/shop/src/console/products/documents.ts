@@ -38,6 +38,7 @@ export const VariantRowFields = graphql(`
     price: basePrice { ...MoneyFields }
     stockQuantity
     stockPolicy
+    inStock
     backorderedQuantity
   }
 `)
@@ -55,6 +56,7 @@ export const ProductFormFields = graphql(
       barcode
       weightGrams
       requiresShipping
+      components { productId }
       taxClass
       shippingClass
       unlisted

@@ -1,5 +1,5 @@
-/** The `ProductFilter` for the list's URL parameters. Unknown values filter nothing. `lowStock` is the shop's threshold. */
-export const filterOf = ({ q, category, stock, status }: Record<'q' | 'category' | 'stock' | 'status', string>, lowStock: number) => ({
+/** The `ProductFilter` for the list's URL parameters. Unknown values filter nothing. */
+export const filterOf = ({ q, category, stock, status }: Record<'q' | 'category' | 'stock' | 'status', string>) => ({
   grouped: true,
   includeDrafts: true,
   includeUnlisted: true,
@@ -7,5 +7,5 @@ export const filterOf = ({ q, category, stock, status }: Record<'q' | 'category'
   categoryId: category || null,
   draft: ['active', 'draft'].includes(status) ? status === 'draft' : null,
   inStock: ['in', 'out'].includes(stock) ? stock === 'in' : null,
-  maxStock: stock === 'low' ? lowStock : null,
+  lowStock: stock === 'low' || null,
 })

@@ -116,6 +116,8 @@ export function statusOf({ draftCount, variantCount }: Pick<Group, 'draftCount' 
   return draftCount === variantCount ? 'draft' : 'mixed'
 }
 
+export const isBundle = (product: Pick<Product, 'components'>) => product.components.length > 0
+
 export const versionOf = (product: Product, scope: Scope) => (scope === 'group' ? product.group.version : product.version)
 
 /** Fields outside the scope stay empty, so that they never count as changed or conflicting. */

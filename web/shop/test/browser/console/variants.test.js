@@ -220,7 +220,7 @@ test('duplicates a product, and the grid refuses stock that has changed meanwhil
     const [{ id, name }] = (await admin('{ productGroup(slug: "zephyr") { variants { id name } } }')).productGroup.variants
 
     await page.goto('/console/inventory?q=Zephyr')
-    await field(page, `Available: ${name}`).fill('9')
+    await field(page, `On hand: ${name}`).fill('9')
     await admin(`mutation { adjustStock(input: { productId: "${id}", change: 3, reason: "Received" }) { userErrors { code } } }`)
     await button(page, 'Save').click()
     await page.getByText('Currently 3').waitFor()

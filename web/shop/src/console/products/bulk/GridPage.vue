@@ -2,15 +2,15 @@
 import { useEventListener } from '@vueuse/core'
 import { nextTick, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { onBeforeRouteLeave, onBeforeRouteUpdate } from 'vue-router'
+import { onBeforeRouteLeave, onBeforeRouteUpdate, RouterLink } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
-import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LoadingLines from '../../parts/layout/LoadingLines.vue'
 import PageHead from '../../parts/layout/PageHead.vue'
 import PageTurner from '../../parts/lists/PageTurner.vue'
 import { useFilters } from '../../parts/lists/useFilters'
+import { useLocations } from '../../stock/useLocations'
 import { filterOf } from '../productFilter'
 import ProductFilters from '../ProductFilters.vue'
 import { COLUMNS, rowProblem } from './grid'
@@ -19,11 +19,11 @@ import { useGrid } from './useGrid'
 
 const { t } = useI18n()
 const toast = useToast()
-const { shop } = useShop()
+const { locations, hasSeveral } = useLocations()
 const { filters, paging } = useFilters('q', 'status', 'category', 'stock', 'ids')
 const { rows, edited, next, error, fetching, load, save, pending, userErrors, fault } = useGrid(() => ({
   groupIds: filters.value.ids.split(',').filter(Boolean),
-  filter: filterOf(filters.value, shop.value.lowStockThreshold),
+  filter: filterOf(filters.value),
   after: filters.value.after,
 }))
 const grid = useTemplateRef('grid')
@@ -58,6 +58,10 @@ useEventListener('beforeunload', (event) => edited.value.length > 0 && event.pre
     :text="$t('consoleProducts.grid.text')"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   />
+  <p v-if="hasSeveral" class="mb-4 text-sm text-toned">
+    {{ $t('consoleProducts.grid.location', { name: locations[0]?.name }) }}
+    <RouterLink to="/console/stock" class="underline">{{ $t('consoleProducts.grid.otherLocations') }}</RouterLink>
+  </p>
   <ProductFilters v-if="!filters.ids" />
   <FaultNotice v-if="error" :fault="error" @retry="load" />
   <LoadingLines v-else-if="fetching" :count="8" />

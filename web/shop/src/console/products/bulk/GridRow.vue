@@ -5,7 +5,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useErrorText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
 import { useProductRules } from '../useProductRules'
-import { cellsOf, changedColumns, COLUMNS, rowProblem } from './grid'
+import { cellsOf, changedColumns, COLUMNS, isEditable, rowProblem } from './grid'
 import type { Column, Row } from './grid'
 
 const props = defineProps<{ row: Row; showsProblems: boolean; readonly: boolean }>()
@@ -36,8 +36,12 @@ const isInvalid = (column: Column) =>
       <p class="text-xs text-muted">{{ row.variant.sku }}</p>
     </div>
     <div v-for="column in COLUMNS" :key="column" class="text-right">
-      <p v-if="column === 'stock' && row.variant.stockPolicy === 'UNTRACKED'" class="p-2 text-muted">
-        {{ $t('consoleProducts.stock.untracked') }}
+      <p v-if="!isEditable(row.variant, column)" class="p-2 text-muted">
+        {{
+          $t(
+            row.variant.stock?.levels.length === 0 ? 'consoleProducts.bundle.title' : 'consoleProducts.stock.untracked',
+          )
+        }}
       </p>
       <div v-else class="relative">
         <span v-if="column !== 'stock'" aria-hidden="true" class="pointer-events-none absolute top-2 left-2 text-muted">
@@ -61,8 +65,16 @@ const isInvalid = (column: Column) =>
         {{ $t('consoleProducts.grid.current', { value: cellsOf(row.variant)[column] || '–' }) }}
       </p>
     </div>
-    <p v-if="row.variant.backorderedQuantity" class="col-span-full text-xs text-toned sm:text-right">
-      {{ $t('consoleProducts.grid.backordered', { n: row.variant.backorderedQuantity }) }}
+    <p
+      v-if="row.variant.stock?.committed && isEditable(row.variant, 'stock')"
+      class="col-span-full text-xs text-toned sm:text-right"
+    >
+      {{
+        $t('consoleProducts.grid.committed', {
+          committed: row.variant.stock.committed,
+          available: row.variant.stock.available,
+        })
+      }}
     </p>
     <p v-if="message" :id="messageId" class="col-span-full text-error sm:text-right">{{ message }}</p>
   </li>

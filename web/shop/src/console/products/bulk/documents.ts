@@ -9,9 +9,12 @@ export const BulkVariantFields = graphql(`
     version
     price: basePrice { ...MoneyFields }
     compareAtPrice: baseCompareAtPrice { ...MoneyFields }
-    stockQuantity
-    backorderedQuantity
     stockPolicy
+    stock {
+      committed
+      available
+      levels { locationId onHand }
+    }
   }
 `)
 

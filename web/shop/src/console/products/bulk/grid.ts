@@ -16,15 +16,21 @@ export interface Row {
   error?: UserError
 }
 
-export const cellsOf = ({ price, compareAtPrice, stockQuantity }: Variant): Row['cells'] => ({
-  price: price.amount,
-  compareAtPrice: compareAtPrice?.amount ?? '',
-  stock: String(stockQuantity),
+/** The units on hand at the default location. A bundle has none of its own. */
+export const onHandOf = ({ stock }: Variant) => stock?.levels[0]?.onHand
+
+export const cellsOf = (variant: Variant): Row['cells'] => ({
+  price: variant.price.amount,
+  compareAtPrice: variant.compareAtPrice?.amount ?? '',
+  stock: String(onHandOf(variant) ?? ''),
 })
 
 export const rowOf = (variant: Variant): Row => ({ variant, cells: cellsOf(variant) })
 
-export const changedColumns = ({ variant, cells }: Row) => COLUMNS.filter((column) => decimalOf(cells[column]) !== decimalOf(cellsOf(variant)[column]))
+export const isEditable = (variant: Variant, column: Column) => column !== 'stock' || (variant.stockPolicy !== 'UNTRACKED' && onHandOf(variant) !== undefined)
+
+export const changedColumns = ({ variant, cells }: Row) =>
+  COLUMNS.filter((column) => isEditable(variant, column) && decimalOf(cells[column]) !== decimalOf(cellsOf(variant)[column]))
 
 /** The row's changes on top of the variant's current values. */
 export const rebased = (row: Row, current: Variant): Row => ({
@@ -32,14 +38,15 @@ export const rebased = (row: Row, current: Variant): Row => ({
   cells: { ...cellsOf(current), ...Object.fromEntries(changedColumns(row).map((column) => [column, row.cells[column]])) },
 })
 
-export function rowProblem({ variant, cells: { price, compareAtPrice, stock } }: Row): Problem | false {
-  const { currencyCode } = variant.price
+export function rowProblem(row: Row): Problem | false {
+  const { price, compareAtPrice, stock } = row.cells
+  const { currencyCode } = row.variant.price
   const isHigher = (minorIn(currencyCode, compareAtPrice) ?? 0n) > (minorIn(currencyCode, price) ?? 0n)
   const compareAtProblem = amountProblem('compareAtPrice', compareAtPrice, currencyCode) || (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
   return (
     amountProblem('price', price, currencyCode) ||
     (compareAtPrice.trim() !== '' && compareAtProblem) ||
-    (!/^\d+$/.test(stock.trim()) && { name: 'stock', problem: 'wholeNumber' }) ||
+    (changedColumns(row).includes('stock') && !/^\d+$/.test(stock.trim()) && { name: 'stock', problem: 'wholeNumber' }) ||
     (Number(stock) > MAX_STOCK && { name: 'stock', problem: 'tooHigh', value: MAX_STOCK })
   )
 }
@@ -54,6 +61,6 @@ export function toSkuUpdate(row: Row) {
     expectedVersion: variant.version,
     ...(changed.includes('price') && { price: money(cells.price) }),
     ...(changed.includes('compareAtPrice') && { compareAtPrice: money(cells.compareAtPrice) }),
-    ...(changed.includes('stock') && { stockQuantity: Number(cells.stock), expectedStockQuantity: variant.stockQuantity }),
+    ...(changed.includes('stock') && { onHand: Number(cells.stock), expectedOnHand: onHandOf(variant) }),
   }
 }

@@ -1,6 +1,6 @@
 import type { Variant } from './useSelection'
 
-/** For tests: a simple product with 5 units in stock. */
+/** For tests: a simple product with 5 units on hand, of which 2 are sold. */
 export const variant = (id: string, amount = '10.00', currencyCode = 'EUR'): Variant => ({
   id,
   groupId: id,
@@ -9,7 +9,6 @@ export const variant = (id: string, amount = '10.00', currencyCode = 'EUR'): Var
   version: 1,
   price: { amount, currencyCode },
   compareAtPrice: null,
-  stockQuantity: 5,
-  backorderedQuantity: 0,
+  stock: { committed: 2, available: 3, levels: [{ locationId: 'main', onHand: 5 }] },
   stockPolicy: 'TRACKED',
 })

@@ -10,6 +10,6 @@ it('reads every page, each variant once, and all variants of a product that matc
     if (id) return { productGroup: { variants: [variant(id), variant(`${id}2`)] } }
     return { products: { edges: after ? [edge('A', 1), edge('B', 2)] : [edge('A', 1)], pageInfo: { hasNextPage: !after, endCursor: 'next' } } }
   })
-  const variants = await used.variantsOf({ filter: filterOf({ q: '', category: '', stock: 'low', status: '' }, 5) })
+  const variants = await used.variantsOf({ filter: filterOf({ q: '', category: '', stock: 'low', status: '' }) })
   expect(variants.map(({ sku }) => sku)).toEqual(['A', 'B', 'B2'])
 })

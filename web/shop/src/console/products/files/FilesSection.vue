@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
-import { ref, useTemplateRef, watchEffect } from 'vue'
+import { computed, ref, useTemplateRef, watchEffect } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useDownload } from '@/app/download'
 import { useAction } from '@/graphql/useAction'
@@ -11,22 +11,27 @@ import { useFormat } from '@/ui/useFormat'
 import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
 import { useLeaveWarning } from '../../parts/forms/useLeaveWarning'
 import SectionHead from '../../parts/layout/SectionHead.vue'
+import { UpdateProductMutation } from '../documents'
+import { isBundle } from '../productForm'
+import type { Product } from '../productForm'
 import { DeleteProductFileMutation, ProductFilesQuery } from './documents'
 import { useFileUpload } from './useFileUpload'
 
 /** The files that the buyers of a variant can download. */
-const props = defineProps<{ id: string; requiresShipping: boolean }>()
+const props = defineProps<{ product: Product }>()
 const emit = defineEmits<{ changed: []; uploading: [isUploading: boolean] }>()
 const { can } = useSession()
 const { region, dateTime } = useFormat()
 const { data, error, executeQuery } = useQuery({
   query: ProductFilesQuery,
-  variables: { id: props.id },
+  variables: { id: props.product.id },
   requestPolicy: 'cache-and-network',
 })
-const { upload, stop, progress, failures, userErrors, fault } = useFileUpload(props.id, reload)
+const { upload, stop, progress, failures, userErrors, fault } = useFileUpload(props.product.id, reload)
 const { download, pending: downloading, failure: downloadFailure } = useDownload()
 const removal = useAction(DeleteProductFileMutation)
+const update = useAction(UpdateProductMutation)
+const isSoldOut = computed(() => !props.product.inStock && !props.product.requiresShipping && !isBundle(props.product))
 const deleting = ref<{ id: string; name: string }>()
 const replacedId = ref<string>()
 const additions = useTemplateRef('additions')
@@ -49,6 +54,10 @@ function onChosen(event: Event, replacesId?: string) {
   void upload([...(input.files ?? [])], replacesId)
   // Lets the same file be chosen again.
   input.value = ''
+}
+
+async function stopTracking() {
+  if (await update.run({ id: props.product.id, stockPolicy: 'UNTRACKED' })) emit('changed')
 }
 
 async function remove(id: string) {
@@ -117,7 +126,14 @@ async function remove(id: string) {
         </li>
       </ul>
       <p class="text-muted">{{ $t('consoleProducts.files.kept') }}</p>
-      <p v-if="requiresShipping" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
+      <p v-if="product.requiresShipping" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
+      <div v-if="isSoldOut" role="alert" class="space-y-2 rounded-md border border-warning p-3">
+        <p>{{ $t('consoleProducts.files.soldOut') }}</p>
+        <UButton v-if="can('CATALOGUE_WRITE')" size="sm" :loading="update.pending.value" @click="stopTracking">
+          {{ $t('consoleProducts.files.stopTracking') }}
+        </UButton>
+        <ActionErrors domain="console" :errors="update.userErrors.value" :fault="update.fault.value" />
+      </div>
     </template>
     <div v-if="progress" class="space-y-1">
       <p class="wrap-anywhere">
