@@ -10,7 +10,7 @@ vi.mock('./useProducts', () => ({ useCurrencies: () => ({ currencies: { value: [
 function show(unstocked: boolean) {
   const form = reactive(emptyForm('EUR'))
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
-  const page = mount(VariantFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { Icon: true } } })
+  const page = mount(VariantFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { CheckboxIndicator: true } } })
   const toggleShipping = () => page.findAll('[role=checkbox]').at(-1)?.trigger('click')
   return { form, toggleShipping, choose: (policy: string) => page.findAll('select').at(-1)?.setValue(policy) }
 }
