@@ -88,7 +88,7 @@ const someProduct = {
   path: '/console/products?sort=NAME',
   prepare: async (page) => {
     await page.getByRole('row').nth(1).getByRole('link').click()
-    await page.getByRole('button', { name: 'Adjust stock' }).waitFor()
+    await page.getByRole('button', { name: 'Save count' }).waitFor()
   },
 }
 
@@ -118,6 +118,16 @@ const newVariants = {
     await page.getByLabel('Option 1 values').fill('Small')
     await page.keyboard.press('Enter')
     await page.getByRole('group', { name: 'Small' }).waitFor()
+  },
+}
+
+const counted = {
+  path: '/console/stock',
+  prepare: async (page) => {
+    await page.getByRole('textbox', { name: /^On hand: / }).first().fill('0')
+    await page.getByLabel('Scan a barcode or SKU').fill('no-such-code')
+    await page.keyboard.press('Enter')
+    await page.getByText(/^No product has the barcode/).waitFor()
   },
 }
 
@@ -177,6 +187,10 @@ export const consoleRoutes = [
   { name: 'console-products-selected', ...allSelected },
   { name: 'console-products-reprice', ...asks(allSelected, 'Change prices') },
   { name: 'console-inventory', path: '/console/inventory?q=Sunday+Roast' },
+  { name: 'console-stock', ...counted },
+  { name: 'console-stock-review', ...asks(counted, 'Review count') },
+  { name: 'console-stock-incoming', ...asks({ path: '/console/stock/incoming' }, 'Add expected delivery') },
+  { name: 'console-stock-locations', path: '/console/stock/locations' },
   { name: 'console-product-new-variants', ...newVariants },
   { name: 'console-product-variants', ...withVariants },
   { name: 'console-product-options', ...asks(withVariants, 'Edit options') },

@@ -33,6 +33,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-reviews', text: 'consoleReviews.title' },
     ],
   },
+  { name: 'console-stock', text: 'consoleStock.title', icon: 'i-lucide-warehouse' },
   {
     name: 'console-customers',
     text: 'console.customers',

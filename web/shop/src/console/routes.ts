@@ -152,6 +152,24 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleProducts.product', permission: 'CATALOGUE_READ', help: 'merchants/catalogue' },
       },
       {
+        path: 'stock',
+        name: 'console-stock',
+        component: () => import('./stock/StockPage.vue'),
+        meta: { title: 'consoleStock.title', permission: 'CATALOGUE_READ', help: 'merchants/stock' },
+      },
+      {
+        path: 'stock/incoming',
+        name: 'console-stock-incoming',
+        component: () => import('./stock/IncomingPage.vue'),
+        meta: { title: 'consoleStock.deliveries.title', permission: 'CATALOGUE_READ', help: 'merchants/stock' },
+      },
+      {
+        path: 'stock/locations',
+        name: 'console-stock-locations',
+        component: () => import('./stock/LocationsPage.vue'),
+        meta: { title: 'consoleStock.locations.title', permission: 'CATALOGUE_READ', help: 'merchants/stock' },
+      },
+      {
         path: 'inventory',
         name: 'console-inventory',
         component: () => import('./products/bulk/GridPage.vue'),

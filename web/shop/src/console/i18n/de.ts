@@ -34,6 +34,7 @@ import settings from '../settings/i18n/de.json'
 import setup from '../setup/i18n/de.json'
 import staff from '../staff/i18n/de.json'
 import status from '../status/i18n/de.json'
+import stock from '../stock/i18n/de.json'
 import storefront from '../storefront/i18n/de.json'
 import taxes from '../taxes/i18n/de.json'
 import translations from '../translations/i18n/de.json'
@@ -43,4 +44,4 @@ import shell from './de.json'
 
 export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
   ...emails,
-  ...posts, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }
+  ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }

@@ -107,12 +107,7 @@ const isDirty = ref(false)
       <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
     </EditProductForm>
     <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
-      <StockPanel
-        v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)"
-        :id="product.id"
-        :quantity="product.stockQuantity"
-        :backordered="product.backorderedQuantity"
-      />
+      <StockPanel v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)" :id="product.id" />
       <PriceHistory :product="product" />
     </div>
     <BundleSection v-if="scope === 'simple'" :product="product" class="border-t border-default pt-5" @changed="retry" />

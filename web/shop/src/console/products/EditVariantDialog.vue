@@ -41,12 +41,7 @@ function close() {
           @saved="isUploading || emit('done')"
         />
         <div class="min-w-0 space-y-8">
-          <StockPanel
-            v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)"
-            :id="id"
-            :quantity="product.stockQuantity"
-            :backordered="product.backorderedQuantity"
-          />
+          <StockPanel v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)" :id="id" />
           <BundleSection :product="product" @changed="retry" />
           <FilesSection :product="product" @changed="retry" @uploading="isUploading = $event" />
           <PriceHistory :product="product" />

@@ -96,7 +96,11 @@ function toggle(id: string) {
     </template>
     <template #status="{ row }"><StatusTag :status="statusOf(row.group)" :unlisted="row.unlisted" /></template>
     <template #stock="{ row }">
-      <StockFigure :quantity="row.group.stockQuantity" :in-stock="row.group.inStock" />
+      <StockFigure
+        :quantity="row.group.stockQuantity"
+        :in-stock="row.group.inStock"
+        :threshold="row.group.variantCount === 1 ? row.lowStockThreshold : null"
+      />
     </template>
     <template #category="{ row }">
       <span :lang="catalogLanguage" class="block max-w-36 truncate text-toned">{{ row.category?.name }}</span>

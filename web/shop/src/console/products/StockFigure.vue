@@ -3,7 +3,7 @@ import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
 
 /** The available quantity; null if it is not tracked. `inStock` with a quantity of 0 means that it is still being sold. */
-defineProps<{ quantity: number | null; inStock: boolean; backordered?: number }>()
+defineProps<{ quantity: number | null; inStock: boolean; backordered?: number; threshold: number | null }>()
 const { number } = useFormat()
 const { shop } = useShop()
 </script>
@@ -16,7 +16,7 @@ const { shop } = useShop()
   <span v-else-if="quantity === 0 && !inStock" class="font-medium text-error">
     {{ $t('consoleProducts.stock.out') }}
   </span>
-  <span v-else-if="quantity <= shop.lowStockThreshold" class="font-medium text-warning">
+  <span v-else-if="quantity <= (threshold ?? shop.lowStockThreshold)" class="font-medium text-warning">
     {{ $t('consoleProducts.stock.low', { n: quantity }) }}
   </span>
   <span v-else>{{ $t('consoleProducts.stock.available', { n: number(quantity) }) }}</span>

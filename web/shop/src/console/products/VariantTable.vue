@@ -110,6 +110,7 @@ const columns = computed(() => [
         :quantity="row.stockPolicy === 'UNTRACKED' ? null : row.stockQuantity"
         :in-stock="row.inStock"
         :backordered="row.backorderedQuantity"
+        :threshold="row.lowStockThreshold"
       />
     </template>
     <template #price="{ row }"><MoneyText :value="row.price" /></template>

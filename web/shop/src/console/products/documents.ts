@@ -8,6 +8,7 @@ export const ProductRowFields = graphql(`
     imageUrl
     brand
     unlisted
+    lowStockThreshold
     category {
       id
       name
@@ -40,6 +41,7 @@ export const VariantRowFields = graphql(`
     stockPolicy
     inStock
     backorderedQuantity
+    lowStockThreshold
   }
 `)
 
@@ -144,28 +146,6 @@ export const ProductFormQuery = graphql(
   `,
   [ProductFormFields],
 )
-
-export const StockHistoryQuery = graphql(`
-  query StockHistory($id: ID!, $first: Int!, $after: String) {
-    product(id: $id) {
-      id
-      stockQuantity
-      stockHistory(first: $first, after: $after) {
-        edges {
-          node {
-            id
-            change
-            stockQuantity
-            reason
-            actor
-            at
-          }
-        }
-        pageInfo { ...PageInfoFields }
-      }
-    }
-  }
-`)
 
 export const VariantTableQuery = graphql(
   `
@@ -279,19 +259,6 @@ export const DeleteProductGroupMutation = graphql(`
   mutation DeleteProductGroup($input: DeleteProductGroupInput!) {
     deleteProductGroup(input: $input) {
       deletedCount
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
-
-export const AdjustStockMutation = graphql(`
-  mutation AdjustStock($input: AdjustStockInput!) {
-    adjustStock(input: $input) {
-      product {
-        id
-        stockQuantity
-        backorderedQuantity
-      }
       userErrors { ...UserErrorFields }
     }
   }

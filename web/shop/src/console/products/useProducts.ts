@@ -12,7 +12,6 @@ import {
   CurrenciesQuery,
   ProductFormQuery,
   ProductTableQuery,
-  StockHistoryQuery,
   TaxClassesQuery,
   VariantTableQuery,
 } from './documents'
@@ -66,22 +65,6 @@ export function useProductReload() {
   return async (id: string) => {
     const result = await read(ProductFormQuery, { id }).catch(() => null)
     return result?.product && hasGroup(result.product) ? result.product : null
-  }
-}
-
-export function useStockHistory(id: MaybeRefOrGetter<string>, count: MaybeRefOrGetter<number>) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: StockHistoryQuery,
-    variables: computed(() => ({ id: toValue(id), first: toValue(count) })),
-    requestPolicy: 'cache-and-network',
-  })
-  return {
-    stockQuantity: computed(() => data.value?.product?.stockQuantity ?? null),
-    changes: computed(() => data.value?.product?.stockHistory?.edges.map((edge) => edge.node) ?? []),
-    hasMore: computed(() => data.value?.product?.stockHistory?.pageInfo.hasNextPage ?? false),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
 

@@ -5,3 +5,123 @@ export const LocationsQuery = graphql(`
     locations { id name sellsOnline isDefault }
   }
 `)
+
+const StockFields = graphql(`
+  fragment StockFields on Stock @_unmask {
+    onHand committed available incoming complete
+    levels { locationId onHand incoming }
+  }
+`)
+
+export const StockRowFields = graphql(`
+  fragment StockRowFields on Product @_unmask {
+    id name sku barcode imageUrl draft stockPolicy stockQuantity lowStockThreshold
+    components { productId }
+    stock { ...StockFields }
+  }
+`, [StockFields])
+
+export const StockListQuery = graphql(`
+  query StockList($first: Int!, $after: String, $filter: ProductFilter, $sort: ProductSort) {
+    products(first: $first, after: $after, filter: $filter, sort: $sort) {
+      edges { node { ...StockRowFields } }
+      pageInfo { ...PageInfoFields }
+    }
+  }
+`, [StockRowFields])
+
+export const StockBySkuQuery = graphql(`
+  query StockBySku($skus: [String!]!) {
+    productsBySku(skus: $skus) { ...StockRowFields }
+  }
+`, [StockRowFields])
+
+export const ShortOrderFields = graphql(`
+  fragment ShortOrderFields on ShortOrder @_unmask { orderId quantity order { id number } }
+`)
+
+/** It reads every stock field that other parts of the product's page show, so that they follow a count. */
+export const VariantStockQuery = graphql(`
+  query VariantStock($id: ID!) {
+    product(id: $id) {
+      ...StockRowFields
+      inStock backorderedQuantity expectedOn
+      stock { shortOrders { ...ShortOrderFields } }
+    }
+  }
+`, [StockRowFields, ShortOrderFields])
+
+export const StockMovementsQuery = graphql(`
+  query StockMovements($id: ID!, $after: String) {
+    product(id: $id) {
+      id
+      stockMovements(first: 10, after: $after) {
+        edges { node { id locationName change kind reason actor orderId order { id number } at } }
+        pageInfo { ...PageInfoFields }
+      }
+    }
+  }
+`)
+
+export const IncomingFields = graphql(`
+  fragment IncomingFields on IncomingStock @_unmask { id locationId quantity expectedOn product { id name sku imageUrl } }
+`)
+
+export const IncomingStockQuery = graphql(`
+  query IncomingStock($productId: ID, $after: String) {
+    incomingStock(productId: $productId, first: 100, after: $after) {
+      edges { node { ...IncomingFields } }
+      pageInfo { ...PageInfoFields }
+    }
+  }
+`, [IncomingFields])
+
+export const StockExportQuery = graphql(`
+  query StockExport($after: String) {
+    stockExport(after: $after) { csv nextCursor }
+  }
+`)
+
+export const CountStockMutation = graphql(`
+  mutation CountStock($input: CountStockInput!) {
+    countStock(input: $input) {
+      results {
+        stock { ...StockFields shortOrders { ...ShortOrderFields } }
+        userErrors { ...UserErrorFields }
+      }
+      userErrors { ...UserErrorFields }
+    }
+  }
+`, [StockFields, ShortOrderFields])
+
+export const AdjustOnHandMutation = graphql(`
+  mutation AdjustOnHand($input: AdjustOnHandInput!) { adjustOnHand(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const TransferStockMutation = graphql(`
+  mutation TransferStock($input: TransferStockInput!) { transferStock(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const CreateIncomingStockMutation = graphql(`
+  mutation CreateIncomingStock($input: CreateIncomingStockInput!) { createIncomingStock(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const UpdateIncomingStockMutation = graphql(`
+  mutation UpdateIncomingStock($input: UpdateIncomingStockInput!) { updateIncomingStock(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const ReceiveStockMutation = graphql(`
+  mutation ReceiveStock($input: ReceiveStockInput!) { receiveStock(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const CreateLocationMutation = graphql(`
+  mutation CreateLocation($input: CreateLocationInput!) { createLocation(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const UpdateLocationMutation = graphql(`
+  mutation UpdateLocation($input: UpdateLocationInput!) { updateLocation(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const DeleteLocationMutation = graphql(`
+  mutation DeleteLocation($input: DeleteLocationInput!) { deleteLocation(input: $input) { userErrors { ...UserErrorFields } } }
+`)

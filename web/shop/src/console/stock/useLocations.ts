@@ -1,6 +1,9 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
+import type { ResultOf } from '@/graphql/tada'
 import { LocationsQuery } from './documents'
+
+export type Location = ResultOf<typeof LocationsQuery>['locations'][number]
 
 /** The places that hold stock, the default one first. A shop with one location shows it nowhere. */
 export function useLocations() {

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import { useAction } from '@/graphql/useAction'
+import TextField from '@/ui/TextField.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import { readInteger } from '../parts/forms/numbers'
+import { DATE_FIELD, MAX_UNITS } from './count'
+import { ReceiveStockMutation, UpdateIncomingStockMutation } from './documents'
+import UnitsInput from './UnitsInput.vue'
+import type { Incoming } from './useStock'
+import VariantName from './VariantName.vue'
+
+/** Receives, changes or cancels incoming stock. */
+const props = defineProps<{ kind: 'receive' | 'change' | 'cancel'; entries: readonly Incoming[] }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+const [receipt, update] = [useAction(ReceiveStockMutation), useAction(UpdateIncomingStockMutation)]
+const { pending, userErrors, fault } = props.kind === 'receive' ? receipt : update
+
+const expectedOn = ref(props.entries[0]?.expectedOn ?? '')
+const lines = reactive(
+  props.entries.map((entry) => ({ ...entry, text: props.kind === 'cancel' ? '0' : String(entry.quantity) })),
+)
+const unitsOf = ({ text }: { text: string }) => readInteger(text, 0, MAX_UNITS)
+const arrived = computed(() =>
+  lines.map((line) => ({ id: line.id, quantity: unitsOf(line) })).filter(({ quantity }) => quantity),
+)
+const isValid = computed(
+  () => lines.every((line) => unitsOf(line) !== null) && (props.kind !== 'receive' || arrived.value.length > 0),
+)
+
+async function updateAll() {
+  for (const line of lines) {
+    // An unchanged quantity is not sent, because a colleague may have received some units meanwhile.
+    const quantity = unitsOf(line) === line.quantity ? undefined : unitsOf(line)
+    if (quantity === undefined && expectedOn.value === line.expectedOn) continue
+    if (!(await update.run({ id: line.id, quantity, expectedOn: expectedOn.value }))) return false
+    Object.assign(line, { quantity: unitsOf(line), expectedOn: expectedOn.value })
+  }
+  return true
+}
+
+async function submit() {
+  if (await (props.kind === 'receive' ? receipt.run({ items: arrived.value }) : updateAll())) emit('done')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    wide
+    :title="$t(`consoleStock.${kind}.title`)"
+    :text="$t(`consoleStock.${kind}.text`)"
+    :confirm="$t(`consoleStock.${kind}.confirm`)"
+    :destructive="kind === 'cancel'"
+    :disabled="!isValid"
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="emit('close')"
+    @confirm="submit"
+  >
+    <TextField
+      v-if="kind === 'change'"
+      v-model="expectedOn"
+      v-bind="DATE_FIELD"
+      :label="$t('consoleStock.deliveries.date')"
+    />
+    <ul class="divide-y divide-(--ui-border-muted) text-sm">
+      <li v-for="line in lines" :key="line.id" class="flex items-center gap-3 py-2">
+        <VariantName v-if="line.product" :variant="line.product" />
+        <span class="ml-auto text-toned">{{ $t('consoleStock.deliveries.expected', { n: line.quantity }) }}</span>
+        <UnitsInput
+          v-if="kind !== 'cancel'"
+          v-model="line.text"
+          :label="$t('consoleStock.quantityOf', { name: line.product?.name })"
+          :invalid="unitsOf(line) === null"
+        />
+      </li>
+    </ul>
+  </ActionDialog>
+</template>

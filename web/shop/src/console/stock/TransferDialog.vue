@@ -1,0 +1,66 @@
+<script setup lang="ts">
+import { computed, ref, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useAction } from '@/graphql/useAction'
+import SelectField from '@/ui/SelectField.vue'
+import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import { itemsOf, levelAt, unitsOf } from './count'
+import type { Line } from './count'
+import { TransferStockMutation } from './documents'
+import { useLocations } from './useLocations'
+import VariantLines from './VariantLines.vue'
+
+const props = defineProps<{ fromId: string }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+const { t } = useI18n()
+const toast = useToast()
+const { options } = useLocations()
+const { run, pending, userErrors, fault } = useAction(TransferStockMutation)
+
+const [from, to, lines] = [ref(props.fromId), ref(''), ref<Line[]>([])]
+const targets = computed(() => options.value.filter(({ value }) => value !== from.value))
+watchEffect(() => {
+  if (!to.value || to.value === from.value) to.value = targets.value[0]?.value ?? ''
+})
+const items = computed(() => itemsOf(lines.value))
+const lacking = computed(() =>
+  lines.value.filter((line) => (unitsOf(line) ?? 0) > levelAt(line.variant, from.value).onHand),
+)
+
+async function transfer() {
+  if (!items.value || !(await run({ fromLocationId: from.value, toLocationId: to.value, items: items.value }))) return
+  toast.add({ title: t('consoleStock.transfer.done'), icon: 'i-lucide-check' })
+  emit('done')
+  emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    wide
+    :title="$t('consoleStock.transfer.title')"
+    :text="$t('consoleStock.transfer.text')"
+    :confirm="$t('consoleStock.transfer.action')"
+    :disabled="!items"
+    :pending="pending"
+    :errors="userErrors"
+    :fault="fault"
+    @update:open="emit('close')"
+    @confirm="transfer"
+  >
+    <div class="grid grid-cols-2 gap-3">
+      <SelectField v-model="from" large :label="$t('consoleStock.transfer.from')" :options="options" />
+      <SelectField v-model="to" large :label="$t('consoleStock.transfer.to')" :options="targets" />
+    </div>
+    <VariantLines v-model="lines" :location-id="from" />
+    <p role="status" class="text-sm text-warning">
+      {{
+        lacking.length > 0
+          ? $t('consoleStock.transfer.lacking', { names: lacking.map(({ variant }) => variant.name).join(', ') })
+          : ''
+      }}
+    </p>
+  </ActionDialog>
+</template>

@@ -1,0 +1,61 @@
+import type { UserError } from '@/graphql/errors'
+import type { ResultOf } from '@/graphql/tada'
+import { readInteger } from '../parts/forms/numbers'
+import type { StockRowFields } from './documents'
+
+export type Variant = ResultOf<typeof StockRowFields>
+
+export const MAX_UNITS = 1_000_000_000
+export const DATE_FIELD = { name: 'expectedOn', type: 'date', required: true, min: '2000-01-01', max: '2100-12-31' }
+
+/** The unsaved count of a variant at one location. */
+export interface Entry {
+  variant: Variant
+  locationId: string
+  /** The units on hand that staff saw. The server refuses the entry if they have changed. */
+  seen: number
+  text: string
+  /** Why the last attempt to save it failed. */
+  error?: UserError
+}
+
+export const levelAt = ({ stock }: Pick<Variant, 'stock'>, locationId: string) =>
+  stock?.levels.find((level) => level.locationId === locationId) ?? { onHand: 0, incoming: 0 }
+
+/** Why a variant has no stock of its own to count, or null if it has. */
+export const whyUncounted = ({ components, stockPolicy }: Variant) =>
+  components.length > 0 ? 'bundle' : stockPolicy === 'UNTRACKED' ? 'untracked' : null
+
+/** Null while the text is not a valid quantity. */
+export const countedOf = ({ text }: Entry) => readInteger(text, 0, MAX_UNITS)
+
+export const signed = (change: number) => (change > 0 ? `+${change}` : change < 0 ? `−${-change}` : '0')
+
+/** The variants that have exactly this SKU or barcode, each once. */
+export function withCode(variants: readonly Variant[], code: string): Variant[] {
+  const matches = variants.filter(({ sku, barcode }) => sku === code || barcode === code)
+  return [...new Map(matches.map((variant) => [variant.id, variant])).values()]
+}
+
+/** Each counted variant's available stock after the count, by its id. Only the `online` locations add to it. */
+export function availableAfter(entries: readonly Entry[], online: readonly string[]): Map<string, number> {
+  const available = new Map<string, number>()
+  for (const entry of entries) {
+    const { variant, locationId } = entry
+    const { onHand } = levelAt(variant, locationId)
+    const change = online.includes(locationId) ? (countedOf(entry) ?? onHand) - onHand : 0
+    available.set(variant.id, (available.get(variant.id) ?? variant.stock?.available ?? 0) + change)
+  }
+  return available
+}
+
+/** A variant in a transfer or an expected delivery, with its typed quantity. */
+export type Line = Pick<Entry, 'variant' | 'text'>
+
+export const unitsOf = ({ text }: Line) => readInteger(text, 1, MAX_UNITS)
+
+/** Null if there are no lines, or one is invalid. */
+export function itemsOf(lines: readonly Line[]) {
+  const items = lines.map((line) => ({ productId: line.variant.id, quantity: unitsOf(line) ?? 0 }))
+  return items.length > 0 && items.every(({ quantity }) => quantity > 0) ? items : null
+}
