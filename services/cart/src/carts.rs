@@ -48,9 +48,9 @@ impl Carts {
     /// `products`.
     pub fn new(database: Database, products: Arc<ProductsClient>, keys: TokenKeys, config: CartConfig) -> Arc<Carts> {
         let price_lists = PriceLists::new(products.clone(), keys);
-        let catalogue = Catalogue::new(database.clone(), products);
+        let catalogue = Catalogue::new(database.clone(), products.clone());
         let old_checkouts = jobs::pruning::checkouts(config.kept_days);
-        let pricing = Arc::new(Pricing::new(database.clone(), catalogue.clone(), price_lists, &config));
+        let pricing = Arc::new(Pricing::new(database.clone(), catalogue.clone(), price_lists, products, &config));
         let rules = &pricing.rules;
         let checkouts =
             checkout::batcher(database.clone(), Arc::clone(rules), config.checkout_overdue_after, config.shop.clone());

@@ -18,6 +18,7 @@ use std::sync::Arc;
 use cart_client::markets::MarketChoice;
 use database::Database;
 use events::Market;
+use products_client::locations::LocationsApi;
 use service::Error;
 use shop_settings::{CurrentShop, VatId};
 
@@ -33,6 +34,7 @@ use crate::catalogue::Catalogue;
 pub struct Pricing {
     database: Database,
     shop: CurrentShop,
+    locations: Arc<dyn LocationsApi>,
     /// The discounts.
     pub discounts: Arc<Discounts>,
     pub(crate) rules: Arc<RulesCache>,
@@ -42,11 +44,17 @@ pub struct Pricing {
 }
 
 impl Pricing {
-    pub(crate) fn new(database: Database, catalogue: Catalogue, price_lists: PriceLists, config: &CartConfig) -> Self {
+    pub(crate) fn new(
+        database: Database,
+        catalogue: Catalogue,
+        price_lists: PriceLists,
+        locations: Arc<dyn LocationsApi>,
+        config: &CartConfig,
+    ) -> Self {
         let (shop, vies) = (config.shop.clone(), Vies::new(config.vies_url.clone()));
         let discounts = Arc::new(Discounts { database: database.clone(), catalogue, shop: shop.clone() });
         let apps = AppCalls::new(::apps::Apps::new(database.clone(), config.apps.clone()));
-        Pricing { database, shop, discounts, rules: Arc::default(), price_lists, vies, apps }
+        Pricing { database, shop, locations, discounts, rules: Arc::default(), price_lists, vies, apps }
     }
 
     /// Returns the problem's detail while VIES refuses this shop's checks of VAT IDs.

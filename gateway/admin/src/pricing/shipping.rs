@@ -7,7 +7,7 @@ use cart_client::shipping::{
 use cart_client::taxes::Place;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
-use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::pricing::destinations::region;
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
@@ -23,6 +23,8 @@ pub struct CreateShippingMethodInput {
     pickup: Option<bool>,
     /// The place at which a pickup is taxed; the seller's address by default.
     pickup_place: Option<PickupPlaceInput>,
+    /// The location whose stock a pickup takes.
+    location_id: Option<ID>,
     /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     description: Option<String>,
     /// The price. Its currency selects the zone.
@@ -58,6 +60,8 @@ pub struct UpdateShippingMethodInput {
     pickup: Option<bool>,
     /// The place at which a pickup is taxed; null for the seller's address.
     pickup_place: MaybeUndefined<PickupPlaceInput>,
+    /// The location whose stock a pickup takes; null for none.
+    location_id: MaybeUndefined<ID>,
     /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     description: MaybeUndefined<String>,
     /// The price, in the zone's currency.
@@ -174,6 +178,7 @@ impl ShippingMutations {
                 name: input.name,
                 pickup: input.pickup.unwrap_or_default(),
                 pickup_place: place(input.pickup_place.as_ref())?,
+                location_id: location(input.location_id.as_ref())?,
                 description: input.description,
                 price: input.price.money("price")?,
                 surcharges: surcharges(input.surcharges.as_ref())?,
@@ -204,6 +209,7 @@ impl ShippingMutations {
                 name: input.name.into(),
                 pickup: input.pickup,
                 pickup_place: input.pickup_place.as_opt_ref().map(place).transpose()?,
+                location_id: input.location_id.as_opt_ref().map(location).transpose()?,
                 description: input.description.into(),
                 price: money(input.price.as_ref(), "price")?,
                 surcharges: input.surcharges.as_opt_ref().map(surcharges).transpose()?,
@@ -234,6 +240,10 @@ impl ShippingMutations {
         let (_, user_errors) = settle(delete.await)?;
         Ok(DeleteShippingMethodPayload { user_errors })
     }
+}
+
+fn location(id: Option<&ID>) -> Result<Option<events::LocationId>, service::Error> {
+    optional_id(id, "location_id")
 }
 
 fn place(input: Option<&PickupPlaceInput>) -> Result<Option<Place>, service::Error> {

@@ -2,7 +2,7 @@
 
 mod checks;
 
-use events::{Money, MoneyError, ShippingMethodId, tax_class_key};
+use events::{LocationId, Money, MoneyError, ShippingMethodId, tax_class_key};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -81,6 +81,9 @@ pub struct ShippingTerms {
     /// The place at which a pickup is taxed; null for the seller's address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup_place: Option<Place>,
+    /// The id of the location whose stock a pickup takes; null if it has none. A deleted location counts as none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_id: Option<LocationId>,
     /// Text for the shopper, such as the pickup address and opening hours.
     pub description: Option<String>,
     /// The price, in the zone's currency.
@@ -182,6 +185,9 @@ pub struct CreateShippingMethod {
     /// The place at which a pickup is taxed. Defaults to the seller's address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup_place: Option<Place>,
+    /// The location whose stock a pickup takes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_id: Option<LocationId>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[schema(max_length = 500)]
     pub description: Option<String>,
@@ -225,6 +231,10 @@ pub struct UpdateShippingMethod {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Place>)]
     pub pickup_place: Option<Option<Place>>,
+    /// The location whose stock a pickup takes.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<LocationId>)]
+    pub location_id: Option<Option<LocationId>>,
     /// Text for the shopper, such as the pickup address and opening hours.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<String>, max_length = 500)]
@@ -274,7 +284,7 @@ pub trait ShippingApi: Send + Sync {
     async fn shipping_methods(&self, caller: &Caller) -> Result<Vec<ShippingMethod>, Error>;
 
     /// Adds a shipping method to the zone with this country and the price's currency ({access}).
-    #[post("/shipping-methods", staff(SettingsWrite), status = 201, errors(404 = "`destination_not_found`",
+    #[post("/shipping-methods", staff(SettingsWrite), status = 201, errors(404 = "`destination_not_found` or `location_not_found`",
         409 = "`too_many_shipping_methods`"))]
     async fn create_shipping_method(
         &self,

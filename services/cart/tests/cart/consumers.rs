@@ -36,6 +36,7 @@ fn reopen(of: &CartCheckoutInitiated) -> ReopenRequested {
 
 fn reserved(of: &CartCheckoutInitiated, reservation_id: ReservationId) -> StockReserved {
     StockReserved {
+        bundles: Vec::new(),
         order_id: of.order_id,
         cart_id: of.cart_id,
         reservation_id,

@@ -11,7 +11,7 @@ use products_client::Product;
 use serde_json::{Value, json};
 use service::{Caller, Role};
 
-use crate::support::{Shop, checkout, created, eur, refusal};
+use crate::support::{STORE, Shop, checkout, created, eur, refusal};
 
 /// A zone with 19 % tax included that ships for 4.90 EUR, and for free from 50 EUR.
 fn rate() -> Rate {
@@ -339,6 +339,23 @@ async fn pickup_is_taxed_at_its_place_and_needs_no_zone_for_the_shopper() {
     let cart = shop.cart_with(&ada, tea, 1).await.id;
     assert_eq!(options(shop.carts.as_ref(), &ada, cart).await, [(eur("0"), None)]);
     assert_eq!(refusal(shop.carts.checkout(&ada, cart, checkout()).await), "destination_not_served");
+}
+
+#[tokio::test]
+async fn only_a_pickup_method_has_a_location() {
+    let (shop, admin, _) = open().await;
+    for (fields, code) in [
+        (json!({"location_id": STORE}), "validation_failed"),
+        (json!({"pickup": true, "location_id": events::LocationId::new()}), "location_not_found"),
+    ] {
+        assert_eq!(refusal(shop.pricing.create_shipping_method(&admin, express(fields)).await), code);
+    }
+    let id = add_method(&shop, &admin, json!({"pickup": true, "location_id": STORE})).await;
+    for (changes, expected) in [(json!({"name": "Store"}), Some(STORE)), (json!({"pickup": false}), None)] {
+        let changes = serde_json::from_value(changes).expect("changes");
+        shop.pricing.update_shipping_method(&admin, id, changes).await.expect("changed");
+        assert_eq!(shop.pricing.shipping_methods(&admin).await.expect("listed")[1].terms.location_id, expected);
+    }
 }
 
 #[tokio::test]

@@ -46,10 +46,16 @@ impl OtherCatalogue {
             let products = catalogue.products.lock().expect("not poisoned");
             Json(query.ids.iter().filter_map(|id| products.get(id).cloned()).collect())
         }
-        let router = Router::new().route("/products/batch", get(batch)).with_state(self.clone());
+        let store = serde_json::json!([{"id": STORE, "name": "Store", "sells_online": true, "is_default": true}]);
+        let locations = get(move || std::future::ready(Json(store.clone())));
+        let router =
+            Router::new().route("/products/batch", get(batch)).route("/locations", locations).with_state(self.clone());
         format!("http://{}", listen(router).await)
     }
 }
+
+/// The only location of the products service.
+pub const STORE: events::LocationId = events::LocationId(uuid::Uuid::max());
 
 pub async fn listen(router: Router) -> SocketAddr {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a free port");

@@ -51,6 +51,9 @@ fn checked_surcharges(surcharges: Option<Surcharges>, currency: Currency) -> Res
 }
 
 fn check(terms: &ShippingTerms, currency: Currency) -> Result<(), Error> {
+    if terms.location_id.is_some() && !terms.pickup {
+        return Err(Error::invalid("location_id", "invalid", "only a pickup method has a location"));
+    }
     if terms.pickup_place.is_some() && !terms.pickup {
         return Err(Error::invalid("pickup_place", "invalid", "only a pickup method has a pickup place"));
     }

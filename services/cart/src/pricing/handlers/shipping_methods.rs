@@ -5,9 +5,9 @@ use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::ShippingMethodId;
+use events::{LocationId, ShippingMethodId};
 use service::idempotency::{self, Operation};
-use service::{Caller, Error, async_methods};
+use service::{Caller, Error, Found, async_methods};
 
 use crate::pricing::Pricing;
 use crate::pricing::shipping::methods::{self, repository};
@@ -31,9 +31,12 @@ impl ShippingApi for Pricing {
     ) -> Result<ShippingMethod, Error> {
         let operation = Operation::new(CartClient::CREATE_SHIPPING_METHOD, caller, None, &input)?;
         let mut method = methods::new_method(input)?;
+        let located = self.check_location(caller, method.terms.location_id).await;
         let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                // Only here, so that a retry gets its stored response.
+                located?;
                 let zones = destinations::lock(tx).await?;
                 let zone = methods::zone_for(&zones, &method)?;
                 method.country_code = zone.destination.country_code;
@@ -52,9 +55,11 @@ impl ShippingApi for Pricing {
         changes: UpdateShippingMethod,
     ) -> Result<ShippingMethod, Error> {
         let operation = Operation::new(CartClient::UPDATE_SHIPPING_METHOD, caller, None, &(id, &changes))?;
+        let located = self.check_location(caller, changes.location_id.flatten()).await;
         let operator = caller.operator()?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
+                located?;
                 let zones = destinations::lock(tx).await?;
                 let (zone, method) = methods::find(&zones, id)?;
                 let method = methods::changed(method.clone(), changes)?;
@@ -79,6 +84,17 @@ impl ShippingApi for Pricing {
             })
         })
         .await
+    }
+}
+
+impl Pricing {
+    /// Checks that a location exists, if one is named. Errors: `location_not_found`.
+    async fn check_location(&self, caller: &Caller, named: Option<LocationId>) -> Result<(), Error> {
+        let Some(id) = named else { return Ok(()) };
+        let all = self.locations.locations(&caller.with_idempotency_key(None)).await.found()?;
+        let all = all.ok_or_else(|| Error::unavailable("the products service is being upgraded"))?;
+        let is_known = all.iter().any(|location| location.id == id);
+        if is_known { Ok(()) } else { Err(Error::not_found("location_not_found", "location not found")) }
     }
 }
 

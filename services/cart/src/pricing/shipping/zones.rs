@@ -128,6 +128,7 @@ pub fn plain_method(id: ShippingMethodId, country_code: Region, price: Money) ->
         name: None,
         pickup: false,
         pickup_place: None,
+        location_id: None,
         description: None,
         price,
         surcharges: None,

@@ -97,6 +97,7 @@ pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
         name: name.map(|name| if name.is_empty() { "Shipping".to_owned() } else { name }),
         pickup: false,
         pickup_place: None,
+        location_id: None,
         description: None,
         price,
         free_from: None,

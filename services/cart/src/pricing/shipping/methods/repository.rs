@@ -10,15 +10,15 @@ use uuid::Uuid;
 database::statements! {
     SAVE: NamedSql = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
              min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place,
-             surcharges)
+             surcharges, location_id)
          VALUES ($id, $destination_id, $name, $pickup, $description, $price, $free_from, $min_weight_grams,
              $max_weight_grams, $min_subtotal, $max_subtotal, $min_days, $max_days, $currency, $pickup_place,
-             $surcharges)
+             $surcharges, $location_id)
          ON CONFLICT (id) DO UPDATE
         SET name = $name, pickup = $pickup, description = $description, price = $price, free_from = $free_from,
             min_weight_grams = $min_weight_grams, max_weight_grams = $max_weight_grams, min_subtotal = $min_subtotal,
             max_subtotal = $max_subtotal, min_days = $min_days, max_days = $max_days, pickup_place = $pickup_place,
-            surcharges = $surcharges";
+            surcharges = $surcharges, location_id = $location_id";
     SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1 OR zone_id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
@@ -46,6 +46,7 @@ pub async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> R
         .set("max_days", terms.max_days)
         .set("currency", terms.price.currency().code())
         .set("pickup_place", terms.pickup_place.as_ref().map(Json))
+        .set("location_id", terms.location_id)
         .set("surcharges", terms.surcharges.as_ref().map(Json));
     tx.run(&command).await?;
     Ok(())

@@ -22,7 +22,7 @@ database::statements! {
              CASE WHEN listed.method_id = owner_id THEN d.free_from ELSE m.free_from END AS method_free_from,
              m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days,
              CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent,
-             shipping_excludes_tax, shipping_tax_class, m.surcharges
+             shipping_excludes_tax, shipping_tax_class, m.surcharges, CASE WHEN m.pickup THEN m.location_id END AS location_id
          FROM (SELECT id AS owner_id, id AS method_id FROM destinations
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
          JOIN destinations d ON coalesce(d.zone_id, d.id) = owner_id
@@ -206,6 +206,7 @@ fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
         name: row.get("name"),
         pickup: row.get("pickup"),
         pickup_place: row.get::<_, Option<Json<_>>>("pickup_place").map(|Json(place)| place),
+        location_id: row.get("location_id"),
         description: row.get("description"),
         price: money(row.get("price"))?,
         surcharges: row.get::<_, Option<Json<_>>>("surcharges").map(|Json(surcharges)| surcharges),
