@@ -11,4 +11,5 @@ pub mod links;
 pub mod refunds;
 pub mod returns;
 pub mod sale;
+pub mod stockroom;
 pub mod withdrawals;

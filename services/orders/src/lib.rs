@@ -99,6 +99,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         drafts::repository::ALL,
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
+        after_sale::stockroom::repository::ALL,
         after_sale::downloads::repository::ALL,
         api::history::repository::ALL,
         customers::imported::repository::reads::ALL,
@@ -181,6 +182,19 @@ impl Default for OrdersConfig {
     }
 }
 
+/// The links to other services that the service can run without.
+#[derive(Default)]
+pub struct Peers {
+    /// Asked about its providers before an order is placed, and about flags before one ships.
+    pub payments: Option<Arc<PaymentsClient>>,
+    /// The gift cards that orders sold.
+    pub gift_cards: Option<after_sale::gift_cards::Ledger>,
+    /// The apps' rules.
+    pub apps: Option<after_sale::apps::Apps>,
+    /// The stock on hand.
+    pub stockroom: Option<after_sale::stockroom::Stockroom>,
+}
+
 /// The orders service.
 pub struct Orders {
     database: Database,
@@ -190,6 +204,7 @@ pub struct Orders {
     card_provider: Option<CardProvider>,
     gift_cards: Option<after_sale::gift_cards::Ledger>,
     apps: Option<after_sale::apps::Apps>,
+    stockroom: Option<after_sale::stockroom::Stockroom>,
     addresses: OldRows,
     placements: Placements,
     placing: checkout::placement::InFlight,
@@ -210,18 +225,15 @@ impl Orders {
         taxes: Arc<dyn TaxesApi>,
         config: OrdersConfig,
     ) -> Arc<Orders> {
-        Orders::with_payments(database, cart, taxes, None, None, None, config)
+        Orders::with_peers(database, cart, taxes, Peers::default(), config)
     }
 
-    /// Like [`Orders::new`]. `payments` is asked about its providers before an order is placed, and about flags before
-    /// one ships.
-    pub fn with_payments(
+    /// Like [`Orders::new`], with links to further services.
+    pub fn with_peers(
         database: Database,
         cart: Arc<dyn CartApi>,
         taxes: Arc<dyn TaxesApi>,
-        payments: Option<Arc<PaymentsClient>>,
-        gift_cards: Option<after_sale::gift_cards::Ledger>,
-        apps: Option<after_sale::apps::Apps>,
+        Peers { payments, gift_cards, apps, stockroom }: Peers,
         config: OrdersConfig,
     ) -> Arc<Orders> {
         let card_provider = payments.clone().map(|payments| CardProvider::new(payments));
@@ -252,6 +264,7 @@ impl Orders {
             card_provider,
             gift_cards,
             apps,
+            stockroom,
             placements,
             placing: checkout::placement::InFlight::default(),
             stored_responses,

@@ -52,6 +52,8 @@ pub const TABLES: &[Table] = &[
     table("sales", Reverted, Impersonal, ExcludesTests),
     table("sale_additions", Reverted, Impersonal, ExcludesTests),
     table("delivery_reports", Reverted, Impersonal, Unaffected),
+    table("stock_reports", Reverted, Impersonal, Unaffected),
+    table("restock_locations", Reverted, Impersonal, Unaffected),
     table("sale_checks", Reverted, Impersonal, Unaffected),
     table(
         "withdrawals",

@@ -71,7 +71,7 @@ impl Reminders {
             if kind == Kind::BackInStock {
                 let awaited = repository::awaited_variants(&self.database().read().await?).await?;
                 let variants = self.variants(&awaited, None).await?;
-                available = Some(variants.iter().filter(|it| model::can_be_bought(it)).map(|it| it.id).collect());
+                available = Some(variants.iter().filter(|it| it.in_stock).map(|it| it.id).collect());
             }
             self.database().write(move |tx| Box::pin(repository::queue(tx, kind, shop, available))).await?;
         }

@@ -44,6 +44,7 @@ use crate::after_sale::gift_cards::{GiftCardDelivery, Ledger};
 use crate::after_sale::links::Links;
 use crate::after_sale::refunds::{self, Refunds};
 use crate::after_sale::returns::Returns;
+use crate::after_sale::stockroom::{self, Stockroom};
 use crate::after_sale::withdrawals::Withdrawals;
 use crate::api::history::History;
 use crate::checkout::guards::buyers::report_buyers;
@@ -54,7 +55,7 @@ use crate::drafts::Drafts;
 use crate::forms::Forms;
 use crate::reminders::Reminders;
 use crate::reviews::Reviews;
-use crate::{Orders, OrdersConfig, api, background, consumers, deliver_emails, reminders};
+use crate::{Orders, OrdersConfig, Peers, api, background, consumers, deliver_emails, reminders};
 
 /// The services that orders calls.
 pub struct Clients {
@@ -72,15 +73,13 @@ pub struct Clients {
 pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<Mailer>) -> Started {
     let Host { database, transport, keys, jobs, tasks } = host;
     let Clients { users, products, cart, payments } = clients;
-    let orders = Orders::with_payments(
-        database.clone(),
-        cart.clone(),
-        cart.clone(),
-        Some(payments.clone()),
-        Some(Ledger::new(payments.clone(), keys.clone())),
-        Some(Apps { cart: cart.clone(), users: users.clone(), keys: keys.clone() }),
-        config,
-    );
+    let peers = Peers {
+        payments: Some(payments.clone()),
+        gift_cards: Some(Ledger::new(payments.clone(), keys.clone())),
+        apps: Some(Apps { cart: cart.clone(), users: users.clone(), keys: keys.clone() }),
+        stockroom: Some(Stockroom::new(database.clone(), products.clone(), cart.clone(), keys.clone())),
+    };
+    let orders = Orders::with_peers(database.clone(), cart.clone(), cart.clone(), peers, config);
     let links = Links::new(orders.clone(), users.clone(), keys.clone());
     let customers =
         Customers::new(orders.clone(), keys.clone(), users.clone(), users.clone(), payments.clone(), products.clone());
@@ -100,6 +99,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     tasks.spawn("reconciliation", reconcile(test_orders.clone(), payments.clone(), jobs.clone()));
     let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
     tasks.spawn("delivery reports", reports);
+    tasks.spawn("stock reports", stockroom::send_reports(orders.clone(), jobs.clone()));
     tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), LogoCopier::new(products.clone()), jobs.clone()));
     let emails = deliver_emails(
         reminders.clone(),

@@ -12,6 +12,7 @@ use crate::probe::Probe;
 /// An event that cart defers.
 fn reserved() -> Draft {
     let event = StockReserved {
+        bundles: Vec::new(),
         order_id: OrderId::new(),
         cart_id: CartId::new(),
         reservation_id: ReservationId::new(),

@@ -3,7 +3,7 @@
 use events::Tracking;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
-use gateway_core::scalars::id_of;
+use gateway_core::scalars::{id_of, optional_id};
 use gateway_shop::after_sale::fulfillments::parcel_with_link;
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::orders::order::Order;
@@ -29,6 +29,9 @@ pub struct CreateFulfillmentInput {
     expected_address_stamp: Option<String>,
     /// Confirms the shipment of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
     ship_anyway: Option<bool>,
+    /// The location that the goods leave. If it lacks them, the userError is INSUFFICIENT_STOCK. Defaults to the
+    /// location of the order's pickup method, or else to the default location and then the others that sell online.
+    location_id: Option<ID>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -58,6 +61,9 @@ pub struct UpdateFulfillmentTrackingInput {
 pub struct ShipOrdersInput {
     /// 1 to 100 different orders.
     orders: Vec<OrderToShipInput>,
+    /// The location that the goods leave. An order whose goods it lacks gets the userError INSUFFICIENT_STOCK. The
+    /// default is that of `createFulfillment`.
+    location_id: Option<ID>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -144,6 +150,7 @@ impl FulfillmentMutations {
                 tracking: input.tracking,
                 expected_address_stamp: input.expected_address_stamp,
                 ship_anyway: input.ship_anyway.unwrap_or_default(),
+                location_id: optional_id(input.location_id.as_ref(), "location_id")?,
             };
             scope.clients.orders.create_fulfillment(&caller, id_of(&input.order_id, "order_id")?, parcel).await
         };
@@ -198,7 +205,8 @@ impl FulfillmentMutations {
         let ship = async {
             let caller = scope.caller_for(OrdersClient::SHIP_ORDERS, input.idempotency_key.as_deref())?;
             let orders = input.orders.into_iter().enumerate().map(order_to_ship).collect::<Result<Vec<_>, Error>>()?;
-            scope.clients.orders.ship_orders(&caller, ShipOrders { orders }).await
+            let location_id = optional_id(input.location_id.as_ref(), "location_id")?;
+            scope.clients.orders.ship_orders(&caller, ShipOrders { orders, location_id }).await
         };
         let (shipped, user_errors) = settle(ship.await)?;
         let result = |result: ShipResult| ShipOrderResult {

@@ -3,7 +3,7 @@
 use events::RefundDestination;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
-use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
@@ -106,6 +106,8 @@ pub struct RefundOrderItemsInput {
     amounts: Option<Vec<OrderItemAmountInput>>,
     /// true puts the units back in stock.
     restock: Option<bool>,
+    /// The location at which units that had shipped are restocked. Needs `restock`. Defaults to the default location.
+    location_id: Option<ID>,
     /// true also refunds what is left of the shipping cost.
     refund_shipping: Option<bool>,
     /// The reason for the refund, up to 500 characters.
@@ -196,6 +198,7 @@ impl RefundMutations {
                 amounts: item_amounts(input.amounts)?,
                 items: item_quantities(input.items, "items")?,
                 restock: input.restock.unwrap_or_default(),
+                location_id: optional_id(input.location_id.as_ref(), "location_id")?,
                 refund_shipping: input.refund_shipping.unwrap_or_default(),
                 only_shipped: input.only_shipped.unwrap_or_default(),
                 reason: input.reason,

@@ -2,7 +2,7 @@
 
 use events::RefundDestination;
 use gateway_core::payload;
-use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};
 use gateway_shop::scope::Scope;
 use graphql::{Context, ID, InputObject, Object, Result};
@@ -50,6 +50,8 @@ pub struct ReceiveReturnInput {
     restock: Option<bool>,
     /// The units that go back into stock, if only some do.
     restock_items: Option<Vec<OrderItemQuantityInput>>,
+    /// The location at which units are restocked. Needs `restock` or `restockItems`. Defaults to the default location.
+    location_id: Option<ID>,
     /// Whether to email the customer; true by default.
     notify_customer: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
@@ -176,6 +178,7 @@ impl ReturnMutations {
                 items: input.items.map(|items| item_quantities(items, "items")).transpose()?,
                 restock: input.restock.unwrap_or_default(),
                 restock_items: input.restock_items.map(|items| item_quantities(items, "restock_items")).transpose()?,
+                location_id: optional_id(input.location_id.as_ref(), "location_id")?,
                 notify_customer: input.notify_customer,
             }))
         };

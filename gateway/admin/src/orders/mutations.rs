@@ -2,7 +2,7 @@
 
 use events::Tracking;
 use gateway_core::payload;
-use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
@@ -22,6 +22,9 @@ pub struct ShipOrderInput {
     expected_address_stamp: Option<String>,
     /// Confirms the shipment of an order whose payment is disputed. Without it, the userError is PAYMENT_DISPUTED.
     ship_anyway: Option<bool>,
+    /// The location that the goods leave. If it lacks them, the userError is INSUFFICIENT_STOCK. Defaults to the
+    /// location of the order's pickup method, or else to the default location and then the others that sell online.
+    location_id: Option<ID>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -130,6 +133,7 @@ impl StaffOrderMutations {
             let ship = ShipOrder {
                 tracking: input.tracking,
                 expected_address_stamp: input.expected_address_stamp,
+                location_id: optional_id(input.location_id.as_ref(), "location_id")?,
                 ship_anyway: input.ship_anyway.unwrap_or_default(),
             };
             scope.clients.orders.ship(&caller, id_of(&input.id, "id")?, ship).await

@@ -21,6 +21,7 @@ use crate::accounts::user::User;
 use crate::after_sale::fulfillments::{parcel_with_link, with_link};
 use crate::after_sale::refunds::current_total;
 use crate::books::invoices::Invoice;
+use crate::catalogue::bundles::BundleComponent;
 use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
@@ -351,6 +352,11 @@ impl OrderItem<'_> {
     async fn product(&self, ctx: &Context<'_>) -> Result<Option<Product>> {
         let scope = Scope::of(ctx);
         Ok(or_null(ctx, scope.loaders.product(&scope.caller, self.0.product_id).await).flatten())
+    }
+
+    /// The contents of one unit of a bundle, as they were sold. Empty for other products, and until stock is reserved.
+    fn components(&self) -> Vec<BundleComponent> {
+        self.0.components.iter().cloned().map(Into::into).collect()
     }
 
     /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.

@@ -233,6 +233,7 @@ impl Story {
         };
         let stock = self.lines.iter().map(|line| StockLine { product_id: line.product_id, quantity: line.quantity });
         let reserved = StockReserved {
+            bundles: Vec::new(),
             order_id,
             cart_id,
             reservation_id: ReservationId::new(),

@@ -164,6 +164,17 @@ struct Item<'a> {
     gift_card: bool,
     edit_id: Option<OrderEditId>,
     metadata: &'a Metadata,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    components: Vec<ItemComponent<'a>>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ItemComponent<'a> {
+    product_id: ProductId,
+    sku: &'a str,
+    name: &'a str,
+    quantity: u32,
 }
 
 #[derive(Serialize)]
@@ -322,6 +333,12 @@ fn item(item: &orders_client::OrderItem, status: OrderStatus) -> Item<'_> {
         gift_card: item.gift_card,
         edit_id: item.edit_id,
         metadata: &item.metadata,
+        components: Vec::from_iter(item.components.iter().map(|it| ItemComponent {
+            product_id: it.product_id,
+            sku: &it.sku,
+            name: &it.name,
+            quantity: it.quantity,
+        })),
     }
 }
 

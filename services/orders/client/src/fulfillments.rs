@@ -1,7 +1,7 @@
 //! Fulfilments: the parcels in which an order's units are shipped.
 
 use chrono::{DateTime, Utc};
-use events::{FulfillmentId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
+use events::{FulfillmentId, LocationId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -85,6 +85,9 @@ pub struct Fulfillment {
     pub amount_to_collect: Option<Money>,
     /// The tracking details; null if none were given, and once they are erased.
     pub tracking: Option<Tracking>,
+    /// The id of the location that the goods left; null if none was named, and without ORDERS_READ.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_id: Option<LocationId>,
     /// When the parcel was shipped.
     pub created_at: DateTime<Utc>,
     /// When the fulfilment was cancelled; null unless it was.
@@ -126,6 +129,11 @@ pub struct CreateFulfillment {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
+    /// The location that the goods leave. If it lacks them, the request fails with 409 `insufficient_stock`. Defaults to
+    /// the location of the order's pickup method, or else to the default location and then the others that sell online.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub location_id: Option<LocationId>,
 }
 
 /// A new fulfilment and its order.
@@ -153,6 +161,11 @@ pub struct ShipOrders {
     /// 1 to 100 different orders.
     #[garde(length(min = 1, max = 100), dive)]
     pub orders: Vec<OrderToShip>,
+    /// The location that the goods leave. An order whose goods it lacks fails with `insufficient_stock`. The default is
+    /// that of a single parcel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub location_id: Option<LocationId>,
 }
 
 /// One order of a bulk shipment.
@@ -210,7 +223,8 @@ pub trait FulfillmentsApi: Send + Sync {
 
     /// Ship some or all unshipped units of a confirmed order as one parcel ({access}).
     // The order becomes `SHIPPED` when no unit is left. Errors: `order_not_found`, `order_not_shippable`,
-    // `address_changed`, `payment_disputed`, `too_many_fulfillments`; an error for unknown items or too few units.
+    // `address_changed`, `payment_disputed`, `too_many_fulfillments`, `location_not_found`, `insufficient_stock`; an
+    // error for unknown items or too few units.
     #[post("/orders/{id}/fulfillments", staff(OrdersWrite), status = 201, errors(409))]
     async fn create_fulfillment(
         &self,
@@ -237,6 +251,6 @@ pub trait FulfillmentsApi: Send + Sync {
 
     /// Ship all unshipped units of up to 100 orders ({access}). Each order succeeds or fails alone.
     // Errors: 422 for invalid input, and then no order is shipped.
-    #[post("/fulfillments/bulk", staff(OrdersWrite))]
+    #[post("/fulfillments/bulk", staff(OrdersWrite), errors(404 = "`location_not_found`"))]
     async fn ship_orders(&self, caller: &Caller, input: ShipOrders) -> Result<ShippedOrders, Error>;
 }

@@ -1,7 +1,7 @@
 //! Refunds by line item, and the cancellation of unshipped units.
 
 use chrono::{DateTime, Utc};
-use events::{Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use events::{LocationId, Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -123,6 +123,9 @@ pub struct RefundOrderItems {
     /// Whether to put the units back in stock.
     #[serde(default)]
     pub restock: bool,
+    /// The location at which units that had shipped are restocked. Needs `restock`. Defaults to the default location.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_id: Option<LocationId>,
     /// Whether to refund what is left of the shipping cost too.
     #[serde(default)]
     pub refund_shipping: bool,

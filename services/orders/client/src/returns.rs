@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use events::rules::{filled, lines};
-use events::{Money, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use events::{LocationId, Money, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -196,6 +196,10 @@ pub struct ReceiveReturn {
     #[serde(default)]
     #[garde(length(max = 1000))]
     pub restock_items: Option<Vec<ItemQuantity>>,
+    /// The location at which units are restocked. Needs `restock` or `restock_items`. Defaults to the default location.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub location_id: Option<LocationId>,
     /// Whether to email the customer; true by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]

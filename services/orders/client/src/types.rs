@@ -2,9 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    Address, AppliedDiscount, AppliedRate, CartId, ChosenShipping, CorrelationId, CustomerId, Language, LineInput,
-    Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId, TaxLine, Tracking, UserId,
-    payment_method,
+    Address, AppliedDiscount, AppliedRate, BundleComponent, CartId, ChosenShipping, CorrelationId, CustomerId,
+    Language, LineInput, LocationId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId,
+    TaxLine, Tracking, UserId, payment_method,
 };
 use garde::Validate;
 use openapi::{IntoParams, ToSchema};
@@ -108,6 +108,11 @@ pub struct ShipOrder {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
+    /// The location that the goods leave. If it lacks them, the request fails with 409 `insufficient_stock`. Defaults to
+    /// the location of the order's pickup method, or else to the default location and then the others that sell online.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub location_id: Option<LocationId>,
 }
 
 /// Request to mark an order as delivered or picked up.
@@ -521,9 +526,18 @@ pub struct OrderItem {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[graphql(skip)]
     pub inputs: Vec<LineInput>,
+    /// The contents of one unit of a bundle, as they were sold. Absent for other products, and until stock is reserved.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[graphql(skip)]
+    pub components: Vec<BundleComponent>,
 }
 
 impl OrderItem {
+    /// Returns the quantity that a list names for this line, or 0.
+    pub fn quantity_in(&self, items: &[ItemQuantity]) -> u32 {
+        items.iter().find(|it| self.id == Some(it.item_id)).map_or(0, |it| it.quantity)
+    }
+
     /// Returns the key that identifies the line in its order's parcels, returns and private metadata.
     pub fn line_key(&self) -> ProductId {
         // Release 0.3.0 omits the key of an added line.

@@ -27,7 +27,7 @@ use super::{addresses, apps, fulfillments, returns};
 use crate::record::invoicing::Reason;
 use crate::record::repository::invoice_queue;
 use crate::record::updates::record_audit_entry;
-use crate::{Orders, OrdersConfig, SERVICE, record};
+use crate::{Orders, OrdersConfig, SERVICE, checkout, record};
 
 pub use stock::release_abandoned;
 
@@ -110,7 +110,7 @@ impl Edits {
         if let Some(check) = check {
             self.orders.check_with_apps(check).await?;
         }
-        self.take_stock(&plan).await.map(|()| plan)
+        self.take_stock(&plan).await.map(|bundles| Plan { bundles, ..plan })
     }
 
     /// Asks the other services, and tries the edit in memory. Also returns the check that the apps' rules need.
@@ -137,8 +137,21 @@ impl Edits {
         };
         let summary = |sale: &Sale| apps::summary(sale, &checkout, email.as_deref());
         let (units, prices) = (model::added_units(&sale.order, &input.add), EditPrices::default());
-        let own_prices = Default::default();
-        let mut plan = Plan { id, order_id, admin, input, view, prices, own_prices, taxed_by_app: active.tax, units };
+        let removed = record::units::per_product(&sale.order, |item| item.quantity_in(&input.remove));
+        let (own_prices, bundles) = Default::default();
+        let mut plan = Plan {
+            id,
+            order_id,
+            admin,
+            input,
+            view,
+            prices,
+            own_prices,
+            taxed_by_app: active.tax,
+            units,
+            removed,
+            bundles,
+        };
         if !plan.input.add.is_empty() {
             sale.require_room(plan.input.add.len())?;
             let mut terms = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
@@ -204,6 +217,7 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
         repository::add_lines(tx, &sale.order, stored.details, id, addition).await?;
         let mut commands =
             vec![repository::record_addition(&sale, id, &addition.tax_lines().map_err(Error::internal)?)];
+        commands.extend(checkout::repository::store_bundles(order_id, &plan.bundles));
         commands.extend(invoice_queue::queue(config, &[order_id], Reason::Refund));
         tx.all(&commands).await?;
     }

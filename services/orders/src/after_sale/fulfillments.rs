@@ -24,6 +24,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
 use super::sale::Sale;
+use super::stockroom::Origins;
 use crate::checkout::model::Step;
 use crate::checkout::saga::{Input, State};
 use crate::record::model::{check_address_kept, check_batch, not_found};
@@ -44,6 +45,12 @@ impl Fulfillments {
     pub fn new(orders: Arc<Orders>) -> Arc<Fulfillments> {
         Arc::new(Fulfillments { orders })
     }
+}
+
+/// The findings of other services about the parcels of a request.
+pub(crate) struct Checks {
+    pub disputed: Vec<OrderId>,
+    pub origins: Origins,
 }
 
 impl Orders {
@@ -87,20 +94,29 @@ impl FulfillmentsApi for Fulfillments {
         validate(&input)?;
         let operation = Operation::new(OrdersClient::CREATE_FULFILLMENT, caller, None, &(order, &input))?;
         let disputed = self.orders.disputed(caller, (!input.ship_anyway).then_some(order).as_slice()).await?;
+        let origins = Box::pin(self.orders.origins(&[order], input.items.as_deref(), input.location_id)).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
-        idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { create(tx, &config, &caller, Sale::lock(tx, order).await?, input, &disputed).await })
+        let created = idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move {
+                // A refusal goes through the transaction, so that a retry gets its stored response.
+                let checks = Checks { disputed, origins: origins? };
+                create(tx, &config, &caller, Sale::lock(tx, order).await?, input, &checks).await
+            })
         })
-        .await
+        .await?;
+        self.orders.report_units(&[order]).await;
+        Ok(created)
     }
 
     async fn cancel_fulfillment(&self, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
         let operation = Operation::new(OrdersClient::CANCEL_FULFILLMENT, caller, None, &id)?;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
-        idempotency::write(&self.orders.database, operation, move |tx| {
+        let order: Order = idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { cancel(tx, &config, &caller, id).await })
         })
-        .await
+        .await?;
+        self.orders.report_units(&[order.id]).await;
+        Ok(order)
     }
 
     async fn update_fulfillment(
@@ -124,11 +140,17 @@ impl FulfillmentsApi for Fulfillments {
         let operation = Operation::new(OrdersClient::SHIP_ORDERS, caller, None, &input)?;
         let unconfirmed = Vec::from_iter(input.orders.iter().filter(|it| !it.ship_anyway).map(|it| it.order_id));
         let disputed = self.orders.disputed(caller, &unconfirmed).await?;
+        let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
+        let origins = Box::pin(self.orders.origins(&ids, None, input.location_id)).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
-        idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { ship_each(tx, &config, &caller, input.orders, &disputed).await })
+        let shipped = idempotency::write(&self.orders.database, operation, move |tx| {
+            Box::pin(async move {
+                ship_each(tx, &config, &caller, input.orders, &Checks { disputed, origins: origins? }).await
+            })
         })
-        .await
+        .await?;
+        self.orders.report_units(&ids).await;
+        Ok(shipped)
     }
 }
 
@@ -139,13 +161,13 @@ pub(crate) async fn ship_order(
     caller: &Caller,
     id: OrderId,
     input: ShipOrder,
-    disputed: &[OrderId],
+    checks: &Checks,
 ) -> Result<Order, Error> {
     let sale = Sale::lock(tx, id).await?;
-    let ShipOrder { tracking, expected_address_stamp, ship_anyway } = input;
+    let ShipOrder { tracking, expected_address_stamp, ship_anyway, location_id } = input;
     let Some(new) = tracking.as_ref().filter(|_| sale.order.status == OrderStatus::Shipped) else {
-        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway };
-        return Ok(create(tx, config, caller, sale, parcel, disputed).await?.order);
+        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway, location_id };
+        return Ok(create(tx, config, caller, sale, parcel, checks).await?.order);
     };
     model::check_label(&sale.order, expected_address_stamp.as_deref())?;
     if sale.order.tracking.as_ref() == Some(new) {
@@ -161,7 +183,7 @@ pub(crate) async fn ship_order(
     Ok(order)
 }
 
-/// Ships one parcel, unless its order is `disputed`. Every client error arises before the first write, which
+/// Ships one parcel, if its `checks` allow it. Every client error arises before the first write, which
 /// [`ship_each`] relies on.
 async fn create(
     tx: &Transaction,
@@ -169,13 +191,14 @@ async fn create(
     caller: &Caller,
     mut sale: Sale,
     input: CreateFulfillment,
-    disputed: &[OrderId],
+    checks: &Checks,
 ) -> Result<CreatedFulfillment, Error> {
     let id = sale.order.id;
     let earlier = repository::of_orders(tx, &[id], None).await?;
     let has_new_tracking = sale.order.tracking != input.tracking;
-    let fulfillment = model::ship(&mut sale, earlier.len(), input)?;
-    model::check_undisputed(id, disputed)?;
+    let mut fulfillment = model::ship(&mut sale, earlier.len(), input)?;
+    model::check_undisputed(id, &checks.disputed)?;
+    fulfillment.location_id = checks.origins.of(id)?;
     let email = config.sends_email.get().then(|| model::email(&sale, &fulfillment, &config.shop.get()));
     repository::insert(tx, &sale.order, &fulfillment).await?;
     Box::pin(sale.save(tx, config)).await?;
@@ -217,18 +240,17 @@ async fn ship_each(
     config: &OrdersConfig,
     caller: &Caller,
     orders: Vec<OrderToShip>,
-    disputed: &[OrderId],
+    checks: &Checks,
 ) -> Result<ShippedOrders, Error> {
     // All locks are taken at once and in key order, so that concurrent batches cannot deadlock.
     let ids: Vec<OrderId> = orders.iter().map(|order| order.order_id).collect();
     let locked = checkout::repository::lock(tx, &ids).await?;
     let mut results = Vec::with_capacity(orders.len());
     for OrderToShip { order_id, tracking, expected_address_stamp, ship_anyway } in orders {
-        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway };
+        let parcel =
+            CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway, location_id: None };
         let shipped = match locked.get(&order_id) {
-            Some(Ok(_)) => {
-                Box::pin(create(tx, config, caller, Sale::read(tx, order_id).await?, parcel, disputed)).await
-            }
+            Some(Ok(_)) => Box::pin(create(tx, config, caller, Sale::read(tx, order_id).await?, parcel, checks)).await,
             Some(Err(_)) => Err(Error::conflict("order_not_shippable", "the saga of this order cannot be read")),
             None => Err(not_found()),
         };

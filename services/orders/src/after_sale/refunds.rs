@@ -73,6 +73,7 @@ impl Refunds {
         if let Some(response) = self.orders.stored_responses.to(&operation).await? {
             return response;
         }
+        self.orders.check_location(request.options.location_id).await?;
         let view = self.view(caller, request.order_id).await?;
         if view.sells_gift_cards() && Box::pin(self.cancels_order(&view, &request)).await? {
             Box::pin(self.orders.block_gift_cards(request.order_id)).await?;
@@ -140,11 +141,15 @@ impl RefundsApi for Refunds {
     ) -> Result<RefundedOrder, Error> {
         let admin = caller.authenticated()?.user_id;
         model::check_reason(input.reason.as_deref())?;
+        if input.location_id.is_some() && !input.restock {
+            return Err(Error::invalid("location_id", "invalid", "needs restock"));
+        }
         let operation = Operation::new(OrdersClient::REFUND_ITEMS, caller, None, &(id, &input))?;
         let options = RefundOptions {
             shipping: input.refund_shipping,
             amounts: input.amounts,
             restock: input.restock,
+            location_id: input.location_id,
             record_later: input.record_later,
             destination: input.destination,
             reason: input.reason,

@@ -72,9 +72,15 @@ impl Returns {
         let (endpoint, _, _) = names(&step);
         let operation = Operation::new(endpoint, caller, None, &(id, &step))?;
         let payment = self.payment(caller, id, &step).await?;
+        let location = if let ReturnStep::Receive(input) = &step { input.location_id } else { None };
+        let located = self.orders.check_location(location).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { advance(tx, &config, &caller, id, &step, payment.as_ref()).await })
+            Box::pin(async move {
+                // Only here, so that a retry gets its stored response.
+                located?;
+                advance(tx, &config, &caller, id, &step, payment.as_ref()).await
+            })
         })
         .await
     }

@@ -181,18 +181,24 @@ impl OrdersApi for Orders {
 
     async fn ship(&self, caller: &Caller, id: OrderId, input: ShipOrder) -> Result<Order, Error> {
         validate(&input)?;
-        let operation = match (&input.tracking, &input.expected_address_stamp) {
+        let operation = match (&input.tracking, &input.expected_address_stamp, input.location_id) {
             // Same idempotency fingerprint as the previous release, so that a request sent to it can be retried here.
-            (None, None) => Operation::new(OrdersClient::SHIP, caller, None, &id),
-            (Some(tracking), None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
-            (_, Some(_)) => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
+            (None, None, None) => Operation::new(OrdersClient::SHIP, caller, None, &id),
+            (Some(tracking), None, None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
+            _ => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
         }?;
         let disputed = self.disputed(caller, (!input.ship_anyway).then_some(id).as_slice()).await?;
+        let origins = Box::pin(self.origins(&[id], None, input.location_id)).await;
         let (caller, config) = (caller.clone(), self.config.clone());
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { fulfillments::ship_order(tx, &config, &caller, id, input, &disputed).await })
+        let order = idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                let checks = fulfillments::Checks { disputed, origins: origins? };
+                fulfillments::ship_order(tx, &config, &caller, id, input, &checks).await
+            })
         })
-        .await
+        .await?;
+        self.report_units(&[id]).await;
+        Ok(order)
     }
 
     async fn deliver(&self, caller: &Caller, id: OrderId, input: DeliverOrder) -> Result<Order, Error> {

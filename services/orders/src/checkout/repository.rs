@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Error, Row, Transaction};
-use events::{CartCheckoutInitiated, Envelope, Money, OrderId, StockLine, StockReserved};
+use events::{CartCheckoutInitiated, Envelope, Money, OrderId, SoldBundle, StockLine, StockReserved};
 use json::Json;
 
 use super::model::{self, Cause, Stored};
@@ -93,6 +93,9 @@ database::statements! {
         FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::uuid[], $5::timestamptz[], $6::text[])
             AS h (order_id, product_id, quantity, reservation_id, expires_at, status)
         ON CONFLICT (order_id, product_id) DO NOTHING";
+    STORE_BUNDLES = "UPDATE order_items i SET components = b.components
+        FROM unnest($2::uuid[], $3::jsonb[]) AS b (product_id, components)
+        WHERE i.order_id = $1 AND i.product_id = b.product_id AND i.components IS NULL";
     COMMIT_HOLDS = "UPDATE inventory_reservations SET status = 'committed', fulfilled_at = now()
         WHERE order_id = ANY ($1) AND status = 'held'";
     RELEASE_HOLDS = "UPDATE inventory_reservations SET status = 'released', released_at = now()
@@ -229,6 +232,14 @@ pub fn record_reservations<'a>(holds: &[(&'a StockReserved, &'a str)]) -> Option
             .column(lines(), |(hold, ..)| hold.reservation_id)
             .column(lines(), |(hold, ..)| hold.expires_at)
             .column(lines(), |(.., status)| status)
+    })
+}
+
+/// Builds the command that gives an order's lines of bundles their contents, unless they have them.
+pub fn store_bundles(id: OrderId, bundles: &[SoldBundle]) -> Option<Command<'_>> {
+    (!bundles.is_empty()).then(|| {
+        let command = Command::new(STORE_BUNDLES).with(id);
+        command.column(bundles, |it| it.product_id).column(bundles, |it| Json(&it.components))
     })
 }
 

@@ -163,6 +163,7 @@ impl Decided {
         commands.extend(repository::begin_compensations(&changes.requested));
         commands.extend(repository::end_compensations(&changes.completed));
         commands.extend(repository::record_reservations(&holds));
+        commands.extend(changes.holds.iter().filter_map(|it| repository::store_bundles(it.order_id, &it.bundles)));
         commands.extend(repository::commit_reservations(&changes.confirmed));
         commands.extend(repository::release_reservations(&changes.released));
         commands.extend(invoice_queue::queue(config, &changes.confirmed, Reason::Confirmation));

@@ -53,7 +53,8 @@ impl Images {
         }))
     }
 
-    /// Adds `image_url`, `metadata` and `details` to the items in an email's data. An email does not wait for images.
+    /// Adds `image_url`, `components`, `metadata` and `details` to the items in an email's data. An email does not wait
+    /// for images.
     pub async fn add(&self, order: &Order, data: &mut Value) {
         let read = timeout(TIMEOUT, self.0.submit(order.items.iter().map(|item| item.product_id).collect())).await;
         let urls = read.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))).unwrap_or_else(|error| {
@@ -66,6 +67,9 @@ impl Images {
                 let item = order.items.iter().find(|item| id.is_some() && item.id == id);
                 entry["image_url"] = json!(item.and_then(|item| urls.get(&item.product_id)));
                 entry["needs_no_shipping"] = json!(item.is_some_and(|item| !item.requires_shipping));
+                if let Some(item) = item.filter(|item| !item.components.is_empty()) {
+                    entry["components"] = json!(item.components);
+                }
                 if let Some(item) = item.filter(|item| !item.metadata.is_empty()) {
                     let language = order.language.unwrap_or_default();
                     let details = LineInput::details(&item.inputs, &item.metadata, language);

@@ -198,6 +198,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         name: line.name,
         sku: line.sku,
         inputs: line.inputs,
+        components: Vec::new(),
         quantity: line.quantity,
         unit_price: line.unit_price,
         compare_at_price: line.compare_at_price,

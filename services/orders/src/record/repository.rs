@@ -54,7 +54,7 @@ macro_rules! item_columns {
     () => {
         "order_id, product_id, name, quantity, price, currency, sku, discount, gross, tax, tax_percent, tax_category, \
          price_details AS item_details, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, \
-         restocked, download, metadata AS item_metadata, edit_id, line_key, compare_at_price, id AS item_id"
+         restocked, download, metadata AS item_metadata, edit_id, line_key, compare_at_price, components, id AS item_id"
     };
 }
 
@@ -296,6 +296,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         order.cancellable &= units.shipped == 0;
         item.units = Some(units);
         item.edit_id = row.try_get("edit_id")?;
+        item.components = row.try_get::<_, Option<Json<_>>>("components")?.map_or_else(Vec::new, |Json(all)| all);
         item.metadata = row.try_get("item_metadata")?;
     }
     order.fulfillment_status = Some(FulfillmentStatus::of(status, &order.items));

@@ -1,7 +1,11 @@
 //! Unit counts of one line item, and the rules for changing them. No I/O.
 
+use std::collections::BTreeMap;
+
 use events::OrderStatus;
 use orders_client::fulfillments::ItemUnits;
+use orders_client::{Order, OrderItem};
+use products_client::stockroom::ProductQuantity;
 
 /// The units of one line item. Each is unshipped, cancelled or shipped. A shipped unit is with the customer, on its way
 /// back, returned or credited. Only cancelled, returned and credited units can be refunded or restocked.
@@ -136,6 +140,15 @@ impl Units {
     pub fn restock(&mut self, quantity: u32) -> Result<(), Shortage> {
         require(quantity, self.given_up() - self.restocked).map(|()| self.restocked += quantity)
     }
+}
+
+/// Adds up some units of each line by product, without totals of 0. No line counts more units than it has.
+pub fn per_product(order: &Order, count: impl Fn(&OrderItem) -> u32) -> Vec<ProductQuantity> {
+    let mut totals: BTreeMap<_, i32> = BTreeMap::new();
+    for item in order.items.iter().filter(|item| count(item) > 0) {
+        *totals.entry(item.product_id).or_default() += count(item).min(item.quantity).cast_signed();
+    }
+    totals.into_iter().map(|(product_id, quantity)| ProductQuantity { product_id, quantity }).collect()
 }
 
 /// Returns the counts that the API shows for a line item of an order with this status.

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use service::{Error, Found};
 
 use super::Reminders;
-use super::model::{CONFIRMATION, Kind, Link, can_be_bought};
+use super::model::{CONFIRMATION, Kind, Link};
 use super::repository::{self, Reminder, Unsent};
 
 /// A checkout's reminder or an invitation that is this late, for example because it was turned off, is not sent.
@@ -88,7 +88,7 @@ impl Reminders {
         let ids: Vec<ProductId> = cart.items.iter().map(|item| item.product_id).collect();
         let variants = self.variants(&ids, Some(email.language)).await?;
         let items = cart.items.iter().filter_map(|item| {
-            let variant = variants.iter().find(|it| it.id == item.product_id && can_be_bought(it))?;
+            let variant = variants.iter().find(|it| it.id == item.product_id && it.in_stock)?;
             Some(json!({ "name": variant.name, "quantity": item.quantity, "image_url": variant.image_url }))
         });
         let items: Vec<Value> = items.collect();
@@ -98,7 +98,7 @@ impl Reminders {
 
     async fn stock_data(&self, reminder: &Reminder, email: &Due) -> Result<Checked, Error> {
         let variant = self.variants(&[ProductId(reminder.subject_id)], Some(email.language)).await?.pop();
-        let Some(variant) = variant.filter(|it| email.template == CONFIRMATION || can_be_bought(it)) else {
+        let Some(variant) = variant.filter(|it| email.template == CONFIRMATION || it.in_stock) else {
             return Ok(Err(Unsent::Postponed(None)));
         };
         let path = if email.template == CONFIRMATION {

@@ -87,7 +87,7 @@ impl RemindersApi for Reminders {
         let request = self.request(caller, Kind::BackInStock, id.uuid(), &input.email, input.language).await?;
         let variant = self.variants(&[id], None).await?.pop();
         let variant = variant.ok_or_else(|| Error::not_found("product_not_found", "no such product"))?;
-        if model::can_be_bought(&variant) {
+        if variant.in_stock {
             return Err(Error::conflict("product_in_stock", "this product is in stock"));
         }
         let request = Request { items: vec![variant.name], ..request };

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use cart_client::Cart;
 use chrono::TimeDelta;
-use products_client::{Product, StockPolicy};
 use service::{Error, TokenKeys};
 use shop_settings::Shop;
 use uuid::Uuid;
@@ -73,12 +72,6 @@ impl Recent {
         };
         Err(Error::too_many_requests(message, Duration::from_secs(3600)))
     }
-}
-
-/// Returns whether the stock covers the smallest quantity that is sold.
-pub fn can_be_bought(variant: &Product) -> bool {
-    let least = variant.rules.quantity.map_or(1, |rule| rule.min);
-    variant.stock_policy != StockPolicy::Tracked || i64::from(variant.stock_quantity) >= i64::from(least)
 }
 
 /// Describes a cart's lines for staff.

@@ -6,8 +6,8 @@ use std::sync::{Arc, Mutex};
 
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, EditedVariant, VariantOffer, VariantPrice};
 use events::{
-    AppliedRate, OrderEditId, OrderStatus, Percent, ProductGroupId, ProductId, RefundDestination, ReverseCharge,
-    TaxCategory,
+    AppliedRate, OrderEditId, OrderId, OrderStatus, Percent, ProductGroupId, ProductId, RefundDestination,
+    ReverseCharge, SoldBundle, TaxCategory,
 };
 use orders::OrdersConfig;
 use orders::after_sale::edits::Edits;
@@ -17,16 +17,18 @@ use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::refunds::{RefundOrderItems, RefundsApi};
 use orders_client::returns::{RequestReturn, ReturnReason, ReturnsApi};
 use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
-use products_client::order_stock::{GiveBackStock, OrderStockApi, TakeStock};
+use products_client::order_stock::{
+    GiveBackStock, OrderStockApi, ParcelCheck, ShortParcel, TakeStock, UnitsReceipt, UnitsReport,
+};
 use serde_json::{Value, json};
 use service::{Caller, Error, Permission, async_methods};
 use tokio::sync::Barrier;
 
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted, plain};
-use crate::support::{Checkout, Shop, eur, refusal, with_key};
+use crate::support::{Checkout, Shop, eur, gift_box, refusal, with_key};
 
-/// A variant with twice the regular price.
+/// A variant with twice the regular price. It is a bundle.
 const DOUBLE: ProductId = ProductId(uuid::Uuid::max());
 
 /// All variants belong to one product. Each costs 11.00 including 10 % tax, and has 5 units.
@@ -89,7 +91,7 @@ pub fn at_price(product_id: ProductId, quantity: u32, price: &str) -> AddedItem 
 #[async_methods]
 impl OrderStockApi for Catalogue {
     async fn take_stock(&self, _: &Caller, input: TakeStock) -> Result<(), Error> {
-        if input.lines[0].quantity > 5 {
+        if input.lines[0].quantity.cast_signed() > 5 + input.removed.first().map_or(0, |it| it.quantity) {
             return Err(Error::conflict("out_of_stock", "5 in stock"));
         }
         self.taken.lock().unwrap().insert(input.edit_id);
@@ -103,6 +105,18 @@ impl OrderStockApi for Catalogue {
     async fn give_back_stock(&self, _: &Caller, input: GiveBackStock) -> Result<(), Error> {
         self.taken.lock().unwrap().remove(&input.edit_id);
         Ok(())
+    }
+
+    async fn sold_bundles(&self, _: &Caller, _: OrderId) -> Result<Vec<SoldBundle>, Error> {
+        Ok(vec![gift_box(DOUBLE)])
+    }
+
+    async fn report_units(&self, _: &Caller, _: UnitsReport) -> Result<UnitsReceipt, Error> {
+        unreachable!("edits leave reports to the queue")
+    }
+
+    async fn check_parcels(&self, _: &Caller, _: ParcelCheck) -> Result<Vec<ShortParcel>, Error> {
+        unreachable!("edits name no location")
     }
 }
 
@@ -224,7 +238,7 @@ async fn a_refused_edit_changes_nothing() {
         (adding(vec![tea.clone(), tea.clone()]), "out_of_stock"),
         (adding(vec![at_price(tea.product_id, 1, "-1")]), "validation_failed"),
         (adding(vec![AddedItem { replaces_item_id: before.items[0].id, ..tea }]), "validation_failed"),
-        (desk.swap(&it, 6, &[1]).await, "out_of_stock"),
+        (desk.swap(&it, 7, &[1]).await, "out_of_stock"),
         (desk.swap(&it, 1, &[4]).await, "quantity_unavailable"),
         (desk.swap(&it, 0, &[3, 1]).await, "order_not_editable"),
         (EditOrder::default(), "validation_failed"),
@@ -236,6 +250,11 @@ async fn a_refused_edit_changes_nothing() {
     assert_eq!(desk.edits.edit_order(&packer, it.id(), desk.swap(&it, 1, &[1]).await).await.unwrap_err().status, 403);
     assert_eq!(desk.shop.order(&it).await, before);
     desk.assert_no_edit().await;
+    assert_eq!(desk.shop.number("SELECT count(*) FROM orders.stock_reports").await, 1, "stock was given back");
+
+    desk.edit(&it, desk.swap(&it, 6, &[1]).await).await.expect("the removed unit makes up for the sixth");
+    let order = desk.edit(&it, adding(vec![AddedItem::new(DOUBLE, 1)])).await.unwrap().order;
+    assert_eq!((order.items[2].components.len(), &order.items[3].components), (0, &gift_box(DOUBLE).components));
 }
 
 #[tokio::test]

@@ -204,10 +204,11 @@ async fn typed_text_is_emailed_only_once_the_order_is_paid() {
     let mut it = crate::prices::discounted(&shop, "10", "4.90");
     it.0.payment_method = BANK_TRANSFER.to_owned();
     type_everywhere(&mut it);
-    for event in [it.initiated(), it.reserved()] {
+    for event in [it.initiated(), it.reserved_as_bundle()] {
         shop.deliver_events(vec![event]).await;
     }
     let request = server.next_email().await;
+    assert!(request.text.contains("(2 × Cup)"), "{}", request.text);
     assert!(request.subject.contains("How to pay") && !request.text.contains("has changed"), "{}", request.text);
     assert!(request.text.contains("(Engraving: …)"), "{}", request.text);
     shop.deliver_events(vec![it.processed()]).await;

@@ -191,11 +191,14 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
         expected_address_stamp: None,
         ship_anyway: false,
     };
-    let twice = ShipOrders { orders: vec![entry(good.id()), entry(good.id())] };
+    let twice = ShipOrders { orders: vec![entry(good.id()), entry(good.id())], location_id: None };
     assert_eq!(refusal(api.ship_orders(&shop.admin, twice).await), "validation_failed");
 
     let outdated = OrderToShip { expected_address_stamp: Some("00000000".to_owned()), ..entry(moved.id()) };
-    let input = ShipOrders { orders: vec![entry(unpaid.id()), outdated, entry(good.id()), entry(OrderId::new())] };
+    let input = ShipOrders {
+        orders: vec![entry(unpaid.id()), outdated, entry(good.id()), entry(OrderId::new())],
+        location_id: None,
+    };
     let keyed = with_key(&shop.admin, "bulk-1");
     let shipped = api.ship_orders(&keyed, input.clone()).await.unwrap();
     let codes: Vec<Option<&str>> = shipped.results.iter().map(|it| Some(&*it.error.as_ref()?.error)).collect();
@@ -223,7 +226,7 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
     assert!(shop.replica_with_payments(Router::new()).await.ship(admin, id, ShipOrder::default()).await.is_err());
     for (ship_anyway, expected) in [(false, Some("payment_disputed")), (true, None)] {
         let orders = vec![OrderToShip { order_id: id, tracking: None, expected_address_stamp: None, ship_anyway }];
-        let result = api.ship_orders(admin, ShipOrders { orders }).await.unwrap().results.remove(0);
+        let result = api.ship_orders(admin, ShipOrders { orders, location_id: None }).await.unwrap().results.remove(0);
         assert_eq!(result.error.as_ref().map(|it| &*it.error), expected);
     }
     orders.ship(admin, id, ShipOrder { tracking: Some(tracking("2")), ..ShipOrder::default() }).await.unwrap();

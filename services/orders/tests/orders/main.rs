@@ -33,6 +33,7 @@ mod refunds;
 mod returns;
 mod saga;
 mod search;
+mod stockroom;
 mod support;
 mod test_orders;
 mod tracking;

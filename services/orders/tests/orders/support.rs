@@ -183,17 +183,13 @@ impl Shop {
 
     /// Creates an instance of the service whose payments service has only these routes.
     pub async fn replica_with_payments(&self, routes: Router) -> Arc<Orders> {
-        let payments = Arc::new(payments_client::PaymentsClient::http(&listen(routes).await).unwrap());
+        let payments = Some(Arc::new(payments_client::PaymentsClient::http(&listen(routes).await).unwrap()));
+        self.replica_with(orders::Peers { payments, ..Default::default() })
+    }
+
+    pub fn replica_with(&self, peers: orders::Peers) -> Arc<Orders> {
         let cart = Arc::new(cart_client::CartClient::http(&self.cart_url).unwrap());
-        Orders::with_payments(
-            self.test.database("orders", "orders"),
-            cart.clone(),
-            cart,
-            Some(payments),
-            None,
-            None,
-            self.config.clone(),
-        )
+        Orders::with_peers(self.test.database("orders", "orders"), cart.clone(), cart, peers, self.config.clone())
     }
 
     /// Creates an instance of the service that cannot reach the cart service.
@@ -469,6 +465,13 @@ fn someone(keys: &TokenKeys, id: UserId, role: Role) -> Caller {
     Caller::anonymous(CorrelationId::new()).with_token(keys, token.reveal()).unwrap()
 }
 
+/// Returns a bundle of two cups.
+pub fn gift_box(product_id: events::ProductId) -> events::SoldBundle {
+    let (name, sku) = ("Cup".to_owned(), "CUP".to_owned());
+    let cups = events::BundleComponent { product_id: events::ProductId(uuid::Uuid::nil()), name, sku, quantity: 2 };
+    events::SoldBundle { product_id, components: vec![cups] }
+}
+
 pub fn with_key(caller: &Caller, key: &str) -> Caller {
     caller.with_idempotency_key(Some(IdempotencyKey::new(key).unwrap()))
 }
@@ -575,6 +578,15 @@ impl Checkout {
     }
 
     pub fn reserved_at(&self, lowered_prices: Vec<events::ProductPrice>) -> Draft {
+        self.reserved_with(lowered_prices, Vec::new())
+    }
+
+    /// Reserves the order, whose first line is a bundle.
+    pub fn reserved_as_bundle(&self) -> Draft {
+        self.reserved_with(Vec::new(), vec![gift_box(self.0.lines[0].product_id)])
+    }
+
+    fn reserved_with(&self, lowered_prices: Vec<events::ProductPrice>, bundles: Vec<events::SoldBundle>) -> Draft {
         let lines = self.stock();
         let (order_id, cart_id) = (self.id(), self.0.cart_id);
         let expires_at = Utc::now() + Duration::from_secs(3600);
@@ -585,6 +597,7 @@ impl Checkout {
             lines,
             expires_at,
             lowered_prices,
+            bundles,
         };
         self.draft(&event, "products")
     }

@@ -4,12 +4,13 @@ use std::collections::{BTreeSet, HashMap};
 
 use cart_client::MAX_QUANTITY;
 use cart_client::order_edits::{EditPrices, VariantPrice};
-use events::{Money, OrderEditId, OrderId, ProductId, RefundDestination, UserId};
+use events::{Money, OrderEditId, OrderId, ProductId, RefundDestination, SoldBundle, UserId};
 use mail::Mail;
 use orders_client::Order;
 use orders_client::edits::{AddedItem, EditOrder, OrderEditLine, OrderEditPreview};
 use pricing::refunds::Share;
 use products_client::order_stock::AddedUnits;
+use products_client::stockroom::ProductQuantity;
 use serde_json::json;
 use service::{Error, validate};
 use shop_settings::Shop;
@@ -32,6 +33,10 @@ pub struct Plan {
     pub taxed_by_app: bool,
     /// The stock to take.
     pub units: Vec<AddedUnits>,
+    /// The unshipped units that go back into stock.
+    pub removed: Vec<ProductQuantity>,
+    /// The order's bundles, once the stock is taken.
+    pub bundles: Vec<SoldBundle>,
 }
 
 /// Rejects a request that is invalid for any order.

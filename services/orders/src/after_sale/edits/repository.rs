@@ -8,6 +8,7 @@ use orders_client::{Order, OrderItem};
 
 use super::price::Stored;
 use crate::after_sale::sale::{Addition, Sale};
+use crate::after_sale::stockroom;
 use crate::checkout::metadata;
 use crate::checkout::placement::repository::with_priced_lines;
 use crate::record::prices::OrderDetails;
@@ -143,9 +144,9 @@ pub(super) async fn abandon(tx: &Transaction, id: OrderEditId) -> Result<Option<
     Ok(tx.query_opt(ABANDON_EDIT, &[&id]).await?.map(|row| row.get("order_id")))
 }
 
-/// Deletes an abandoned edit whose stock is back.
-pub(super) async fn forget(tx: &Transaction, id: OrderEditId) -> Result<(), Error> {
-    tx.execute(FORGET_EDIT, &[&id]).await?;
+/// Deletes an abandoned edit whose stock is back. That changed the order's reservation, so its units are reported again.
+pub(super) async fn forget(tx: &Transaction, id: OrderEditId, order_id: OrderId) -> Result<(), Error> {
+    tx.all(&[Command::new(FORGET_EDIT).with(id), stockroom::repository::queue(order_id)]).await?;
     Ok(())
 }
 

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use database::BoxFuture;
-use events::OrderEditId;
+use events::{OrderEditId, SoldBundle};
 use products_client::order_stock::{GiveBackStock, TakeStock};
 use service::jobs::Jobs;
 use service::{Caller, Error};
 
 use super::{Edits, Plan, repository};
 use crate::SERVICE;
+use crate::after_sale::stockroom;
 
 /// Gives back the stock of interrupted edits until shutdown. Several instances can run at once.
 pub fn release_abandoned(edits: Arc<Edits>, jobs: Jobs) -> BoxFuture<'static, ()> {
@@ -21,18 +22,25 @@ pub fn release_abandoned(edits: Arc<Edits>, jobs: Jobs) -> BoxFuture<'static, ()
 }
 
 impl Edits {
-    pub(super) async fn take_stock(&self, plan: &Plan) -> Result<(), Error> {
+    /// Takes the stock of the added units, and returns the order's bundles as they were sold.
+    pub(super) async fn take_stock(&self, plan: &Plan) -> Result<Vec<SoldBundle>, Error> {
         if plan.units.is_empty() {
-            return Ok(());
+            return Ok(Vec::new());
         }
-        let (order_id, edit_id) = (plan.order_id, plan.id);
+        let (order_id, edit_id, caller) = (plan.order_id, plan.id, Caller::of_service(SERVICE, &self.keys)?);
         self.orders.database.write(move |tx| Box::pin(repository::begin(tx, edit_id, order_id))).await?;
-        let request = TakeStock { order_id, edit_id, lines: plan.units.clone() };
-        match self.stock.take_stock(&Caller::of_service(SERVICE, &self.keys)?, request).await {
-            Err(error) if error.code == "out_of_stock" && !plan.input.remove.is_empty() => {
-                let message = format!("{}; removed units return to stock only after the edit", error.message);
-                Err(Error::conflict("out_of_stock", message))
+        let request = |removed| TakeStock { order_id, edit_id, lines: plan.units.clone(), removed };
+        // The previous release refuses `removed`, so it is sent only if it can make the difference.
+        match self.stock.take_stock(&caller, request(Vec::new())).await {
+            Err(first) if first.code == "out_of_stock" && !plan.removed.is_empty() => {
+                let is_refused = |error: &Error| matches!(error.status.as_u16(), 400 | 422);
+                let net = self.stock.take_stock(&caller, request(plan.removed.clone())).await;
+                net.map_err(|error| if is_refused(&error) { first } else { error })?;
             }
+            result => result?,
+        }
+        match self.stock.sold_bundles(&caller, order_id).await {
+            Err(error) if stockroom::is_unknown_route(&error) => Ok(Vec::new()),
             result => result,
         }
     }
@@ -55,7 +63,7 @@ impl Edits {
             if let Some(order_id) = database.write(move |tx| Box::pin(repository::abandon(tx, edit_id))).await? {
                 let caller = Caller::of_service(SERVICE, &self.keys)?;
                 self.stock.give_back_stock(&caller, GiveBackStock { order_id, edit_id }).await?;
-                database.write(move |tx| Box::pin(repository::forget(tx, edit_id))).await?;
+                database.write(move |tx| Box::pin(repository::forget(tx, edit_id, order_id))).await?;
             }
             Ok::<_, Error>(())
         };

@@ -45,6 +45,7 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
         items: sale.order.items.iter().filter_map(packed).collect(),
         amount_to_collect: amount_to_collect(sale, &items),
         tracking,
+        location_id: None,
         created_at: sale.now,
         cancelled_at: None,
     };

@@ -14,7 +14,8 @@ use crate::record::repository::money;
 database::statements! {
     /// One row per item of each fulfilment.
     FULFILLMENTS = "SELECT f.id, f.order_id, f.number, f.tracking, f.created_at, f.cancelled_at, i.id AS line, p.product_id,
-               i.name, i.sku, p.quantity, o.currency, CASE WHEN f.cancelled_at IS NULL THEN f.amount_to_collect END AS amount_to_collect
+               i.name, i.sku, p.quantity, o.currency, CASE WHEN f.cancelled_at IS NULL THEN f.amount_to_collect END AS amount_to_collect,
+               CASE WHEN $2::uuid IS NULL THEN f.location_id END AS location_id
         FROM orders o JOIN fulfillments f ON f.order_id = o.id
             JOIN fulfillment_items p ON p.fulfillment_id = f.id
             JOIN order_items i ON i.order_id = o.id AND coalesce(i.line_key, i.product_id) = p.product_id
@@ -22,7 +23,7 @@ database::statements! {
         UNION ALL
         SELECT o.id, o.id, (SELECT count(*)::int + 1 FROM fulfillments WHERE order_id = o.id),
                (SELECT tracking FROM parcels WHERE order_id = o.id), coalesce(o.shipped_at, o.updated_at), NULL, i.id, coalesce(i.line_key, i.product_id), i.name, i.sku, i.quantity - i.cancelled,
-               o.currency, NULL
+               o.currency, NULL, NULL
         FROM orders o JOIN order_items i ON i.order_id = o.id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) AND o.status IN ('SHIPPED', 'DELIVERED')
           AND NOT o.has_parcels AND i.quantity > i.cancelled
@@ -31,8 +32,8 @@ database::statements! {
     ORDER_OF_FULFILLMENT = "SELECT order_id FROM fulfillments WHERE id = $1
         UNION ALL SELECT id FROM orders WHERE id = $1 LIMIT 1";
     INSERT_FULFILLMENT = "WITH fulfillment AS (
-            INSERT INTO fulfillments (id, order_id, number, tracking, created_at, amount_to_collect, paid_before)
-            VALUES ($1::uuid, $2, $3, $4, $5, $8, $9))
+            INSERT INTO fulfillments (id, order_id, number, tracking, created_at, amount_to_collect, paid_before, location_id)
+            VALUES ($1::uuid, $2, $3, $4, $5, $8, $9, $10))
         INSERT INTO fulfillment_items (fulfillment_id, product_id, quantity)
         SELECT $1::uuid, item.* FROM unnest($6::uuid[], $7::int[]) AS item";
     CANCEL_FULFILLMENT = "UPDATE fulfillments SET cancelled_at = now() WHERE id = $1";
@@ -67,6 +68,7 @@ fn fulfillment(items: &[Row]) -> Result<Fulfillment, Error> {
         number: row.get::<_, i32>("number").cast_unsigned(),
         items: items.iter().map(item).collect(),
         tracking: row.get::<_, Option<Json<Tracking>>>("tracking").map(|Json(tracking)| tracking),
+        location_id: row.get("location_id"),
         created_at: row.get("created_at"),
         cancelled_at: row.get("cancelled_at"),
         amount_to_collect: amount.map(|_| money(row, "amount_to_collect")).transpose()?,
@@ -91,7 +93,8 @@ pub async fn insert(tx: &Transaction, order: &Order, parcel: &Fulfillment) -> Re
         .column(&parcel.items, product)
         .column(&parcel.items, |item| item.quantity.cast_signed())
         .with(parcel.amount_to_collect.map(Money::decimal))
-        .with(order.current().paid.decimal());
+        .with(order.current().paid.decimal())
+        .with(parcel.location_id);
     tx.run(&command).await?;
     Ok(())
 }

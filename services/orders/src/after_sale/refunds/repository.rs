@@ -12,7 +12,8 @@ database::statements! {
         FROM due WHERE c.order_id = due.order_id
         RETURNING c.order_id, c.attempts";
     CHECK_BACKLOG = "SELECT coalesce(min(due_at) <= now(), false) AS is_due,
-               coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS oldest_age_s
+               coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS oldest_age_s,
+               coalesce((SELECT min(due_at) FROM stock_reports) <= now(), false) AS has_stock_reports
         FROM sale_checks";
 }
 
@@ -27,6 +28,8 @@ pub(super) struct Check {
 pub(super) struct Backlog {
     pub is_due: bool,
     pub oldest_age_s: f64,
+    /// Whether a row of `stock_reports` is due. That queue shares this poll.
+    pub has_stock_reports: bool,
 }
 
 /// Leases up to `limit` due checks.
@@ -37,5 +40,9 @@ pub(super) async fn lease(tx: &Transaction, limit: i64) -> Result<Vec<Check>, da
 
 pub(super) async fn backlog(db: &Connection) -> Result<Backlog, database::Error> {
     let row = db.query_one(CHECK_BACKLOG, &[]).await?;
-    Ok(Backlog { is_due: row.get("is_due"), oldest_age_s: row.get("oldest_age_s") })
+    Ok(Backlog {
+        is_due: row.get("is_due"),
+        oldest_age_s: row.get("oldest_age_s"),
+        has_stock_reports: row.get("has_stock_reports"),
+    })
 }

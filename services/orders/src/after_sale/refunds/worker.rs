@@ -39,6 +39,9 @@ impl Refunds {
         let backlog = repository::backlog(&db).await?;
         drop(db);
         metrics::gauge!("sale_checks_oldest_age_seconds").set(backlog.oldest_age_s);
+        if let Some(stockroom) = self.orders.stockroom.as_ref().filter(|_| backlog.has_stock_reports) {
+            stockroom.wake();
+        }
         let mut has_more = backlog.is_due;
         while has_more {
             let checks = database.write(|tx| Box::pin(repository::lease(tx, BATCH))).await?;

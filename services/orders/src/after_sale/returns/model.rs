@@ -196,6 +196,9 @@ fn receive(sale: &mut Sale, changed: &mut Return, input: &ReceiveReturn) -> Resu
     if input.restock && input.restock_items.is_some() {
         return Err(Error::invalid("restock_items", "invalid", "cannot be combined with restock"));
     }
+    if input.location_id.is_some() && !input.restock && input.restock_items.is_none() {
+        return Err(Error::invalid("location_id", "invalid", "needs restock or restock_items"));
+    }
     let expected = quantities(changed, |item| item.quantity);
     let received = input.items.as_deref().unwrap_or(&expected);
     let restocked = if input.restock { received } else { input.restock_items.as_deref().unwrap_or_default() };
@@ -204,6 +207,7 @@ fn receive(sale: &mut Sale, changed: &mut Return, input: &ReceiveReturn) -> Resu
     require_within(restocked, received, "restock_items", "lists more units than were received")?;
     sale.receive_return(received)?;
     sale.restock(restocked)?;
+    sale.locate_restock(input.location_id, sale.positions(restocked)?);
     for item in &mut changed.items {
         let id = item.item_id;
         let count = |items: &[ItemQuantity]| items.iter().find(|it| it.item_id == id).map_or(0, |it| it.quantity);

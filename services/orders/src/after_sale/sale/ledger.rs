@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    AppliedRate, ItemRefundRequested, Money, OrderEditId, OrderItemsRefunded, ProductId, RefundDestination, RefundId,
-    RefundedGiftCards, RefundedLine, ReturnId, UserId,
+    AppliedRate, ItemRefundRequested, LocationId, Money, OrderEditId, OrderItemsRefunded, ProductId, RefundDestination,
+    RefundId, RefundedGiftCards, RefundedLine, ReturnId, UserId,
 };
 use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, OrderItem, PaymentMethodKind};
@@ -110,6 +110,8 @@ pub struct RefundOptions {
     pub shipping: bool,
     /// Whether to put the units back into stock.
     pub restock: bool,
+    /// Where restocked units that had shipped go.
+    pub location_id: Option<LocationId>,
     /// Whether the refund of a bank transfer stays pending until staff record it.
     pub record_later: bool,
     /// Refund destination.
@@ -132,6 +134,7 @@ impl RefundOptions {
             amounts: Vec::new(),
             shipping: false,
             restock: false,
+            location_id: None,
             record_later: false,
             reason: None,
             expected_amount: None,
@@ -216,7 +219,10 @@ impl Sale {
         self.require_sold()?;
         let (before, mut counts) = (self.lines.clone(), Vec::with_capacity(items.len()));
         self.change(items, "refunded", |units, quantity| units.refund(quantity, source).map(|new| counts.push(new)))?;
-        if !options.restock {
+        if options.restock {
+            let credited = self.lines.iter().zip(&before).map(|(line, old)| line.units.credited - old.units.credited);
+            self.locate_restock(options.location_id, credited.enumerate().collect());
+        } else {
             self.write_off_since(&before);
         }
         let new = items.iter().zip(counts).map(|(item, quantity)| ItemQuantity { quantity, ..*item });

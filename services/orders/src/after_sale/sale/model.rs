@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Draft, Event, EventId, Language, Money, OrderUpdated, RefundId, RestockRequested, ShippingPart, StockLine, Tracking,
+    Draft, Event, EventId, Language, LocationId, Money, OrderUpdated, ProductId, RefundId, RestockRequested,
+    ShippingPart, StockLine, Tracking,
 };
 use orders_client::{ItemQuantity, Order};
 use service::Error;
@@ -76,6 +77,8 @@ pub(super) struct Changes {
     pub has_first_parcel: bool,
     pub has_restock: bool,
     pub has_write_off: bool,
+    /// The shipped units that were restocked at a named location.
+    pub restock_locations: Vec<(LocationId, ProductId, u32)>,
     pub has_settled_refunds: bool,
     /// Whether a request was made that payments or products has to answer.
     pub needs_check: bool,
@@ -216,6 +219,14 @@ impl Sale {
         self.change(items, "restocked", Units::restock)
     }
 
+    /// Records where restocked units that had shipped were put. `units` are positions with quantities.
+    pub fn locate_restock(&mut self, location: Option<LocationId>, units: Vec<(usize, u32)>) {
+        for (position, quantity) in units.into_iter().filter(|(_, quantity)| *quantity > 0) {
+            let product_id = self.order.items[position].product_id;
+            self.changes.restock_locations.extend(location.map(|location| (location, product_id, quantity)));
+        }
+    }
+
     /// Adds an entry to the timeline. The shopper can read it and it outlives the address, so `detail` must contain no
     /// personal data.
     pub fn note(&mut self, event: &str, detail: Option<String>) {
@@ -289,11 +300,13 @@ impl Sale {
         }
     }
 
+    /// Returns the request without its `units`, which [`Sale::save`] adds.
     pub(super) fn restock_request(&self) -> RestockRequested {
         RestockRequested {
             order_id: self.order.id,
             lines: self.unconfirmed_restocks(),
             written_off: self.per_product(|line| line.written_off),
+            units: None,
         }
     }
 

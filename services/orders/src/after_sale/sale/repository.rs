@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction, outbox};
-use events::{Charges, Money, OrderId, OrderLine, ShippingPart, StockRestocked};
+use events::{Charges, Money, OrderId, OrderLine, RestockRequested, ShippingPart, StockRestocked};
 use json::Json;
 use mail::Mail;
 use orders_client::{Order, OrderItem};
@@ -13,6 +13,7 @@ use service::Error;
 
 use super::model::Changes;
 use super::{Line, PaymentView, Refund, RefundKind, RefundPart, Sale};
+use crate::after_sale::stockroom;
 use crate::checkout::repository::NewTimelineEntry;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::State;
@@ -163,6 +164,7 @@ impl Sale {
             commands.push(touch.with(balance).with(self.refunds.iter().any(Refund::is_store_credit)));
         }
         commands.extend(changes.has_new_units.then(|| self.save_units()));
+        commands.extend(stockroom::repository::locate_restocks(order_id, &changes.restock_locations));
         let refunds = self.refunds.iter().filter(|refund| changes.refunds.contains(&refund.id));
         commands.extend(refunds.map(|refund| self.save_refund(refund)));
         if self.has_first_parcel() {
@@ -185,8 +187,20 @@ impl Sale {
         if let Some(email) = downloads.filter(|_| config.sends_email.get()) {
             mail::record(tx, &[email]).await?;
         }
-        if !changes.drafts.is_empty() {
-            Box::pin(outbox::record(tx, &changes.drafts)).await?;
+        drop(commands);
+        Box::pin(self.record_events(tx)).await
+    }
+
+    /// Records the events of a change that is written. A restock request gets the units as they are stored now.
+    async fn record_events(&mut self, tx: &Transaction) -> Result<(), Error> {
+        let mut drafts = std::mem::take(&mut self.changes.drafts);
+        for draft in drafts.iter_mut().filter(|draft| draft.envelope.is::<RestockRequested>()) {
+            let (mut units, _) = stockroom::repository::units(tx, &[self.order.id]).await?;
+            let request = RestockRequested { units: units.pop(), ..self.restock_request() };
+            draft.envelope.payload = serde_json::value::to_raw_value(&request).map_err(Error::internal)?;
+        }
+        if !drafts.is_empty() {
+            outbox::record(tx, &drafts).await?;
         }
         Ok(())
     }
