@@ -56,7 +56,7 @@ watch(
         <VariantName :variant="entry.variant" class="max-sm:basis-full">
           <p v-if="hasSeveral" class="text-xs text-toned">{{ nameOf(entry.locationId) }}</p>
         </VariantName>
-        <span class="figures">{{ entry.seen }} →</span>
+        <span class="figures min-w-12 text-right">{{ entry.seen }} →</span>
         <UnitsInput
           v-model="entry.text"
           :label="$t('consoleStock.onHandOf', { name: entry.variant.name })"

@@ -53,6 +53,8 @@ const mayDiscard = useLeaveWarning(() => count.entries.value.length > 0)
 
 async function save(reason: string) {
   if (await count.save(reason)) toast.add({ title: t('consoleStock.count.saved'), icon: 'i-lucide-check' })
+  // Short orders are named at the top.
+  if (count.shortages.size > 0) window.scrollTo(0, 0)
   await retry()
 }
 </script>

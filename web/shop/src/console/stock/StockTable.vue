@@ -33,7 +33,8 @@ function rowOf(variant: Variant) {
     ? { available: derived }
     : { committed, available, incoming }
   const left = figures.available ?? Infinity
-  const warning = left <= 0 ? 'out' : left <= (variant.lowStockThreshold ?? shop.value.lowStockThreshold) ? 'low' : null
+  const isLow = left <= (variant.lowStockThreshold ?? shop.value.lowStockThreshold)
+  const warning = !variant.inStock ? 'out' : isLow ? 'low' : null
   return { variant, onHand, uncounted, entry, figures, warning }
 }
 type Row = ReturnType<typeof rowOf>

@@ -15,7 +15,7 @@ const StockFields = graphql(`
 
 export const StockRowFields = graphql(`
   fragment StockRowFields on Product @_unmask {
-    id name sku barcode imageUrl draft stockPolicy stockQuantity lowStockThreshold
+    id name sku barcode imageUrl draft stockPolicy stockQuantity inStock lowStockThreshold
     components { productId }
     stock { ...StockFields }
   }
@@ -45,7 +45,7 @@ export const VariantStockQuery = graphql(`
   query VariantStock($id: ID!) {
     product(id: $id) {
       ...StockRowFields
-      inStock backorderedQuantity expectedOn
+      backorderedQuantity expectedOn
       stock { shortOrders { ...ShortOrderFields } }
     }
   }

@@ -20,6 +20,7 @@ export const variant = (id: string, fields: Partial<Variant> = {}): Variant => (
   draft: false,
   stockPolicy: 'TRACKED',
   stockQuantity: 9,
+  inStock: true,
   lowStockThreshold: null,
   components: [],
   stock: stockOf(13),

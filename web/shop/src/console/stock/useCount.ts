@@ -48,6 +48,7 @@ export function useCount() {
       if (!result) return false
       const { stock, userErrors: [error] } = result
       if (stock?.shortOrders.length && !error) shortages.set(entry.variant.id, { name: entry.variant.name, orders: stock.shortOrders })
+      else shortages.delete(entry.variant.id)
       if (error) Object.assign(entry, { error, variant: { ...entry.variant, stock }, seen: levelAt({ stock }, entry.locationId).onHand })
       else remove(entry)
     }
