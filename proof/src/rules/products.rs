@@ -98,7 +98,7 @@ fn shelf(setup: &Setup, units: &[i16]) -> Shelf {
         let product = OnShelf { name: String::new(), price: Money::zero(EUR), available, policy, is_deleted: false };
         (ProductId(id(number)), product)
     };
-    Shelf { products: (0..).zip(units).map(on_shelf).collect(), hold_until: DateTime::<Utc>::UNIX_EPOCH }
+    Shelf { products: (0..).zip(units).map(on_shelf).collect(), ..Shelf::default() }
 }
 
 fn order_stock(setup: &Setup, order: u8, row: ReservationRow) -> OrderStock {
@@ -108,6 +108,7 @@ fn order_stock(setup: &Setup, order: u8, row: ReservationRow) -> OrderStock {
         expires_at: DateTime::<Utc>::UNIX_EPOCH,
         restocked: BTreeMap::new(),
         written_off: BTreeMap::new(),
+        bundles: Vec::new(),
     };
     let standing = match row {
         ReservationRow::Held => ReservationState::Held(hold()),

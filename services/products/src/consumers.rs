@@ -2,28 +2,31 @@
 //!
 //! A batch runs in one transaction with three round trips, whatever its size: lock the orders' reservations, lock the
 //! products in id order, then write the changes and reply events that the [`Ledger`] computed. Price lists add one
-//! round trip while they apply, and customer groups another.
+//! round trip while they apply, and customer groups another. A restock needs several more, for the stock on hand.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use cache::Backend;
+use cache::{Backend, Tag};
 use chrono::{DateTime, TimeDelta, Utc};
 use database::{Transaction, outbox};
 use events::topology::QUEUES;
 use events::{
     DecodeError, Draft, Envelope, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId, PurchaseRules,
-    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested, Surcharge,
+    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested, SoldBundle, Surcharge,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;
 use shop_settings::CurrentShop;
 
 use crate::cached::{AVAILABILITY, STOCK, stock_tags};
+use crate::editor::Editor;
+use crate::model::stock::bundles::{goods_of_lines, parts};
 use crate::model::stock::{
-    Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply, Surcharges,
+    Changes, Ledger, ListPrices, OrderStock, Placement, Request, ReservationState, Shelf, StockReply, Surcharges,
 };
+use crate::order_stock::units;
 use crate::price_lists::Prices;
 use crate::repository::stock::{self, Locked};
 use crate::{Products, SERVICE};
@@ -104,20 +107,25 @@ impl Handler for OrderEvents {
         refuse_revivals(&requests, &orders)?;
         refuse_lost_releases(&deleted, &orders)?;
         let product_ids = products_of(&requests, &orders);
-        let Locked { shelf, groups, rules, now, price_revision } = match product_ids.as_slice() {
+        let locked = match product_ids.as_slice() {
             [] => Locked::default(),
             ids => stock::lock_products(tx, ids, self.hold_for).await?,
         };
+        let (now, price_revision) = (locked.now, locked.price_revision);
 
         let list_prices = if price_revision == 0 {
             ListPrices::new()
         } else {
             self.prices.of_orders(tx, &placed_orders(&batch)?, price_revision, now).await?
         };
-        let surcharges = self.surcharges(&batch, &rules, now)?;
-        let later_units = stock::later_units(tx, backordered_write_offs(&requests, &shelf), &order_ids).await?;
+        let surcharges = self.surcharges(&batch, &locked.rules, now)?;
+        let reports = Vec::from_iter(requests.iter().filter_map(|request| match request {
+            Request::Restock(request) => request.units.clone(),
+            Request::Place(_) | Request::Commit(_) | Request::Release(..) => None,
+        }));
 
-        let mut ledger = Ledger::new(shelf, orders).with_later_units(later_units).with_prices(list_prices, surcharges);
+        let ledger = ledger(tx, &requests, orders, locked.shelf.clone(), &order_ids).await?;
+        let mut ledger = ledger.with_prices(list_prices, surcharges);
         let mut replies = Vec::with_capacity(batch.len());
         for (cause, request) in batch.iter().zip(requests) {
             let reply = ledger.apply(request).map_err(|illegal| HandlerError::Reject(illegal.to_string()))?;
@@ -126,14 +134,12 @@ impl Handler for OrderEvents {
 
         let changes = ledger.changes();
         if !changes.moves.is_empty() {
-            let products = changes.moves.iter().filter_map(|(id, _)| Some(stock_tags(*id, *groups.get(id)?))).flatten();
-            let tags = products.chain([STOCK]).chain(changes.changes_availability.then_some(AVAILABILITY));
-            tx.keep_until_end(self.cache.changing(tags.collect()).await);
+            tx.keep_until_end(self.cache.changing(tags(&changes, &locked)).await);
         }
         let write = (!changes.is_empty()).then(|| stock::write(&changes));
         let extend = (!extended.is_empty()).then(|| stock::extend(&extended, self.hold_for));
         let forget = (!deleted.is_empty()).then(|| stock::forget(&deleted));
-        let commands = write
+        let mut commands: Vec<_> = write
             .into_iter()
             // Other batches may have read outdated units, and must not write them back.
             .chain(stock::restock(&changes).filter(|_| returns_units))
@@ -141,11 +147,52 @@ impl Handler for OrderEvents {
             .chain(extend)
             .chain(forget)
             .collect();
-        outbox::record_with(tx, commands, &replies).await.map_err(|error| match error.constraint() {
+        let failure = |error: database::Error| match error.constraint() {
             Some(stock::DECIDED_ONCE) => HandlerError::Retry("another replica is processing the same order".to_owned()),
             _ => error.into(),
-        })
+        };
+        if !reports.is_empty() {
+            tx.all(&std::mem::take(&mut commands)).await.map_err(failure)?;
+            let editor = Editor::of_actor(self.cache.clone(), units::ACTOR);
+            Box::pin(units::follow(tx, &editor, &reports)).await.map_err(handler_error)?;
+        }
+        outbox::record_with(tx, commands, &replies).await.map_err(failure)
     }
+}
+
+/// An outage or a conflict must not use up a message's attempts, so it stays a database error.
+fn handler_error(error: service::Error) -> HandlerError {
+    if error.status != axum::http::StatusCode::SERVICE_UNAVAILABLE {
+        return HandlerError::Retry(format!("{error:?}"));
+    }
+    tracing::warn!(?error, "failed to record the stock on hand; retrying");
+    database::Error::Overloaded.into()
+}
+
+/// Creates the ledger of a batch whose orders, `order_ids`, and products are locked.
+pub(crate) async fn ledger(
+    tx: &Transaction,
+    requests: &[Request],
+    orders: BTreeMap<OrderId, OrderStock>,
+    shelf: Shelf,
+    order_ids: &[OrderId],
+) -> Result<Ledger, HandlerError> {
+    let later_units = stock::later_units(tx, backordered_write_offs(requests, &orders, &shelf), order_ids).await?;
+    Ok(Ledger::new(shelf, orders).with_later_units(later_units))
+}
+
+/// Returns the cache tags of the moved products and of the bundles that contain them.
+fn tags(changes: &Changes, locked: &Locked) -> Vec<Tag> {
+    let (mut tags, mut changes_availability) = (vec![STOCK], changes.changes_availability);
+    for (id, units) in &changes.moves {
+        let (Some(group), Some(product)) = (locked.groups.get(id), locked.shelf.products.get(id)) else { continue };
+        let least = locked.rules[id].quantity.map_or(1, |rule| rule.min.cast_signed());
+        changes_availability |= (product.available >= least) != (product.available + units >= least);
+        changes_availability |= !locked.used_in[id].is_empty();
+        tags.extend(stock_tags(*id, *group).into_iter().chain(locked.used_in[id].iter().copied().map(Tag::one)));
+    }
+    tags.extend(changes_availability.then_some(AVAILABILITY));
+    tags
 }
 
 fn placed_orders(batch: &[&Envelope]) -> Result<Vec<OrderPlaced>, DecodeError> {
@@ -201,7 +248,7 @@ fn refuse_revivals(requests: &[Request], known: &BTreeMap<OrderId, OrderStock>) 
 }
 
 /// Every product that the batch can touch, in the order of their ids.
-fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> Vec<ProductId> {
+pub(crate) fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> Vec<ProductId> {
     let mut products = BTreeSet::new();
     for request in requests {
         match (request, orders.get(&request.order_id()).map(|order| &order.standing)) {
@@ -212,8 +259,11 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
             (Request::Release(..), Some(ReservationState::Held(hold) | ReservationState::Committed(hold))) => {
                 products.extend(hold.lines.iter().map(|line| line.product_id));
             }
-            (Request::Restock(request), _) => {
-                products.extend(request.lines.iter().chain(&request.written_off).map(|line| line.product_id));
+            (Request::Restock(request), standing) => {
+                let reported = request.units.iter().flat_map(|units| &units.lines).map(|line| line.product_id);
+                let named =
+                    request.lines.iter().chain(&request.written_off).map(|line| line.product_id).chain(reported);
+                products.extend(named.flat_map(|id| parts(bundles_of(standing), id)).map(|(id, _)| id));
             }
             (Request::Release(..), _) | (Request::Commit(_), _) => {}
         }
@@ -221,12 +271,21 @@ fn products_of(requests: &[Request], orders: &BTreeMap<OrderId, OrderStock>) -> 
     Vec::from_iter(products)
 }
 
+fn bundles_of(standing: Option<&ReservationState>) -> &[SoldBundle] {
+    standing.and_then(ReservationState::hold).map_or(&[], |hold| &hold.bundles)
+}
+
 /// Returns the written-off lines of the batch whose product has a negative stock.
-fn backordered_write_offs(requests: &[Request], shelf: &Shelf) -> Vec<(OrderId, ProductId)> {
+fn backordered_write_offs(
+    requests: &[Request],
+    orders: &BTreeMap<OrderId, OrderStock>,
+    shelf: &Shelf,
+) -> Vec<(OrderId, ProductId)> {
     let mut found = Vec::new();
     for request in requests {
         if let Request::Release(.., written_off) | Request::Restock(RestockRequested { written_off, .. }) = request {
-            found.extend(written_off.iter().map(|line| (request.order_id(), line.product_id)));
+            let bundles = bundles_of(orders.get(&request.order_id()).map(|order| &order.standing));
+            found.extend(goods_of_lines(bundles, written_off).iter().map(|line| (request.order_id(), line.product_id)));
         }
     }
     found.retain(|(_, id)| shelf.products.get(id).is_some_and(|product| product.available < 0));

@@ -3,7 +3,7 @@
 mod model;
 
 use database::Transaction;
-use events::{Metadata, ProductGroupId, ProductId};
+use events::{Metadata, ProductGroupId, ProductId, StockLine};
 use products_client::{Product, UpdateGroup};
 use service::Error;
 
@@ -63,6 +63,10 @@ pub async fn create(
     }
     for (original, variant) in originals.iter().zip(&variants).filter(|(original, _)| original.rules.download) {
         crate::files::duplicate(tx, original.id, variant.id).await?;
+    }
+    for variant in variants.iter().filter(|variant| !variant.components.is_empty()) {
+        let parts = variant.components.iter().map(|it| StockLine { product_id: it.product_id, quantity: it.quantity });
+        crate::bundles::repository::set(tx, variant.id, &Vec::from_iter(parts)).await?;
     }
     let original_ids = Vec::from_iter(originals.iter().map(|original| original.id));
     let stored = costs::current(tx, &original_ids).await?;

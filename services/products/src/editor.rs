@@ -1,6 +1,6 @@
 //! The transactions that create, change and delete products.
 //!
-//! Locks are taken in one order: categories, groups, products by id, redirects, then uploads. Sales lock only products,
+//! Locks are taken in one order: categories, groups, products by id, locations, redirects, then uploads. Sales lock only products,
 //! also by id.
 
 use std::mem::take;
@@ -22,7 +22,8 @@ use crate::model::fields;
 use crate::model::picture::{no_upload, uploads};
 use crate::model::variants::{Description, Group, Visibility, check_same_options, no_group};
 use crate::repository::{batch, catalogue, categories, groups, metadata, pictures, stock};
-use crate::{Products, SERVICE, costs};
+use crate::stockroom::{self, Stockroom};
+use crate::{Products, SERVICE, bundles, costs};
 
 /// Writes on behalf of one request, with its events and cache invalidation.
 pub struct Editor {
@@ -46,6 +47,11 @@ impl Editor {
     /// An editor for changes that the service makes by itself.
     pub fn of_service(cache: Backend) -> Editor {
         Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), shop: Arc::default(), cache }
+    }
+
+    /// An editor for changes that the service makes for this actor.
+    pub fn of_actor(cache: Backend, actor: &str) -> Editor {
+        Editor { actor: actor.to_owned(), ..Editor::of_service(cache) }
     }
 
     /// Returns the actor for the stock history.
@@ -165,6 +171,7 @@ impl Editor {
         }
 
         if let Some(units) = stock {
+            entry::check_own_stock(&product)?;
             let set = StockChange::Set(units);
             stock::adjust(tx, id, set, "set with the product", &self.actor).await?.ok_or_else(no_product)?;
         }
@@ -206,6 +213,8 @@ impl Editor {
     }
 
     /// Deletes variants of a locked group, and the group if none is left.
+    ///
+    /// Errors: `product_in_bundle`. An import follows its source regardless, and the bundle sells out.
     pub async fn delete_variants(
         &self,
         tx: &Transaction,
@@ -213,6 +222,12 @@ impl Editor {
         ids: &[ProductId],
     ) -> Result<Vec<Product>, Error> {
         let deleted = catalogue::delete(tx, ids).await?;
+        stockroom::incoming::cancel_all(tx, ids).await?;
+        bundles::repository::dissolve(tx, ids).await?;
+        let uses = bundles::follow(tx, &self.cache, ids).await?;
+        if let Some(used) = uses.first().filter(|_| self.actor != SERVICE) {
+            return Err(bundles::in_bundle(used, "be deleted"));
+        }
         groups::delete_if_empty(tx, group).await?;
         self.invalidate(tx, ids.iter().copied()).await;
         let draft = |product| self.draft(&ProductUpdated { deleted: true, ..entry::updated_event(product) }, product);
@@ -245,7 +260,29 @@ impl Editor {
         tags.extend((!restocked.is_empty()).then_some([STOCK, AVAILABILITY]).into_iter().flatten());
         tx.keep_until_end(self.cache.changing(tags).await);
         let written = if edited.is_empty() { Vec::new() } else { batch::update(tx, edited).await? };
+        bundles::follow(tx, &self.cache, &Vec::from_iter(edited.iter().chain(restocked).map(|it| it.id))).await?;
         Ok(outbox::record(tx, &entry::updated_events(&written, restocked, self.correlation_id)).await?)
+    }
+
+    /// Writes the changes of a locked stockroom, with their events and cache invalidation.
+    pub async fn save_stock(&self, tx: &Transaction, room: &Stockroom) -> Result<(), Error> {
+        self.announce_stock(tx, &stockroom::repository::save(tx, room, &self.actor).await?).await
+    }
+
+    /// Records events and invalidates the cache for variants whose stock this transaction has written.
+    pub async fn announce_stock(&self, tx: &Transaction, ids: &[ProductId]) -> Result<(), Error> {
+        if ids.is_empty() {
+            return Ok(());
+        }
+        self.write_with_stock(tx, &[], &catalogue::find_many(tx, ids).await?).await
+    }
+
+    /// Invalidates the cache for variants and the bundles that contain them, without an event for the variants.
+    pub async fn invalidate_with_bundles(&self, tx: &Transaction, ids: &[ProductId]) -> Result<(), Error> {
+        let found = catalogue::find_many(tx, ids).await?;
+        let tags = found.iter().flat_map(|it| stock_tags(it.id, it.group_id)).chain([STOCK, AVAILABILITY]);
+        tx.keep_until_end(self.cache.changing(tags.collect()).await);
+        bundles::follow(tx, &self.cache, ids).await.map(drop)
     }
 
     async fn invalidate(&self, tx: &Transaction, ids: impl IntoIterator<Item = ProductId>) {

@@ -1,6 +1,6 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
-use database::{Connection, outbox};
+use database::Connection;
 use events::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
@@ -12,9 +12,7 @@ use products_client::{
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, Page, PageQuery, Permission, async_methods, validate};
 
-use crate::cached::{
-    AVAILABILITY, CATALOGUE, CATEGORIES, CategoryPage, FacetsKey, ListKey, STOCK, product_tag, stock_tags,
-};
+use crate::cached::{AVAILABILITY, CATALOGUE, CATEGORIES, CategoryPage, FacetsKey, ListKey, product_tag};
 use crate::categories::{edits, reads};
 use crate::editor::{Editor, no_product};
 use crate::model::category::no_category;
@@ -315,25 +313,25 @@ impl ProductsApi for Products {
         seen: Precondition,
         adjustment: StockAdjustment,
     ) -> Result<StockEntry, Error> {
-        let actor = crate::editor::writing_actor(caller)?;
+        let editor = Editor::new(self, caller)?;
         validate(&adjustment)?;
         let change = StockChange::parse(&adjustment)?;
         let operation = match seen {
             Precondition::Exists => Operation::new(ProductsClient::ADJUST_STOCK_IF, caller, None, &(id, &adjustment)),
             _ => Operation::new(ProductsClient::ADJUST_STOCK_IF, caller, None, &(id, &adjustment, seen.header())),
         }?;
-        let (cache, correlation_id) = (self.cached.backend.clone(), caller.correlation_id);
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 let product = catalogue::find_locked(tx, id).await?.ok_or_else(no_product)?;
                 entry::check_tag(&product, &seen)?;
                 adjustment.expected_stock.map_or(Ok(()), |expected| entry::check_stock(&product, expected))?;
-                let tags = stock_tags(id, product.group_id).into_iter().chain([STOCK, AVAILABILITY]);
-                tx.keep_until_end(cache.changing(tags.collect()).await);
+                entry::check_own_stock(&product)?;
                 let adjusted =
-                    stock::adjust(tx, id, change, &adjustment.reason, &actor).await?.ok_or_else(no_product)?;
-                if adjusted.change != 0 {
-                    outbox::record(tx, &entry::updated_events(&[], &[product], correlation_id)).await?;
+                    stock::adjust(tx, id, change, &adjustment.reason, editor.actor()).await?.ok_or_else(no_product)?;
+                if adjusted.change == 0 {
+                    editor.invalidate_with_bundles(tx, &[id]).await?;
+                } else {
+                    editor.write_with_stock(tx, &[], &[product]).await?;
                 }
                 Ok(adjusted)
             })
@@ -385,13 +383,16 @@ impl ProductsApi for Products {
 }
 
 impl Products {
-    /// The filter with its category's id in place of the slug.
+    /// The filter with its category's id in place of the slug, and with the shop's low-stock threshold.
     pub(crate) async fn with_category_id(
         &self,
         caller: &Caller,
         filter: &ProductFilter,
     ) -> Result<ProductFilter, Error> {
         let mut filter = filter.clone();
+        if filter.low_stock.is_some() {
+            filter.max_stock.get_or_insert(self.config.shop.get().low_stock_threshold.cast_signed());
+        }
         let Some(slug) = filter.category_slug.take() else { return Ok(filter) };
         if filter.category.is_some() {
             return Err(Error::invalid("category_slug", "one_of", "give the category's id or its slug, not both"));

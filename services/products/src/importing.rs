@@ -8,6 +8,7 @@ use database::{Database, Transaction};
 use events::{ProductId, UserId};
 use product_images::Format;
 use products_client::Product;
+use products_client::bundles::NewComponent;
 use service::Error;
 use uuid::Uuid;
 
@@ -30,7 +31,14 @@ pub use crate::repository::metadata::variants_with_private_metadata;
 use crate::repository::pictures;
 pub use crate::repository::pictures::touch as touch_images;
 pub use crate::sync::repository::list_variants_again;
-use crate::{Products, ProductsConfig};
+use crate::{Products, ProductsConfig, bundles};
+
+/// The stock on hand.
+pub mod stockroom {
+    pub use crate::locations::create as create_location;
+    pub use crate::stockroom::Stockroom;
+    pub use crate::stockroom::repository::{lock, read};
+}
 
 /// Stands in for the uploader of a downloaded image, so that it is pruned like an upload.
 const DOWNLOADER: UserId = UserId(Uuid::nil());
@@ -80,6 +88,21 @@ impl Products {
         if !tags.is_empty() {
             tx.keep_until_end(self.cached.backend.changing(tags).await);
         }
+    }
+
+    /// Invalidates and queues the bundles of variants that the transaction has written. Errors: `product_in_bundle`.
+    pub async fn invalidate_bundles(&self, tx: &Transaction, ids: &[ProductId]) -> Result<(), Error> {
+        bundles::follow(tx, &self.cached.backend, ids).await.map(drop)
+    }
+
+    /// Sets the components of a variant, as the API does.
+    pub async fn write_bundle(&self, tx: &Transaction, id: ProductId, parts: &[NewComponent]) -> Result<(), Error> {
+        bundles::set(tx, &Editor::of_service(self.cached.backend.clone()), id, parts).await.map(drop)
+    }
+
+    /// Writes the changes of a locked stockroom, with their history, events and cache invalidation.
+    pub async fn save_stock(&self, tx: &Transaction, room: stockroom::Stockroom, actor: &str) -> Result<(), Error> {
+        Editor::of_actor(self.cached.backend.clone(), actor).save_stock(tx, &room).await
     }
 
     /// Writes locked variants as an edit by the service, with its events and cache invalidation.

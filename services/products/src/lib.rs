@@ -9,8 +9,11 @@
 //!   `past_sales` for deleted orders.
 //! - Available stock is `stock_quantity`.
 //!
+//! The stock on hand is the available stock plus the reserved and sold units that have not shipped. See `stockroom`.
+//!
 //! An expired reservation is released by its saga, never by this service. See [`background`].
 
+mod bundles;
 mod cached;
 mod categories;
 mod closed_accounts;
@@ -27,6 +30,7 @@ pub mod image_store;
 mod images;
 pub mod importing;
 pub mod lifecycle;
+mod locations;
 pub mod model;
 mod order_stock;
 mod presence;
@@ -38,6 +42,7 @@ mod reviews;
 mod search;
 mod seed;
 mod start;
+mod stockroom;
 mod sync;
 mod translations;
 mod upload_budget;
@@ -59,16 +64,19 @@ use include_dir::{Dir, include_dir};
 pub use model::entry::EventVersion;
 use presence::Presence;
 use price_lists::Prices;
+use products_client::bundles::BundlesApi;
 use products_client::costs::CostsApi;
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::demo_data::DemoDataApi;
 use products_client::files::FilesApi;
+use products_client::locations::LocationsApi;
 use products_client::missed_searches::MissedSearchesApi;
 use products_client::order_stock::OrderStockApi;
 use products_client::price_lists::PriceListsApi;
 use products_client::prices::PricesApi;
 use products_client::redirects::RedirectsApi;
 use products_client::reviews::ReviewsApi;
+use products_client::stockroom::StockroomApi;
 use products_client::sync::ProductSyncApi;
 use products_client::translations::TranslationsApi;
 use products_client::{GroupsApi, Product, ProductsApi};
@@ -104,6 +112,9 @@ pub fn api(products: Arc<Products>) -> Api {
         .with::<dyn TranslationsApi>(products.clone())
         .with::<dyn DemoDataApi>(products.clone())
         .with::<dyn OrderStockApi>(products.clone())
+        .with::<dyn StockroomApi>(products.clone())
+        .with::<dyn LocationsApi>(products.clone())
+        .with::<dyn BundlesApi>(products.clone())
         .with::<dyn ProductSyncApi>(products)
 }
 
@@ -115,6 +126,8 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
 /// Unused uploads deleted per run, and runs per grace period. Runs are rare because each scans all products.
 const PRUNED_AT_ONCE: i64 = 1000;
 const PRUNES_PER_GRACE: u32 = 24;
+/// Interval between checks for bundles whose stock has changed.
+const BUNDLE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Settings of the products service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -235,6 +248,7 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
         tokio::join!(
             presence::keep(&service.database, &service.cached.backend, held, jobs.shutdown()),
             jobs.every(sweep_interval, "report overdue reservations").run(|| service.report_overdue()),
+            jobs.every(BUNDLE_INTERVAL, "announce bundles").slower_when_idle().run(|| service.announce_bundles()),
             jobs.every(prune_interval, "prune images").run(|| service.prune_pictures()),
             jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
             jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),

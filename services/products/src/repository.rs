@@ -23,11 +23,13 @@ pub mod stock;
 
 use std::collections::BTreeMap;
 
+use chrono::NaiveDate;
 use database::Row;
-use events::{CategoryId, Currency, Money, ProductId};
+use events::{BundleComponent, CategoryId, Currency, Money, ProductId};
 use json::Json;
 use products_client::{NetContent, Product, StockPolicy};
 use rust_decimal::Decimal;
+use serde::Deserialize;
 use service::Error;
 
 use crate::model::entry;
@@ -36,11 +38,13 @@ use crate::model::entry;
 pub fn statements() -> Vec<(&'static str, &'static str)> {
     let fixed = [
         batch::ALL,
+        crate::bundles::repository::ALL,
         catalogue::ALL,
         categories::ALL,
         costs::ALL,
         crate::files::repository::ALL,
         groups::ALL,
+        crate::locations::repository::ALL,
         metadata::ALL,
         objects::ALL,
         pictures::ALL,
@@ -61,7 +65,8 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     let fixed = fixed.into_iter().chain(crate::demo_data::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::sync::repository::ALL.iter().copied());
     let fixed = fixed.chain(crate::order_stock::repository::ALL.iter().copied());
-    let fixed = fixed.chain(crate::price_lists::statements());
+    let fixed = fixed.chain(crate::order_stock::units::ALL.iter().copied());
+    let fixed = fixed.chain(crate::price_lists::statements()).chain(crate::stockroom::statements());
     fixed.chain(lists).chain(facets).chain(attributes).collect()
 }
 
@@ -73,15 +78,51 @@ macro_rules! product_columns {
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
          p.other_category_ids, p.is_unlisted, p.tax_class, p.shipping_class, p.requires_shipping, p.metadata, p.rules, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
-             AS lowest_prior_price"
+             AS lowest_prior_price, p.low_stock_threshold, CASE WHEN p.is_bundle THEN bundle_of(p.id) END AS bundle, \
+         can_be_bought(p.id, p.is_bundle, p.stock_quantity, p.stock_policy, p.rules) AS in_stock, \
+         CASE WHEN p.stock_policy = 'backorder' AND p.stock_quantity < least_quantity(p.rules) \
+             THEN next_delivery(p.id, least_quantity(p.rules) - p.stock_quantity) END AS expected_on"
     };
 }
 pub(crate) use product_columns;
 
+/// Whether the variant `p` is in stock.
+const CAN_BE_BOUGHT: &str = "can_be_bought(p.id, p.is_bundle, p.stock_quantity, p.stock_policy, p.rules)";
+/// The available stock of the variant `p`; null if it is not tracked.
+const COUNTED_STOCK: &str = "counted_stock(p.id, p.is_bundle, p.stock_quantity, p.stock_policy)";
+
+/// The result of the SQL function `bundle_of`.
+#[derive(Deserialize)]
+struct Bundle {
+    components: Vec<BundleComponent>,
+    stock: Option<i32>,
+    limit: Option<i32>,
+    expected_on: Option<NaiveDate>,
+    /// Whether a component was deleted.
+    is_broken: bool,
+}
+
+impl Bundle {
+    fn of(row: &Row) -> Option<Bundle> {
+        row.get::<_, Option<Json<Bundle>>>("bundle").map(|Json(bundle)| bundle)
+    }
+
+    /// The policy of the component that runs out first.
+    fn policy(&self) -> StockPolicy {
+        match self.stock {
+            None => StockPolicy::Untracked,
+            stock if stock == self.limit => StockPolicy::Tracked,
+            Some(_) => StockPolicy::Backorder,
+        }
+    }
+}
+
 /// Reads a product from [`product_columns`].
 pub(crate) fn product(row: &Row) -> Result<Product, Error> {
-    let available: i32 = row.get("stock_quantity");
-    let stock_policy = stock_policy(row)?;
+    let (available, stock_policy, expected_on, components) = match Bundle::of(row) {
+        Some(bundle) => (bundle.stock.unwrap_or(0), bundle.policy(), bundle.expected_on, bundle.components),
+        None => (row.get("stock_quantity"), stock_policy(row)?, row.get("expected_on"), Vec::new()),
+    };
     let image_url: Option<String> = row.get("image_url");
     let other_categories: Vec<CategoryId> = row.get("other_category_ids");
     let category_ids = entry::distinct(row.get::<_, Option<_>>("category_id").into_iter().chain(other_categories));
@@ -95,7 +136,7 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         sku: row.get("sku"),
         price,
         stock_quantity: available.max(0),
-        in_stock: available > 0 || stock_policy != StockPolicy::Tracked,
+        in_stock: row.get("in_stock"),
         category_id: category_ids.first().copied(),
         images: entry::gallery(image_url.as_deref(), row.get("images")),
         image_url,
@@ -126,10 +167,13 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         price_tiers: Vec::new(),
         option_labels: BTreeMap::new(),
         field_texts: BTreeMap::new(),
+        components,
+        expected_on,
+        low_stock_threshold: row.get("low_stock_threshold"),
     })
 }
 
-fn stock_policy(row: &Row) -> Result<StockPolicy, Error> {
+pub(crate) fn stock_policy(row: &Row) -> Result<StockPolicy, Error> {
     let name = row.get("stock_policy");
     StockPolicy::from_name(name).ok_or_else(|| Error::internal(format!("unknown stock policy {name}")))
 }

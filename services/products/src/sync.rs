@@ -13,10 +13,10 @@ use service::changes::ChangeQuery;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 
-use crate::Products;
 use crate::editor::Editor;
 use crate::handlers::check_count;
 use crate::repository::metadata;
+use crate::{Products, stockroom};
 
 const DEFAULT_REASON: &str = "set by SKU";
 
@@ -32,6 +32,9 @@ impl ProductSyncApi for Products {
         let editor = Editor::new(self, caller)?;
         validate(&updates)?;
         let operation = Operation::new(ProductsClient::UPDATE_BY_SKU, caller, None, &updates)?;
+        if updates.items.iter().any(|item| item.on_hand.is_some()) {
+            self.wait_for_backfill().await?;
+        }
         idempotency::write(&self.database, operation, move |tx| Box::pin(update(tx, editor, updates))).await
     }
 
@@ -59,9 +62,14 @@ impl ProductSyncApi for Products {
 async fn update(tx: &Transaction, editor: Editor, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error> {
     let skus: Vec<String> = updates.items.iter().map(|item| item.sku.clone()).collect();
     let products = repository::lock(tx, &skus).await?;
-    let plan = model::plan(&products, updates.items);
+    let counted = updates.items.iter().any(|item| item.on_hand.is_some());
+    let ids = Vec::from_iter(products.iter().filter(|_| counted).map(|product| product.id));
+    let mut room = stockroom::repository::lock(tx, &ids).await?;
     let reason = updates.reason.as_deref().map_or(DEFAULT_REASON, str::trim);
+    let plan = model::plan(&products, updates.items, &mut room, reason);
     repository::set_stock(tx, &plan.restocked, reason, editor.actor()).await?;
-    editor.write_with_stock(tx, &plan.repriced, &plan.restocked).await?;
+    let recounted = stockroom::repository::save(tx, &room, editor.actor()).await?;
+    let restocked = plan.restocked.into_iter().chain(products.into_iter().filter(|it| recounted.contains(&it.id)));
+    editor.write_with_stock(tx, &plan.repriced, &Vec::from_iter(restocked)).await?;
     Ok(plan.results)
 }

@@ -49,6 +49,16 @@ pub fn check_units(stock_quantity: i32) -> Result<(), Error> {
     Err(Error::invalid("stock_quantity", "out_of_range", format!("must be between 0 and {MAX_UNITS} units")))
 }
 
+/// Errors: 409 `product_is_bundle`.
+pub fn check_own_stock(product: &Product) -> Result<(), Error> {
+    if product.components.is_empty() { Ok(()) } else { Err(has_no_own_stock(&product.name)) }
+}
+
+/// 409, for an attempt to set the stock of a bundle.
+pub fn has_no_own_stock(name: &str) -> Error {
+    Error::conflict("product_is_bundle", format!("{name} is a bundle; change the stock of its components instead"))
+}
+
 /// Checks that the stock is still what the caller read.
 pub fn check_stock(product: &Product, expected: i32) -> Result<(), Error> {
     let units = product.stock_quantity;
@@ -131,6 +141,10 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
     replace(&mut changed.supplier_id, change.supplier_id);
     replace(&mut changed.draft, change.draft);
     replace(&mut changed.stock_policy, change.stock_policy);
+    if changed.stock_policy != product.stock_policy {
+        check_own_stock(product)?;
+    }
+    replace(&mut changed.low_stock_threshold, change.low_stock_threshold);
     replace(&mut changed.weight_grams, change.weight_grams);
     let trimmed = |class: String| Some(class.trim().to_owned()).filter(|class| !class.is_empty());
     replace(&mut changed.tax_class, change.tax_class.map(|class| class.and_then(trimmed)));

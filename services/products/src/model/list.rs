@@ -34,6 +34,8 @@ pub struct Search {
     pub fields: Vec<Vec<MetadataItem>>,
     /// Only with counted stock of at most this.
     pub max_stock: Option<i32>,
+    /// Only with low stock, or only without. A variant's own threshold then replaces `max_stock`.
+    pub low_stock: Option<bool>,
     /// The search text.
     pub words: Option<Words>,
     /// Only at this price or above.
@@ -179,6 +181,7 @@ impl Search {
             options: by_name("options", &filter.options, |option| &option.name)?,
             fields: by_name("fields", &filter.fields, |field| &field.key)?,
             max_stock: filter.max_stock,
+            low_stock: filter.low_stock,
             words: words.map(|words| Words { typos: after.as_ref().and_then(|cursor| cursor.typos), ..words }),
             min_price: price("min_price", filter.min_price.as_deref(), currency)?,
             max_price: price("max_price", filter.max_price.as_deref(), currency)?,

@@ -8,18 +8,20 @@
 //! no line in the reservation, so a release after a change of policy cannot return units that were never taken.
 
 mod after_sale;
+pub mod bundles;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, TimeDelta, Utc};
 use events::{
     CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, RestockRequested,
-    StaffLine, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, StockRestocked,
-    Surcharge,
+    SoldBundle, StaffLine, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved,
+    StockRestocked, Surcharge,
 };
 use products_client::StockPolicy;
 
-pub use self::after_sale::{Correction, CorrectionKind, LaterUnits};
+pub use self::after_sale::{Correction, CorrectionKind, LaterUnits, restocked_totals};
+use self::bundles::{goods, parts};
 use super::entry::MAX_UNITS;
 
 /// A stock request from an order.
@@ -111,6 +113,8 @@ pub type Surcharges = BTreeMap<(OrderId, ProductId), Vec<Surcharge>>;
 pub struct Shelf {
     /// Products by id.
     pub products: BTreeMap<ProductId, OnShelf>,
+    /// The current contents of the bundles among them. Their components are in `products`.
+    pub bundles: Vec<SoldBundle>,
     /// Expiry time for reservations made now, by the database's clock.
     pub hold_until: DateTime<Utc>,
 }
@@ -129,6 +133,8 @@ pub struct Reservation {
     pub restocked: BTreeMap<ProductId, u32>,
     /// Units of `lines` that were cancelled without restocking.
     pub written_off: BTreeMap<ProductId, u32>,
+    /// The order's bundles. The other fields have their components in their place.
+    pub bundles: Vec<SoldBundle>,
 }
 
 impl Reservation {
@@ -195,6 +201,7 @@ pub struct Ledger {
     known_before: BTreeSet<OrderId>,
     moves: BTreeMap<ProductId, i32>,
     corrections: Vec<Correction>,
+    untracked_sales: Vec<(OrderId, StockLine)>,
     later_units: LaterUnits,
     list_prices: ListPrices,
     surcharges: Surcharges,
@@ -211,6 +218,7 @@ impl Ledger {
             known_before,
             moves: BTreeMap::new(),
             corrections: Vec::new(),
+            untracked_sales: Vec::new(),
             later_units: LaterUnits::new(),
             list_prices: ListPrices::new(),
             surcharges: Surcharges::new(),
@@ -300,23 +308,23 @@ impl Ledger {
         if placement.lines.is_empty() || placement.lines.iter().any(|line| line.quantity == 0) {
             return Err(Illegal::AsksForNothing(placement.order_id));
         }
-        let mut wanted: BTreeMap<ProductId, u64> = BTreeMap::new();
-        for line in placement.lines.iter().filter(|line| line.by_staff != Some(StaffLine::Custom)) {
-            *wanted.entry(line.product_id).or_default() += u64::from(line.quantity);
-        }
-        let refused = self.refusals(placement, &wanted);
+        let ordered = Vec::from_iter(placement.lines.iter().filter(|line| line.by_staff != Some(StaffLine::Custom)));
+        let is_ordered = |bundle: &&SoldBundle| ordered.iter().any(|line| line.product_id == bundle.product_id);
+        let bundles = Vec::from_iter(self.shelf.bundles.iter().filter(is_ordered).cloned());
+        let wanted = goods(&bundles, ordered.iter().map(|line| (line.product_id, line.quantity)));
+        let refused = self.refusals(placement, &ordered, &wanted);
         if !refused.is_empty() {
             return Ok(ReservationState::Refused(refused));
         }
         let mut lines = Vec::with_capacity(wanted.len());
-        for (product_id, quantity) in wanted {
-            if self.shelf.products.get(&product_id).is_some_and(|product| product.policy == StockPolicy::Untracked) {
+        for line in wanted {
+            if self.shelf.products.get(&line.product_id).is_some_and(|it| it.policy == StockPolicy::Untracked) {
+                self.untracked_sales.push((placement.order_id, line));
                 continue;
             }
             // It fits: what is sellable is no larger, and more would have been refused.
-            let quantity = u32::try_from(quantity).unwrap_or(u32::MAX);
-            self.shift(product_id, -quantity.cast_signed());
-            lines.push(StockLine { product_id, quantity });
+            self.shift(line.product_id, -line.quantity.cast_signed());
+            lines.push(line);
         }
         Ok(ReservationState::Held(Reservation {
             reservation_id: placement.reservation_id,
@@ -324,13 +332,16 @@ impl Ledger {
             expires_at: self.shelf.hold_until + placement.payment_wait,
             restocked: BTreeMap::new(),
             written_off: BTreeMap::new(),
+            bundles,
         }))
     }
 
     /// Returns the lines that cannot be reserved, one per product.
-    fn refusals(&self, placement: &Placement, wanted: &BTreeMap<ProductId, u64>) -> Vec<RefusedLine> {
+    fn refusals(&self, placement: &Placement, ordered: &[&OrderLine], wanted: &[StockLine]) -> Vec<RefusedLine> {
+        let sellable = |id| self.shelf.products.get(&id).map_or(0, OnShelf::sellable);
+        let is_short = |id| wanted.iter().any(|it| it.product_id == id && sellable(id) < it.quantity.into());
         let mut refused: Vec<RefusedLine> = Vec::new();
-        for line in placement.lines.iter().filter(|line| wanted.contains_key(&line.product_id)) {
+        for line in ordered {
             let product = self.shelf.products.get(&line.product_id).filter(|product| !product.is_deleted);
             let price =
                 |product: &OnShelf| self.price(placement, line, product).of_line(line).map(|(price, _)| price.minor());
@@ -341,7 +352,7 @@ impl Ledger {
                 Some(product) if line.by_staff.is_none() && price(product) > Some(line.unit_price.minor()) => {
                     StockRefusal::PriceChanged
                 }
-                Some(product) if product.sellable() < wanted[&line.product_id].cast_signed() => {
+                Some(_) if parts(&self.shelf.bundles, line.product_id).into_iter().any(|(id, _)| is_short(id)) => {
                     StockRefusal::OutOfStock
                 }
                 Some(_) => continue,
@@ -384,6 +395,7 @@ impl Ledger {
                     lines: hold.lines.clone(),
                     expires_at: hold.expires_at,
                     lowered_prices,
+                    bundles: hold.bundles.clone(),
                 }))
             }
             ReservationState::Refused(lines) => Some(StockReply::Failed(StockReservationFailed {
@@ -398,11 +410,14 @@ impl Ledger {
 
     /// Returns the changes to write for the batch.
     pub fn changes(self) -> Changes {
-        let mut changes = Changes { corrections: self.corrections, ..Changes::default() };
+        let mut changes =
+            Changes { corrections: self.corrections, untracked_sales: self.untracked_sales, ..Changes::default() };
         changes.moves.extend(self.moves.into_iter().filter(|(_, units)| *units != 0));
         changes.changes_availability = changes.moves.iter().any(|(id, units)| {
             self.shelf.products.get(id).is_none_or(|product| (product.available > 0) != (product.available > *units))
         });
+        // An order that the batch places and releases commits nothing.
+        changes.untracked_sales.retain(|(id, _)| !matches!(self.orders[id].standing, ReservationState::Released(_)));
         for (order_id, order) in self.orders {
             if !self.touched_orders.contains(&order_id) {
                 continue;
@@ -424,7 +439,7 @@ fn released(order_id: OrderId, hold: Option<&Reservation>) -> StockReply {
 }
 
 /// The changes of a batch. Products and orders are sorted by id.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct Changes {
     /// Change in available stock per product. Never zero.
     pub moves: Vec<(ProductId, i32)>,
@@ -432,6 +447,8 @@ pub struct Changes {
     pub changes_availability: bool,
     /// Entries for the stock history, oldest first. `moves` includes them.
     pub corrections: Vec<Correction>,
+    /// The units of new orders that no reservation line holds.
+    pub untracked_sales: Vec<(OrderId, StockLine)>,
     /// Orders seen for the first time.
     pub new_orders: Vec<(OrderId, OrderStock)>,
     /// Known orders whose state changed.

@@ -31,7 +31,7 @@ fn shelf(stock: &[i32]) -> Shelf {
         is_deleted: false,
     };
     let ids = (0..).map(product);
-    Shelf { products: ids.zip(stock.iter().map(on_shelf)).collect(), hold_until: DateTime::default() }
+    Shelf { products: ids.zip(stock.iter().map(on_shelf)).collect(), ..Shelf::default() }
 }
 
 fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
@@ -202,7 +202,7 @@ fn of_first_product(quantity: u32) -> Vec<StockLine> {
 
 fn restock(n: u8, restocked: u32, written_off: u32) -> Request {
     let (lines, written_off) = (of_first_product(restocked), of_first_product(written_off));
-    Request::Restock(RestockRequested { order_id: order(n), lines, written_off })
+    Request::Restock(RestockRequested { order_id: order(n), lines, written_off, units: None })
 }
 
 /// Sells 3 units of a product with this stock and policy to order 1.

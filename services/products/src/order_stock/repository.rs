@@ -1,18 +1,23 @@
 //! SQL for the stock of order edits. The order's reservation and the products must be locked.
 
-use database::{Command, Error, Transaction};
-use events::{OrderEditId, OrderId, StockLine};
+use std::collections::BTreeMap;
+
+use database::{Command, Connection, Error, Transaction};
+use events::{OrderEditId, OrderId, SoldBundle, StockLine};
 use json::Json;
 use uuid::Uuid;
 
 use super::model::Taken;
+use crate::repository::stock;
 
 database::statements! {
-    EDIT_HOLD = "SELECT lines FROM edit_holds WHERE order_id = $1 AND edit_id = $2";
+    EDIT_HOLD = "SELECT lines, advanced FROM edit_holds WHERE order_id = $1 AND edit_id = $2";
+    SOLD_BUNDLES = "SELECT order_id, bundles FROM order_holds WHERE order_id = ANY($1) AND bundles IS NOT NULL";
+    /// Earlier untracked units stay in `untracked_sales` until the order's next report, so they count as settled here.
     TAKE_FOR_EDIT = "WITH line AS (
-            SELECT * FROM unnest($4::uuid[], $5::uuid[], $6::int[], $7::int[], $8::int[])
-                AS line (id, product_id, units, untracked, restocked)),
-        noted AS (INSERT INTO edit_holds (order_id, edit_id, lines) VALUES ($1::uuid, $2, $3)),
+            SELECT * FROM unnest($4::uuid[], $5::uuid[], $6::int[], $7::int[], $8::int[], $9::int[])
+                AS line (id, product_id, units, untracked, restocked, advanced)),
+        noted AS (INSERT INTO edit_holds (order_id, edit_id, lines, advanced) VALUES ($1::uuid, $2, $3, $10)),
         moved AS (
             UPDATE products p SET stock_quantity = p.stock_quantity - line.units, change_position = NULL
             FROM line WHERE p.id = line.product_id RETURNING line.*, p.stock_quantity),
@@ -22,12 +27,22 @@ database::statements! {
                    'sold before stock was tracked, order ' || $1::uuid, 'orders'
             FROM moved WHERE untracked > restocked),
         hold AS (
-            UPDATE order_holds SET untracked_restocks = untracked_restocks - $5::uuid[]::text[], updated_at = now()
+            UPDATE order_holds SET untracked_restocks = untracked_restocks - $5::uuid[]::text[], bundles = $11,
+                updated_at = now()
             WHERE order_id = $1::uuid RETURNING order_id, reservation_id, status, expires_at)
         INSERT INTO inventory_reservations AS r
-            (id, product_id, quantity, restocked, order_id, reservation_id, status, expires_at)
-        SELECT id, product_id, units + untracked, restocked, hold.* FROM line, hold
-        ON CONFLICT (order_id, product_id) DO UPDATE SET quantity = r.quantity + excluded.quantity";
+            (id, product_id, quantity, restocked, settled, order_id, reservation_id, status, expires_at)
+        SELECT id, product_id, units + untracked + advanced, restocked + advanced, untracked + advanced, hold.*
+        FROM line, hold
+        ON CONFLICT (order_id, product_id) DO UPDATE
+        SET quantity = r.quantity + excluded.quantity, restocked = r.restocked + excluded.restocked,
+            settled = coalesce(r.settled, r.quantity) + excluded.settled";
+    /// The order's next report restores a restock that the advance has stood in for.
+    UNDO_ADVANCE = "UPDATE inventory_reservations r
+        SET quantity = r.quantity - line.units, restocked = r.restocked - line.units,
+            settled = greatest(r.settled - line.units, 0)
+        FROM unnest($2::uuid[], $3::int[]) AS line (product_id, units)
+        WHERE r.order_id = $1 AND r.product_id = line.product_id";
     GIVE_BACK_FOR_EDIT = "WITH line AS (SELECT * FROM unnest($3::uuid[], $4::int[]) AS line (product_id, units)),
         moved AS (
             UPDATE products p SET stock_quantity = p.stock_quantity + line.units, change_position = NULL
@@ -44,7 +59,8 @@ database::statements! {
 
 /// The state of a known edit.
 pub(super) enum EditHold {
-    Taken(Vec<StockLine>),
+    /// The units from the available stock, and the advanced ones.
+    Taken(Vec<StockLine>, Vec<StockLine>),
     /// Final, even if the edit never took anything.
     Abandoned,
 }
@@ -52,10 +68,32 @@ pub(super) enum EditHold {
 pub(super) async fn find(tx: &Transaction, order: OrderId, edit: OrderEditId) -> Result<Option<EditHold>, Error> {
     let Some(row) = tx.query_opt(EDIT_HOLD, &[&order, &edit]).await? else { return Ok(None) };
     let lines: Option<Json<Vec<StockLine>>> = row.try_get("lines")?;
-    Ok(Some(lines.map_or(EditHold::Abandoned, |Json(lines)| EditHold::Taken(lines))))
+    let advanced: Option<Json<Vec<StockLine>>> = row.try_get("advanced")?;
+    let advanced = advanced.map(|Json(lines)| lines).unwrap_or_default();
+    Ok(Some(lines.map_or(EditHold::Abandoned, |Json(lines)| EditHold::Taken(lines, advanced))))
 }
 
-pub(super) async fn take(tx: &Transaction, order: OrderId, edit: OrderEditId, taken: &[Taken]) -> Result<(), Error> {
+pub(super) async fn sold_bundles(
+    db: &Connection,
+    ids: &[OrderId],
+) -> Result<BTreeMap<OrderId, Vec<SoldBundle>>, Error> {
+    let rows = db.query(SOLD_BUNDLES, &[&ids]).await?;
+    Ok(rows.iter().map(|row| (row.get("order_id"), row.get::<_, Json<_>>("bundles").0)).collect())
+}
+
+pub(super) async fn undo_advance(tx: &Transaction, order: OrderId, lines: &[StockLine]) -> Result<(), Error> {
+    let command = Command::new(UNDO_ADVANCE).with(order).column(lines, |line| line.product_id);
+    tx.run(&command.column(lines, |line| line.quantity.cast_signed())).await.map(drop)
+}
+
+pub(super) async fn take(
+    tx: &Transaction,
+    order: OrderId,
+    edit: OrderEditId,
+    taken: &[Taken],
+    bundles: &[SoldBundle],
+) -> Result<(), Error> {
+    let advanced = taken.iter().filter(|it| it.advanced > 0).map(|it| StockLine { quantity: it.advanced, ..it.line });
     let command = Command::new(TAKE_FOR_EDIT)
         .with(order)
         .with(edit)
@@ -64,7 +102,10 @@ pub(super) async fn take(tx: &Transaction, order: OrderId, edit: OrderEditId, ta
         .column(taken, |it| it.line.product_id)
         .column(taken, |it| it.line.quantity.cast_signed())
         .column(taken, |it| it.untracked.cast_signed())
-        .column(taken, |it| it.restocked.cast_signed());
+        .column(taken, |it| it.restocked.cast_signed())
+        .column(taken, |it| it.advanced.cast_signed())
+        .with(Json(Vec::from_iter(advanced)))
+        .with(stock::sold_bundles(bundles));
     tx.run(&command).await?;
     Ok(())
 }

@@ -16,20 +16,23 @@ database::statements! {
     INSERT = "INSERT INTO products
             (id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
-             net_content, brand, tags, is_unlisted, tax_class, shipping_class, rules, requires_shipping, category_name)
+             net_content, brand, tags, is_unlisted, tax_class, shipping_class, rules, requires_shipping,
+             low_stock_threshold, category_name)
         SELECT id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
              net_content, brand, tags, is_unlisted, tax_class, shipping_class, rules, requires_shipping,
-             (SELECT c.name FROM categories c WHERE c.id = r.category_id)
+             low_stock_threshold, (SELECT c.name FROM categories c WHERE c.id = r.category_id)
         FROM jsonb_populate_recordset(NULL::products, $1) r";
     /// Changed products; stock is not touched.
     UPDATE = concat!("UPDATE products p
         SET (name, sku, price, currency, description, category_id, other_category_ids, image_url, images, supplier_id,
              options, is_draft, compare_at_price, stock_policy, weight_grams, barcode, net_content, brand, tags,
-             is_unlisted, tax_class, shipping_class, rules, requires_shipping)
+             is_unlisted, tax_class, shipping_class, rules, requires_shipping, low_stock_threshold)
           = (r.name, r.sku, r.price, r.currency, r.description, r.category_id, r.other_category_ids, r.image_url,
-             r.images, r.supplier_id, r.options, r.is_draft, r.compare_at_price, r.stock_policy, r.weight_grams,
-             r.barcode, r.net_content, r.brand, r.tags, r.is_unlisted, r.tax_class, r.shipping_class, r.rules, r.requires_shipping),
+             r.images, r.supplier_id, r.options, r.is_draft, r.compare_at_price,
+             CASE WHEN p.is_bundle THEN p.stock_policy ELSE r.stock_policy END, r.weight_grams,
+             r.barcode, r.net_content, r.brand, r.tags, r.is_unlisted, r.tax_class, r.shipping_class, r.rules,
+             r.requires_shipping, r.low_stock_threshold),
             category_name = (SELECT c.name FROM categories c WHERE c.id = r.category_id),
             version = p.version + 1, updated_at = now(), change_position = NULL
         FROM jsonb_populate_recordset(NULL::products, $1) r
@@ -58,6 +61,7 @@ struct Columns<'a> {
     is_unlisted: bool,
     compare_at_price: Option<String>,
     stock_policy: StockPolicy,
+    low_stock_threshold: Option<i32>,
     weight_grams: Option<i32>,
     tax_class: Option<&'a str>,
     shipping_class: Option<&'a str>,
@@ -89,6 +93,7 @@ fn columns(product: &Product) -> Columns<'_> {
         is_unlisted: product.unlisted,
         compare_at_price: product.compare_at_price.map(|price| price.amount()),
         stock_policy: product.stock_policy,
+        low_stock_threshold: product.low_stock_threshold,
         weight_grams: product.weight_grams,
         tax_class: product.tax_class.as_deref(),
         shipping_class: product.shipping_class.as_deref(),

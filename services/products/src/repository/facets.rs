@@ -77,7 +77,8 @@ fn statement(first: &Search, searches: &[Search], members: &Members) -> Statemen
     let categorised = samples.add_counted(Search { categories: Vec::new(), ..first.clone() });
     let counts: Vec<String> = searches.iter().map(|search| total_and_stock(&mut samples, search)).collect();
     let mut sql = samples.begin(&format!(
-        "p.other_category_ids || p.category_id AS ids, p.stock_quantity > 0 OR p.stock_policy <> 'tracked' AS is_in_stock{}",
+        "p.other_category_ids || p.category_id AS ids, {} AS is_in_stock{}",
+        super::CAN_BE_BOUGHT,
         members.columns.replace("PRICED", priced(first))
     ));
     sql.add(&categories(&categorised, members));

@@ -130,13 +130,16 @@ fn filter(sql: &mut Statement, search: &Search) {
     if let Some(max) = search.max_price {
         sql.bind(&format!(" AND {priced}.price <= ?"), max.decimal());
     }
-    sql.add(match search.in_stock {
-        Some(true) => " AND (p.stock_quantity > 0 OR p.stock_policy <> 'tracked')",
-        Some(false) => " AND p.stock_quantity = 0 AND p.stock_policy = 'tracked'",
-        None => "",
-    });
+    if let Some(in_stock) = search.in_stock {
+        sql.add(&format!(" AND {}{}", if in_stock { "" } else { "NOT " }, super::CAN_BE_BOUGHT));
+    }
     if let Some(max) = search.max_stock {
-        sql.bind(" AND p.stock_quantity <= ? AND p.stock_policy <> 'untracked'", max);
+        let condition = match search.low_stock {
+            None => "STOCK <= ?",
+            Some(true) => "STOCK <= coalesce(p.low_stock_threshold, ?)",
+            Some(false) => "(STOCK <= coalesce(p.low_stock_threshold, ?)) IS NOT TRUE",
+        };
+        sql.bind(&format!(" AND {}", condition.replace("STOCK", super::COUNTED_STOCK)), max);
     }
     if let Some(brands) = &search.brands {
         sql.bind(" AND p.brand = ANY(?)", brands.clone());

@@ -28,8 +28,8 @@ database::statements! {
             SELECT count(*)::int AS variant_count, count(*) FILTER (WHERE is_draft)::int AS draft_count,
                 min(price) FILTER (WHERE currency = first.currency) AS min_price,
                 max(price) FILTER (WHERE currency = first.currency) AS max_price,
-                bool_or(stock_quantity > 0 OR stock_policy <> 'tracked') AS in_stock,
-                sum(greatest(stock_quantity, 0)) FILTER (WHERE stock_policy <> 'untracked') AS stock_quantity,
+                bool_or(can_be_bought(id, is_bundle, stock_quantity, stock_policy, rules)) AS in_stock,
+                sum(counted_stock(id, is_bundle, greatest(stock_quantity, 0), stock_policy)) AS stock_quantity,
                 jsonb_agg(options ORDER BY id) AS options
             FROM products WHERE group_id = g.id AND deleted_at IS NULL AND ($2 OR NOT is_draft)) figures
         WHERE g.id = ANY($1)";

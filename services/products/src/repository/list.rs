@@ -308,6 +308,7 @@ pub(super) fn searches(order: ProductSort) -> Vec<Search> {
             options: Vec::from_iter(given(7).then(|| vec![ProductOption::new("", "")])),
             fields: Vec::from_iter(given(7).then(Vec::new)),
             max_stock: given(5).then_some(0),
+            low_stock: (filters == 8).then_some(true),
             words: (given(2) || order == ProductSort::Relevance).then(Words::default),
             min_price: given(3).then_some(money),
             max_price: given(4).then_some(money),

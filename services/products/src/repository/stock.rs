@@ -7,7 +7,7 @@ use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
 use events::{
     OrderDeleted, OrderId, ProductGroupId, ProductId, PurchaseRules, RefusedLine, ReservationExtensionRequested,
-    StockLine,
+    SoldBundle, StockLine,
 };
 use json::Json;
 use messaging::HandlerError;
@@ -15,14 +15,16 @@ use products_client::{StockEntry, StockHistory};
 use service::{Error, OnConstraint, Page, PageQuery};
 use uuid::Uuid;
 
-use super::{price, stock_policy};
+use super::{Bundle, price, stock_policy};
 use crate::model::entry::StockChange;
-use crate::model::stock::{Changes, LaterUnits, OnShelf, OrderStock, Reservation, ReservationState, Shelf, units_of};
+use crate::model::stock::{
+    Changes, CorrectionKind, LaterUnits, OnShelf, OrderStock, Reservation, ReservationState, Shelf, units_of,
+};
 
 database::statements! {
     /// The reservations of these orders, locked in id order.
     LOCK_ORDERS = "SELECT o.order_id, o.cart_id, o.reservation_id, o.status, o.refusal, o.expires_at,
-            o.untracked_restocks, line.product_ids, line.quantities, line.restocked, line.written_off
+            o.untracked_restocks, o.bundles, line.product_ids, line.quantities, line.restocked, line.written_off
         FROM order_holds o
         LEFT JOIN LATERAL (
             SELECT array_agg(r.product_id ORDER BY r.product_id) AS product_ids,
@@ -33,25 +35,39 @@ database::statements! {
         WHERE o.order_id = ANY($1)
         ORDER BY o.order_id
         FOR NO KEY UPDATE OF o";
-    /// These products, locked in id order, the expiry time for reservations made now, and the price lists' revision.
+    /// These products and their components, locked in id order, the expiry time for reservations made now, and the price
+    /// lists' revision.
     LOCK_PRODUCTS = "SELECT now() + $2::float8 * interval '1 second' AS hold_until, now(), p.*,
-            coalesce((SELECT revision FROM price_book WHERE id), 0) AS price_revision
+            coalesce((SELECT revision FROM price_book WHERE id), 0) AS price_revision,
+            CASE WHEN p.is_bundle THEN bundle_of(p.id) END AS bundle,
+            ARRAY(SELECT unnest(ARRAY[bundle_id, (SELECT group_id FROM products WHERE id = bundle_id)])
+                  FROM bundle_components WHERE component_id = p.id) AS used_in
         FROM (VALUES (1)) AS clock (tick)
         LEFT JOIN (
-            SELECT id, group_id, name, price, currency, stock_quantity, stock_policy, rules,
+            SELECT id, group_id, name, price, currency, stock_quantity, stock_policy, rules, is_bundle,
                 deleted_at IS NOT NULL OR is_draft AS is_deleted
-            FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE) p ON true";
+            FROM products
+            WHERE id = ANY($1::uuid[] || ARRAY(SELECT component_id FROM bundle_components WHERE bundle_id = ANY($1)))
+            ORDER BY id FOR NO KEY UPDATE) p ON true";
     /// Writes all changes of a batch. Fails if another replica has inserted one of the new orders meanwhile.
     /// Clearing `change_position` here spares the trigger a second update of the row.
     WRITE: NamedSql = "WITH moved AS (
             UPDATE products p SET stock_quantity = p.stock_quantity + move.units, change_position = NULL
             FROM unnest($moved_product_id::uuid[], $units::int[]) AS move (product_id, units)
             WHERE p.id = move.product_id),
+        queued AS (
+            INSERT INTO changed_bundles
+            SELECT DISTINCT bundle_id FROM bundle_components WHERE component_id = ANY($moved_product_id)),
+        untracked AS (
+            INSERT INTO untracked_sales (order_id, product_id, ordered, unshipped)
+            SELECT *, units FROM unnest($untracked_order_id::uuid[], $untracked_product_id::uuid[], $untracked_units::int[])
+                AS sale (order_id, product_id, units)
+            ON CONFLICT DO NOTHING),
         opened AS (
-            INSERT INTO order_holds (order_id, cart_id, reservation_id, status, refusal, expires_at)
+            INSERT INTO order_holds (order_id, cart_id, reservation_id, status, refusal, expires_at, bundles)
             SELECT * FROM unnest($order_id::uuid[], $cart_id::uuid[], $reservation_id::uuid[], $status::text[],
-                $refusal::jsonb[], $expires_at::timestamptz[])
-                AS fresh (order_id, cart_id, reservation_id, status, refusal, expires_at)
+                $refusal::jsonb[], $expires_at::timestamptz[], $bundles::jsonb[])
+                AS fresh (order_id, cart_id, reservation_id, status, refusal, expires_at, bundles)
             ORDER BY order_id),
         held AS (
             INSERT INTO inventory_reservations
@@ -95,8 +111,9 @@ database::statements! {
             WHERE r.product_id = wanted.product_id AND r.order_id > wanted.order_id AND r.order_id <> ALL ($3::uuid[])
               AND r.status IN ('held', 'committed')) AS units
         FROM unnest($1::uuid[], $2::uuid[]) AS wanted (order_id, product_id)";
-    CORRECT = "INSERT INTO inventory_history (id, product_id, change, stock_quantity, reason, actor)
-        SELECT entry.*, 'orders' FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[], $5::text[]) AS entry";
+    CORRECT = "INSERT INTO inventory_history (id, product_id, change, stock_quantity, reason, has_movements, actor)
+        SELECT entry.*, 'orders'
+        FROM unnest($1::uuid[], $2::uuid[], $3::int[], $4::int[], $5::text[], $6::boolean[]) AS entry";
     /// Stock that a shipped order still has reserved counts as sold, even if its confirmation event was lost.
     FORGET = "WITH holds AS (DELETE FROM order_holds WHERE order_id = ANY($1)),
         lines AS (DELETE FROM inventory_reservations WHERE order_id = ANY($1)
@@ -176,6 +193,7 @@ fn hold(row: &Row) -> Option<Reservation> {
     Some(Reservation {
         restocked,
         written_off,
+        bundles: row.get::<_, Option<Json<_>>>("bundles").map(|Json(bundles)| bundles).unwrap_or_default(),
         reservation_id: row.get::<_, Option<_>>("reservation_id")?,
         lines: lines
             .map(|(product_id, quantity)| StockLine { product_id, quantity: quantity.cast_unsigned() })
@@ -190,8 +208,17 @@ fn broken(row: &Row) -> HandlerError {
 }
 
 /// Reads products and locks them until the transaction ends. Locks in id order, so that concurrent batches cannot
-/// deadlock. Also returns each product's group.
+/// deadlock. Also locks the components of bundles, and returns each product's group.
 pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Duration) -> Result<Locked, HandlerError> {
+    let locked = lock_once(tx, ids, hold_for).await?;
+    // A variant that became a bundle during the wait for its lock has its components only in a later read.
+    if locked.shelf.bundles.iter().any(|bundle| bundle.components.is_empty()) {
+        return lock_once(tx, ids, hold_for).await;
+    }
+    Ok(locked)
+}
+
+async fn lock_once(tx: &Transaction, ids: &[ProductId], hold_for: Duration) -> Result<Locked, HandlerError> {
     let rows = tx.query(LOCK_PRODUCTS, &[&ids, &hold_for.as_secs_f64()]).await?;
     let mut locked = Locked::default();
     for row in &rows {
@@ -199,13 +226,17 @@ pub async fn lock_products(tx: &Transaction, ids: &[ProductId], hold_for: Durati
         (locked.now, locked.price_revision) = (row.get("now"), row.get("price_revision"));
         let Some(id) = row.get::<_, Option<ProductId>>("id") else { continue };
         let unreadable = |error| HandlerError::Reject(format!("product {id}: {error:?}"));
+        let bundle = Bundle::of(row);
         let product = OnShelf {
             name: row.get("name"),
             price: price(row).map_err(unreadable)?,
             available: row.get("stock_quantity"),
             policy: stock_policy(row).map_err(unreadable)?,
-            is_deleted: row.get("is_deleted"),
+            is_deleted: row.get("is_deleted")
+                || bundle.as_ref().is_some_and(|it| it.is_broken || it.components.is_empty()),
         };
+        locked.shelf.bundles.extend(bundle.map(|it| SoldBundle { product_id: id, components: it.components }));
+        locked.used_in.insert(id, row.get("used_in"));
         locked.shelf.products.insert(id, product);
         locked.rules.insert(id, row.get("rules"));
         locked.groups.insert(id, row.get("group_id"));
@@ -220,6 +251,8 @@ pub struct Locked {
     pub shelf: Shelf,
     /// The group of each product.
     pub groups: BTreeMap<ProductId, ProductGroupId>,
+    /// For each product, the ids of the bundles that contain it and of their groups.
+    pub used_in: BTreeMap<ProductId, Vec<Uuid>>,
     /// The purchase rules of each product.
     pub rules: BTreeMap<ProductId, PurchaseRules>,
     /// The database's time.
@@ -262,6 +295,10 @@ pub fn write(changes: &Changes) -> Command<'_> {
         .set_column("status", new, |(_, order)| status(&order.standing))
         .set_column("refusal", new, |(_, order)| refusal(&order.standing))
         .set_column("expires_at", new, |(_, order)| order.standing.hold().map(|hold| hold.expires_at))
+        .set_column("bundles", new, |(_, order)| order.standing.hold().and_then(|hold| sold_bundles(&hold.bundles)))
+        .set_column("untracked_order_id", &changes.untracked_sales, |(order_id, _)| *order_id)
+        .set_column("untracked_product_id", &changes.untracked_sales, |(_, line)| line.product_id)
+        .set_column("untracked_units", &changes.untracked_sales, |(_, line)| line.quantity.cast_signed())
         .set_column("line_id", &lines, |_| Uuid::now_v7())
         .set_column("product_id", &lines, |(_, _, _, line)| line.product_id)
         .set_column("quantity", &lines, |(_, _, _, line)| line.quantity.cast_signed())
@@ -303,6 +340,7 @@ pub fn correct(changes: &Changes) -> Option<Command<'_>> {
             .column(corrections, |it| it.change)
             .column(corrections, |it| it.available)
             .column(corrections, |it| it.reason())
+            .column(corrections, |it| it.kind == CorrectionKind::WrittenOff)
     })
 }
 
@@ -314,6 +352,11 @@ pub fn extend(requests: &[ReservationExtensionRequested], margin: Duration) -> C
 /// Builds the statement that deletes the locked reservations of deleted orders and adds their units to `past_sales`.
 pub fn forget(deleted: &[OrderDeleted]) -> Command<'_> {
     Command::new(FORGET).column(deleted, |order| order.order_id)
+}
+
+/// Returns the value of the column `bundles`.
+pub fn sold_bundles(bundles: &[SoldBundle]) -> Option<Json<&[SoldBundle]>> {
+    (!bundles.is_empty()).then_some(Json(bundles))
 }
 
 fn refusal(standing: &ReservationState) -> Option<Json<&[RefusedLine]>> {

@@ -25,6 +25,7 @@ mod reviews;
 mod schema;
 mod search;
 mod stock_policies;
+mod stockroom;
 mod support;
 mod sync;
 mod translations;

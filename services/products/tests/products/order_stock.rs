@@ -19,7 +19,7 @@ fn edit(order: &Order, lines: &[(&Product, u32, u32)]) -> TakeStock {
         quantity,
         ordered_before,
     });
-    TakeStock { order_id: order.id, edit_id: OrderEditId::new(), lines: lines.collect() }
+    TakeStock { order_id: order.id, edit_id: OrderEditId::new(), lines: lines.collect(), removed: Vec::new() }
 }
 
 async fn take(shop: &Shop, edit: &TakeStock) -> Result<(), String> {

@@ -290,12 +290,12 @@ impl Order {
 
     pub fn restock(&self, product: &Product, total: u32) -> Draft {
         let lines = vec![events::StockLine { product_id: product.id, quantity: total }];
-        self.draft(&events::RestockRequested { order_id: self.id, lines, written_off: Vec::new() })
+        self.draft(&events::RestockRequested { order_id: self.id, lines, written_off: Vec::new(), units: None })
     }
 
     pub fn write_off(&self, product: &Product, total: u32) -> Draft {
         let written_off = vec![events::StockLine { product_id: product.id, quantity: total }];
-        self.draft(&events::RestockRequested { order_id: self.id, lines: Vec::new(), written_off })
+        self.draft(&events::RestockRequested { order_id: self.id, lines: Vec::new(), written_off, units: None })
     }
 
     pub fn deleted_shipped(&self) -> Draft {

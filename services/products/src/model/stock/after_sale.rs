@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use events::{OrderId, ProductId, RestockRequested, StockLine, StockRestocked};
 use products_client::StockPolicy;
 
+use super::bundles::goods_of_lines;
 use super::{Illegal, Ledger, Reservation, ReservationState, units_of};
 
 /// For an order and a product, the units that newer orders outside the batch hold or have bought.
@@ -50,6 +51,14 @@ impl Correction {
     }
 }
 
+/// Returns the restocked totals of a request. Its `lines` omit the confirmed ones, without which the total of a component
+/// that several lines share would be too low.
+pub fn restocked_totals(request: &RestockRequested) -> Vec<StockLine> {
+    let Some(units) = &request.units else { return request.lines.clone() };
+    let restocked = units.lines.iter().filter(|line| line.restocked > 0);
+    restocked.map(|line| StockLine { product_id: line.product_id, quantity: line.restocked }).collect()
+}
+
 impl Ledger {
     /// Adds what a write-off needs to know of a product whose stock is negative.
     #[must_use]
@@ -64,21 +73,26 @@ impl Ledger {
         standing: Option<ReservationState>,
         request: RestockRequested,
     ) -> Result<Option<StockRestocked>, Illegal> {
-        let RestockRequested { order_id, mut lines, written_off } = request;
+        let totals = restocked_totals(&request);
+        let RestockRequested { order_id, mut lines, written_off, .. } = request;
         let mut standing = standing.ok_or(Illegal::NeverHeld(order_id))?;
+        let bundles = standing.hold().map_or(&[][..], |hold| &hold.bundles);
+        let [totals, written_off, requested] = [&totals, &written_off, &lines].map(|it| goods_of_lines(bundles, it));
+        let mut changed = Vec::from_iter(requested.iter().map(|line| line.product_id));
         match &mut standing {
             ReservationState::Held(hold) | ReservationState::Committed(hold) => {
-                self.restock_untracked(order_id, hold, &lines);
-                self.restock_reserved(hold, &lines);
-                for product_id in self.write_off(order_id, hold, &written_off) {
-                    if lines.iter().all(|line| line.product_id != product_id) {
-                        lines.push(StockLine { product_id, quantity: 0 });
-                    }
-                }
+                self.restock_untracked(order_id, hold, &totals);
+                self.restock_reserved(hold, &totals);
+                changed.extend(self.write_off(order_id, hold, &written_off));
             }
-            ReservationState::Released(Some(hold)) => self.restock_untracked(order_id, hold, &lines),
+            ReservationState::Released(Some(hold)) => self.restock_untracked(order_id, hold, &totals),
             ReservationState::Released(None) => {}
             ReservationState::Refused(_) => return Err(Illegal::NeverHeld(order_id)),
+        }
+        for product_id in changed {
+            if lines.iter().all(|line| line.product_id != product_id) {
+                lines.push(StockLine { product_id, quantity: 0 });
+            }
         }
         self.set(order_id, standing);
         Ok((!lines.is_empty()).then_some(StockRestocked { order_id, lines }))
@@ -91,7 +105,8 @@ impl Ledger {
         mut hold: Reservation,
         written_off: &[StockLine],
     ) -> Reservation {
-        self.write_off(order_id, &mut hold, written_off);
+        let written_off = goods_of_lines(&hold.bundles, written_off);
+        self.write_off(order_id, &mut hold, &written_off);
         for &StockLine { product_id, quantity } in &hold.lines {
             let open = quantity - units_of(&hold.restocked, product_id);
             self.shift(product_id, open.cast_signed());

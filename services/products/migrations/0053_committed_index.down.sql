@@ -1,0 +1,1 @@
+DROP INDEX inventory_reservations_unsettled;
