@@ -82,7 +82,7 @@ database::statements! {
             (SELECT id, location_id, change, kind, reason, actor, order_id, created_at FROM stock_movements
              WHERE product_id = $1 AND id < $2 AND NOT is_hidden ORDER BY id DESC LIMIT $3)
             UNION ALL
-            (SELECT id, (SELECT id FROM locations WHERE is_default), change, 'adjusted',
+            (SELECT id, (SELECT id FROM locations WHERE is_default) AS location_id, change, 'adjusted',
                  CASE WHEN order_id IS NULL THEN reason ELSE left(reason, -44) END, actor, order_id, created_at
              FROM inventory_history, LATERAL (SELECT CASE actor WHEN 'orders'
                  THEN substring(reason FROM ', order ([0-9a-f-]{36})$')::uuid END AS order_id) cause
