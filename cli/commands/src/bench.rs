@@ -63,7 +63,7 @@ pub struct Options {
     /// Number of orders to preload for `growth`, with as many products and users (up to a million of each)
     #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=10_000_000))]
     grown: u32,
-    /// Number of variants to preload for `price-sort`
+    /// Number of variants to preload for `price-sort`, `stock-page` and `stock-filter`
     #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1_000..=1_000_000))]
     variants: u32,
     /// Number of unused discount codes to store before the first scenario
@@ -312,7 +312,7 @@ impl Options {
             }
             Scenario::Latency => vec![self.rate],
             Scenario::FlashSale | Scenario::FlashSaleCode => vec![self.carts],
-            Scenario::PriceSort => vec![self.variants],
+            Scenario::PriceSort | Scenario::StockPage | Scenario::StockFilter => vec![self.variants],
             Scenario::Pricing => vec![1_000],
             Scenario::Outbox => vec![self.outbox_rate],
         }

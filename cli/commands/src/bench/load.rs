@@ -47,13 +47,17 @@ pub enum Scenario {
     PurchaseLists,
     /// Uncached pages of a list sorted by price with 20 price lists, compared with the same without any
     PriceSort,
+    /// Uncached pages of the console's stock list with five locations, compared with one
+    StockPage,
+    /// Uncached pages of the products that are in stock with five locations, compared with one
+    StockFilter,
     /// Latency from an event's commit to its handler, at low load
     Outbox,
 }
 
 impl Scenario {
     /// In run order. `Outbox` is last because it restarts the shop with an extra PostgreSQL setting.
-    pub const ALL: [Scenario; 21] = [
+    pub const ALL: [Scenario; 23] = [
         Scenario::Purchase,
         Scenario::PurchaseEmail,
         Scenario::Checkout,
@@ -74,6 +78,8 @@ impl Scenario {
         Scenario::Pricing,
         Scenario::PurchaseLists,
         Scenario::PriceSort,
+        Scenario::StockPage,
+        Scenario::StockFilter,
         Scenario::Outbox,
     ];
 }
@@ -111,6 +117,8 @@ impl std::fmt::Display for Load {
             Scenario::Pricing => write!(f, "pricing, {size} discounts"),
             Scenario::PurchaseLists => write!(f, "purchase-lists, {size} clients"),
             Scenario::PriceSort => write!(f, "price-sort, {size} variants"),
+            Scenario::StockPage => write!(f, "stock-page, {size} variants"),
+            Scenario::StockFilter => write!(f, "stock-filter, {size} variants"),
             Scenario::Outbox => write!(f, "outbox at {size} orders/s"),
         }
     }

@@ -138,7 +138,10 @@ impl Report {
         let each = |pick: fn(&Measured) -> f64| runs.iter().map(|run| pick(run)).collect::<Vec<f64>>();
         let median = |pick: fn(&Measured) -> f64| spread(runs.iter().map(|run| pick(run))).0;
         let ratios = runs.iter().filter_map(|run| Some(run.rate / run.reference_rate.filter(|rate| *rate > 0.0)?));
-        let compares_times = matches!(load.scenario, Scenario::Pricing | Scenario::PriceSort);
+        let compares_times = matches!(
+            load.scenario,
+            Scenario::Pricing | Scenario::PriceSort | Scenario::StockPage | Scenario::StockFilter
+        );
         let ratios = ratios.map(|ratio| if compares_times { ratio.recip() } else { ratio });
         format!(
             "| {load} | {} | {} | {} | {} | {} | {} | {:.3} / {:.3} / {:.3} / {:.3} | {:.0} / {:.0} / {:.0} / {:.0} |\n",
@@ -172,6 +175,7 @@ impl Report {
             Scenario::Pricing => "at most 12 times as long as 100 discounts",
             Scenario::PurchaseLists => "0.8 of purchase",
             Scenario::PriceSort => "at most 3 times as long as without lists",
+            Scenario::StockPage | Scenario::StockFilter => "at most 1.5 times as long as with one location",
             Scenario::Growth => "0.9 of a new shop",
             _ => "–",
         }

@@ -11,6 +11,7 @@ mod priced;
 mod prices;
 mod purchase;
 mod requests;
+mod stock;
 mod webhook;
 
 use std::sync::Arc;
@@ -50,6 +51,8 @@ pub async fn run(shop: &Shop, market: &Arc<Fixture>, load: &Load, length: Durati
         Scenario::Pricing => prices::run(shop, load.size, length).await?,
         Scenario::PurchaseLists => Box::pin(price_lists::purchases(shop, market, load.size, length)).await?,
         Scenario::PriceSort => Box::pin(price_lists::sorted(shop, market, load.size, length)).await?,
+        Scenario::StockPage => Box::pin(stock::run(shop, stock::PAGE, load.size, length)).await?,
+        Scenario::StockFilter => Box::pin(stock::run(shop, stock::FILTERED, load.size, length)).await?,
         Scenario::Login => requests::login(shop, market, load.size, length).await?,
         Scenario::Outbox => outbox::run(shop, market, load.size, length).await?,
     };

@@ -68,6 +68,8 @@ fn scenarios_run_without_errors() {
         "pricing",
         "purchase-lists",
         "price-sort",
+        "stock-page",
+        "stock-filter",
         "outbox",
     ];
     let scenarios: &[&str] = if testkit::is_exhaustive() { &all } else { &sample };

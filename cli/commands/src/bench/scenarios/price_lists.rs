@@ -37,9 +37,15 @@ pub async fn purchases(shop: &Shop, market: &Arc<Fixture>, clients: u32, length:
 
 /// Lets one client read pages sorted by price, without and with price lists.
 pub async fn sorted(shop: &Shop, market: &Fixture, variants: u32, length: Duration) -> Result<Outcome> {
-    shop.owner().await?.execute(VARIANTS, &[&i64::from(variants)]).await?;
+    add_variants(shop, variants).await?;
     shop.execute("VACUUM ANALYZE catalog.products").await?;
     compare(shop, market, || Box::pin(read_pages(shop, length))).await
+}
+
+/// Adds variants without stock.
+pub async fn add_variants(shop: &Shop, variants: u32) -> Result<()> {
+    shop.owner().await?.execute(VARIANTS, &[&i64::from(variants)]).await?;
+    Ok(())
 }
 
 async fn compare<F: Future<Output = Result<Outcome>>>(
