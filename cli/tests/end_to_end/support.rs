@@ -10,6 +10,7 @@ pub mod imported;
 pub mod oracle;
 pub mod promises;
 pub mod shop;
+pub mod stock;
 
 pub use client::Client;
 pub use shop::{Shop, Transport};

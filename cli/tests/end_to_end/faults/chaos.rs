@@ -4,7 +4,7 @@
 //! on each transport, with a fixed list of faults. The seed determines the faults and their order, but not their
 //! timing.
 
-mod after_sale;
+pub mod after_sale;
 mod cluster;
 mod duplicates;
 mod faults;
@@ -13,6 +13,7 @@ pub mod load;
 pub mod mixed;
 mod report;
 mod soak;
+pub mod stockroom;
 
 use std::env;
 use std::time::{Duration, Instant};

@@ -9,14 +9,21 @@ mod webhooks;
 use std::cell::Cell;
 use std::time::Duration;
 
+use crate::faults::chaos::after_sale::{mutate, process_return, ship};
+use crate::faults::chaos::stockroom::Stockroom;
 use crate::faults::compensation::repeat_compensation;
+use crate::support::after_sale::one_unit;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
+use serde_json::json;
 use service::Role;
 use tokio::task::JoinSet;
 
 const ORDERS: usize = 80;
 const UNITS: u32 = 60;
+const BUNDLE_ORDERS: u64 = 6;
 /// CONTRACT: every interrupted order ends within 60 s of the services being ready again.
 const RECOVERY: Duration = Duration::from_secs(60);
 
@@ -29,6 +36,39 @@ async fn shoppers(shop: &Shop) -> JoinSet<String> {
         shoppers.spawn(async move { buy(&shopper, &product, number).await });
     }
     shoppers
+}
+
+/// Starts orders of three bundles, which staff ship, write off and take back while they count the goods.
+async fn stockroom_work(shop: &Shop) -> JoinSet<()> {
+    let admin = shop.client().signed_in(Role::Admin);
+    let parts = [admin.create_product("Cup", "1.00", 200).await, admin.create_product("Lid", "1.00", 200).await];
+    let stockroom = Stockroom::open(&admin, &parts, None).await;
+    let mut work = JoinSet::new();
+    for seed in 0..BUNDLE_ORDERS {
+        let (admin, stockroom) = (admin.clone(), stockroom.clone());
+        let shopper = admin.signed_in(Role::User);
+        let cart = shopper.cart_with(&stockroom.bundle, 3).await;
+        work.spawn(async move {
+            let random = &mut SmallRng::seed_from_u64(seed);
+            let order = check_out(&shopper, &cart, "pm_card_visa", "bundles").await;
+            let found = testkit::eventually(RECOVERY * 2, || async {
+                let query = "query($id: ID!) { order(id: $id) { status items { id } } }";
+                let found = shopper.try_graphql(query, json!({"id": order})).await?;
+                if found["order"]["status"] == "CONFIRMED" { Ok(found) } else { Err(found.to_string()) }
+            })
+            .await;
+            let unit = json!({"orderId": order, "items": one_unit(&found["order"]["items"][0]["id"])});
+            stockroom.work(&admin, random).await;
+            assert!(ship(&admin, unit.clone(), &stockroom, random).await.is_object(), "order {order} did not ship");
+            stockroom.work(&admin, random).await;
+            let write_off = json!({"orderId": order, "items": unit["items"], "restock": false});
+            mutate(&admin, "CancelOrderItems", "", write_off, random).await;
+            let request = json!({"orderId": order, "items": unit["items"], "reason": "DAMAGED"});
+            let requested = mutate(&shopper, "RequestReturn", "return { id }", request, random).await;
+            Box::pin(process_return(&admin, &requested["return"]["id"], &stockroom, random)).await;
+        });
+    }
+    work
 }
 
 async fn buy(shopper: &Client, product: &str, number: usize) -> String {
@@ -44,8 +84,12 @@ async fn buy(shopper: &Client, product: &str, number: usize) -> String {
         data["addToCart"]["cart"]["id"].as_str().map(str::to_owned).ok_or_else(|| data.to_string())
     })
     .await;
+    check_out(shopper, &cart, method, &key).await
+}
+
+async fn check_out(shopper: &Client, cart: &str, method: &str, key: &str) -> String {
     retry(|| async {
-        let payload = shopper.try_checkout(&cart, method, Some(&key)).await?;
+        let payload = shopper.try_checkout(cart, method, Some(key)).await?;
         payload["order"]["id"].as_str().map(str::to_owned).ok_or_else(|| payload.to_string())
     })
     .await
@@ -76,23 +120,34 @@ async fn settles(shop: &Shop, shoppers: JoinSet<String>) {
 
 /// Waits until at least this many orders are stored.
 async fn wait_for_orders(shop: &Shop, orders: i64) {
+    wait_for_rows(shop, "orders.orders", orders).await;
+}
+
+async fn wait_for_rows(shop: &Shop, table: &str, rows: i64) {
     let owner = shop.database.owner().await;
     testkit::eventually(Duration::from_secs(60), || async {
-        let stored = oracle::count(&owner, "SELECT count(*) FROM orders.orders").await;
-        if stored >= orders { Ok(()) } else { Err(format!("{stored} orders")) }
+        let stored = oracle::count(&owner, &format!("SELECT count(*) FROM {table}")).await;
+        if stored >= rows { Ok(()) } else { Err(format!("{stored} rows in {table}")) }
     })
     .await;
 }
 
 async fn every_service_is_killed(transport: Transport) {
     let mut shop = Shop::in_processes(transport).await;
-    let shoppers = shoppers(&shop).await;
+    let (work, shoppers) = (stockroom_work(&shop).await, shoppers(&shop).await);
     for (round, service) in SERVICES.iter().enumerate() {
         wait_for_orders(&shop, 8 * round as i64).await;
         shop.crash(service);
         shop.start(service);
     }
+    // These kills hit the reports of parcels, and the restocks.
+    for (table, service) in [("orders.fulfillments", "products"), ("orders.returns", "orders")] {
+        wait_for_rows(&shop, table, 2).await;
+        shop.crash(service);
+        shop.start(service);
+    }
     shop.ready().await;
+    work.join_all().await;
     settles(&shop, shoppers).await;
 }
 

@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use serde_json::json;
 use testkit::connect;
 use tokio_postgres::Client;
 
 use crate::event_flow::messages::place_sample_orders;
+use crate::support::after_sale::one_unit;
 use crate::support::promises::{self, Promise, Reported};
 use crate::support::{Shop, Transport, oracle};
 
@@ -40,11 +42,28 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "UPDATE catalog.products SET stock_quantity = stock_quantity + 1",
     ),
     (
-        "nothing is negative",
+        "nothing is negative, unless it is on backorder or staff found units missing",
         "ALTER TABLE catalog.products DROP CONSTRAINT products_stock_not_negative;
          INSERT INTO catalog.inventory_history (id, product_id, change, stock_quantity, reason, actor)
          SELECT gen_random_uuid(), id, -stock_quantity - 1, -1, 'oversold', 'test' FROM catalog.products;
          UPDATE catalog.products SET stock_quantity = -1",
+    ),
+    ("no stock report is waiting", "INSERT INTO orders.stock_reports (order_id) SELECT id FROM orders.orders"),
+    (
+        "committed = the unshipped units of confirmed orders, per product",
+        "WITH settled AS (
+             UPDATE catalog.inventory_reservations SET settled = quantity
+             WHERE product_id = (SELECT id FROM catalog.products WHERE name = 'Cup') RETURNING product_id),
+         offered AS (UPDATE catalog.products SET stock_quantity = stock_quantity + 2 WHERE id IN (TABLE settled))
+         INSERT INTO catalog.inventory_history (id, product_id, change, stock_quantity, reason, actor, has_movements)
+         SELECT gen_random_uuid(), product_id, 2, 0, 'sold units', 'test', true FROM settled",
+    ),
+    (ON_HAND, UNAPPLIED_RECEIPT),
+    (ON_HAND, "DELETE FROM catalog.stock_movements WHERE kind = 'counted'"),
+    ("a further location has the units of its movements", "UPDATE catalog.stock_levels SET on_hand = on_hand + 1"),
+    (
+        "a confirmed order has bought its stock",
+        "UPDATE catalog.order_holds SET bundles = jsonb_set(bundles, '{0,components,0,quantity}', '1')",
     ),
     ("every order has a final status", "UPDATE orders.orders SET status = 'FAILED' WHERE status = 'COMPENSATED'"),
     (
@@ -292,13 +311,17 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "DELETE FROM payments.idempotency_records WHERE event_id IN (SELECT event_id FROM orders.events)",
     ),
 ];
+const ON_HAND: &str =
+    "on hand = receipts + counts + adjustments - parcels + restocked returns - write-offs, per product";
+const UNAPPLIED_RECEIPT: &str = "INSERT INTO catalog.stock_movements (id, product_id, location_id, change, kind, actor, is_hidden)
+    SELECT gen_random_uuid(), p.id, l.id, 1, 'received', 'test', false FROM catalog.products p, catalog.locations l WHERE is_default";
 /// The end of a violation's message, and a statement that causes it.
 const BROKEN_PROMISES: &[(&str, &str)] = &[
     ("reported as Placed, and is gone", "DELETE FROM orders.orders WHERE status = 'COMPENSATED'"),
     ("reported as Confirmed, and is gone", "DELETE FROM orders.orders WHERE status = 'CONFIRMED'"),
     (
         "reported as Confirmed, and is CANCELLED",
-        "UPDATE orders.orders SET status = 'CANCELLED' WHERE status = 'CONFIRMED'",
+        "UPDATE orders.orders SET status = 'CANCELLED' WHERE status = 'CONFIRMED' AND NOT has_parcels",
     ),
     (
         "reported as Cancelled, and is CONFIRMED",
@@ -318,9 +341,10 @@ async fn each_corruption_violates_exactly_its_own_rule() {
     let shop = Shop::in_one_process(Transport::Postgres).await;
     place_sample_orders(&shop).await;
     let admin = shop.client().signed_in(service::Role::Admin);
-    admin.mutate("CreateGiftCard", "", serde_json::json!({"amount": crate::support::drafts::eur("5.00")})).await;
-    let order = admin.complete(&admin.draft("ines@example.com", serde_json::json!({})).await, "paid").await;
+    admin.mutate("CreateGiftCard", "", json!({"amount": crate::support::drafts::eur("5.00")})).await;
+    let order = admin.complete(&admin.draft("ines@example.com", json!({})).await, "paid").await;
     admin.order_in(&order, &["CONFIRMED"], SOON).await;
+    Box::pin(sell_bundles_from_two_locations(&shop)).await;
     oracle::holds(&shop, 0, SOON).await;
     let (owner, analytics) = (shop.database.owner().await, connect(shop.analytics_url()).await);
     let mut noticed = BTreeSet::new();
@@ -333,6 +357,10 @@ async fn each_corruption_violates_exactly_its_own_rule() {
         noticed.insert(*rule);
     }
     assert_eq!(noticed, oracle::rules().into_iter().collect(), "every rule needs a corruption");
+
+    owner.batch_execute(&format!("BEGIN; {UNAPPLIED_RECEIPT}")).await.expect("add a receipt");
+    oracle::stock::agrees_with_api(&shop, &owner).await.expect_err("the API lacks the receipt");
+    owner.batch_execute("ROLLBACK").await.expect("roll back");
 
     let promises = current_promises(&owner).await;
     assert_eq!(promises::broken(&owner, &promises).await, [""; 0]);
@@ -366,6 +394,22 @@ async fn each_corruption_violates_exactly_its_own_rule() {
     assert!(violations.starts_with("analytics.cart.events.queue holds 0 ready, 1 delayed"), "{violations}");
     owner.batch_execute("DELETE FROM messaging.delayed_messages").await.expect("take it away");
     oracle::holds(&shop, 0, SOON).await;
+}
+
+/// Sells two bundles of two cups, and ships one from a second location.
+async fn sell_bundles_from_two_locations(shop: &Shop) {
+    let (admin, shopper) =
+        (shop.client().signed_in(service::Role::Admin), shop.client().signed_in(service::Role::User));
+    let (cup, harbour) =
+        (admin.create_product("Cup", "2.00", 5).await, admin.create_location(json!({"name": "Harbour"})).await);
+    admin.count(&cup, 6).await;
+    let delivery = json!({"productId": cup, "locationId": harbour, "change": 3, "reason": "Delivery"});
+    admin.mutate("AdjustOnHand", "", delivery).await;
+    let bundle = admin.create_bundle("Pair", "3.00", &[(&cup, 2)]).await;
+    let order = shopper.checkout(&shopper.cart_with(&bundle, 2).await, "pm_card_visa").await;
+    shopper.order_in(&order, &["CONFIRMED"], SOON).await;
+    let unit = one_unit(&admin.items_of(&order).await[0]["id"]);
+    admin.mutate("CreateFulfillment", "", json!({"orderId": order, "items": unit, "locationId": harbour})).await;
 }
 
 /// Returns a promise for each order, as if its shopper had seen the final status.

@@ -2,6 +2,7 @@
 
 mod continuous;
 mod retries;
+mod stock;
 
 use std::time::Duration;
 
@@ -192,14 +193,19 @@ async fn assert_earlier_sales(shop: &Shop) {
 async fn migrate_and_sell(version: &str) -> Shop {
     let snapshot = Snapshot::of(version);
     let mut shop = Shop::stopped(Transport::Postgres).await;
-    let recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
+    let mut recording: Recording = restore(&shop, &snapshot, Ids::Shifted, "responses.json").await;
     assert_has_unfinished_work(&shop).await;
+    let partly_shipped = if version == "0.4.0" { Some(stock::ship_in_part(&shop).await) } else { None };
 
     shop.run(&["migrate", "up"]);
     shop.start("all");
     shop.ready().await;
     // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
     oracle::holds(&shop, 0, TIMEOUT).await;
+    if let Some(order) = &partly_shipped {
+        stock::follows_the_release(&shop, order).await;
+        recording.responses.retain(|response| !response.query.contains(order));
+    }
     snapshot.assert_compatible(&changed_responses(&shop, &recording.password, &recording.responses).await);
 
     // Later releases record their sales themselves.

@@ -1,8 +1,10 @@
 //! Checkout from cart to finished order, against the real binary, PostgreSQL and RabbitMQ.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use crate::support::{Shop, Transport, oracle};
+use futures_util::{StreamExt, stream};
 use serde_json::{Value, json};
 use service::Role;
 use testkit::eventually;
@@ -76,7 +78,8 @@ async fn failed_and_racing_checkouts_keep_stock_and_money_right() {
     a_declined_payment_releases_the_stock_and_reopens_the_cart(&shop).await;
     cancelling_refunds_the_payment_and_releases_the_stock(&shop).await;
     parallel_checkouts_of_a_cart_create_one_order(&shop).await;
-    eighty_buyers_of_twenty_units_get_twenty_confirmed_orders(&shop).await;
+    two_hundred_buyers_of_fifty_units_get_fifty_also_through_a_bundle(&shop).await;
+    Box::pin(counting_during_sales_and_shipments_never_offers_a_sold_unit(&shop)).await;
     carts_with_two_products_in_opposite_order_sell_exactly_the_stock(&shop).await;
     shipping_and_taxes_are_quoted_charged_and_refunded(&shop).await;
 }
@@ -184,24 +187,77 @@ async fn a_raised_price_fails_the_order_and_reopens_the_cart_at_the_new_price(sh
     oracle::holds(shop, 0, SOON).await;
 }
 
-async fn eighty_buyers_of_twenty_units_get_twenty_confirmed_orders(shop: &Shop) {
-    let product = shop.client().signed_in(Role::Admin).create_product("The last crate", "30.00", 20).await;
+async fn two_hundred_buyers_of_fifty_units_get_fifty_also_through_a_bundle(shop: &Shop) {
+    let admin = shop.client().signed_in(Role::Admin);
+    let (product, bow) =
+        (admin.create_product("The last crate", "30.00", 50).await, admin.create_product("Bow", "1.00", 500).await);
+    let bundle = admin.create_bundle("Gift crate", "31.00", &[(&product, 1), (&bow, 2)]).await;
     let mut buyers = tokio::task::JoinSet::new();
-    for _ in 0..80 {
-        let (shopper, product) = (shop.client().signed_in(Role::User), product.clone());
-        buyers.spawn(async move {
-            let cart = shopper.cart_with(&product, 1).await;
-            let order = shopper.checkout(&cart, "pm_card_visa").await;
-            let order = shopper.order_in(&order, &["CONFIRMED", "COMPENSATED"], SOON).await;
-            order["status"] == "CONFIRMED" || {
-                assert_eq!(order["failureCode"], "OUT_OF_STOCK", "{order}");
-                false
-            }
-        });
+    for wanted in [&bundle, &product, &product].into_iter().cycle().take(200) {
+        let (shopper, wanted) = (admin.signed_in(Role::User), wanted.clone());
+        buyers.spawn(async move { shopper.checkout(&shopper.cart_with(&wanted, 1).await, "pm_card_visa").await });
     }
-    let sold = buyers.join_all().await.into_iter().filter(|bought| *bought).count();
-    assert_eq!(sold, 20);
+    let orders = buyers.join_all().await;
+    // Polling each of these orders would take longer than the race.
+    let owner = shop.database.owner().await;
+    let outcomes = "SELECT ARRAY[count(*) FILTER (WHERE status = 'CONFIRMED'),
+            count(*) FILTER (WHERE status = 'COMPENSATED' AND upper(failure_code) = 'OUT_OF_STOCK'),
+            count(*) FILTER (WHERE status = 'CONFIRMED' AND product_id::text = $2)]
+        FROM orders.orders o JOIN orders.order_items ON order_id = o.id WHERE o.id::text = ANY ($1)";
+    let (sold, bundles) = eventually(SOON, || async {
+        let counts: Vec<i64> = owner.query_one(outcomes, &[&orders, &bundle]).await.expect("count orders").get(0);
+        if counts[0] + counts[1] == 200 { Ok((counts[0], counts[2])) } else { Err(format!("{counts:?}")) }
+    })
+    .await;
+    assert!(sold == 50 && (1..50).contains(&bundles), "{sold} sold, {bundles} of them in bundles");
+    admin.wait_for_stock(&product, [50, 50, 0]).await;
+    admin.wait_for_stock(&bow, [500, 2 * bundles, 500 - 2 * bundles]).await;
     oracle::holds(shop, 0, SOON).await;
+}
+
+/// Staff count the shelf without pause, while 18 shoppers want its 12 units and half of the orders ship.
+async fn counting_during_sales_and_shipments_never_offers_a_sold_unit(shop: &Shop) {
+    const UNITS: u32 = 12;
+    let admin = shop.client().signed_in(Role::Admin);
+    let product = admin.create_product("Saddle", "80.00", UNITS).await;
+    let (shelf, sold, is_selling) = (Cell::new(UNITS), Cell::new(0), Cell::new(true));
+    let sell = async |number: u32| {
+        let shopper = admin.signed_in(Role::User);
+        let order = shopper.checkout(&shopper.cart_with(&product, 1).await, "pm_card_visa").await;
+        if shopper.order_in(&order, &["CONFIRMED", "COMPENSATED"], SOON).await["status"] == "CONFIRMED" {
+            sold.set(sold.get() + 1);
+            if number.is_multiple_of(2) {
+                shelf.set(shelf.get() - 1);
+                admin.mutate("ShipOrder", "", json!({"id": order})).await;
+            }
+        }
+    };
+    let sales = async {
+        stream::iter(0..18).for_each_concurrent(3, |number| Box::pin(sell(number))).await;
+        is_selling.set(false);
+    };
+    let counts = async {
+        while is_selling.get() {
+            let read = admin.stock_of(&product).await["onHand"].take();
+            let item = json!({"productId": product, "onHand": shelf.get(), "expectedOnHand": read});
+            let unsold = i64::from(UNITS) - sold.get();
+            match admin.try_mutate("CountStock", "results { stock { available } }", json!({"items": [item]})).await {
+                Ok(count) => {
+                    let available = count["results"][0]["stock"]["available"].as_i64().expect("a number");
+                    assert!(available <= unsold, "{available} offered, {unsold} unsold");
+                }
+                Err(error) => assert!(error.contains("STOCK_CHANGED"), "{error}"),
+            }
+        }
+    };
+    tokio::join!(sales, counts);
+    assert!((1..=i64::from(UNITS)).contains(&sold.get()), "{} sold", sold.get());
+
+    // A count between a unit's packing and its parcel subtracts it twice, until the next count.
+    oracle::holds(shop, 0, SOON).await;
+    admin.count(&product, shelf.get()).await;
+    let (on_hand, unsold) = (i64::from(shelf.get()), i64::from(UNITS) - sold.get());
+    admin.wait_for_stock(&product, [on_hand, on_hand - unsold, unsold]).await;
 }
 
 /// Every buyer wants both products, half of them in the opposite order. Each gets both or neither.

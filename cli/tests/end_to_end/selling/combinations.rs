@@ -33,7 +33,7 @@ async fn every_combination_is_priced_one_way() {
         cases.retain(|case| numbers.split(',').any(|number| number == case.number.to_string()));
         assert!(!cases.is_empty(), "COMBINATION names no case");
     }
-    let store = &Box::pin(Store::open()).await;
+    let store = &Box::pin(Store::open(&cases)).await;
 
     let sell = async |case: Case| {
         let order = Box::pin(Purchase::begin(store, case).await.complete()).await;

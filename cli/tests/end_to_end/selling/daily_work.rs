@@ -9,6 +9,7 @@ mod imported;
 mod orders;
 mod product_rules;
 mod reminders;
+mod stock;
 mod storefront;
 mod translations;
 
@@ -39,7 +40,12 @@ enum Processes {
 impl Desk {
     async fn open(processes: Processes) -> Desk {
         let mail = MailServer::start().await;
-        let settings = [("SMTP_URL", mail.url()), ("MAIL_FROM", "orders@shop.test"), ("SHOP_URL", "https://shop.test")];
+        let settings = [
+            ("SMTP_URL", mail.url()),
+            ("MAIL_FROM", "orders@shop.test"),
+            ("SHOP_URL", "https://shop.test"),
+            ("WEBHOOKS_ALLOW_PRIVATE", "true"),
+        ];
         let shop = match processes {
             Processes::One => Shop::with_settings(&settings, None).await,
             Processes::Separate => Shop::in_processes_with(Transport::Postgres, &settings).await,

@@ -1,6 +1,8 @@
 //! The oracle: invariants that must hold once the shop is idle, checked in the databases and the test provider's
 //! records.
 
+pub mod stock;
+
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
@@ -10,6 +12,7 @@ use testkit::{connect, eventually};
 use tokio_postgres::Client;
 use uuid::Uuid;
 
+use self::stock::with_units;
 use super::Shop;
 
 /// Each rule has a query that returns its violations.
@@ -23,7 +26,12 @@ const RULES: &[(&str, &str)] = &[
              + (SELECT coalesce(sum(quantity), 0) FROM catalog.past_sales s WHERE s.product_id = p.id)
             <> (SELECT coalesce(sum(change), 0) FROM catalog.inventory_history h WHERE h.product_id = p.id)",
     ),
-    ("nothing is negative", "SELECT id::text FROM catalog.products WHERE stock_quantity < 0 AND stock_policy <> 'backorder'"),
+    (
+        "nothing is negative, unless it is on backorder or staff found units missing",
+        "SELECT id::text FROM catalog.products p WHERE stock_quantity < 0 AND stock_policy <> 'backorder'
+           AND (stock_quantity < -shortage AND stock_policy = 'tracked'
+                OR NOT EXISTS (SELECT FROM catalog.inventory_history WHERE product_id = p.id AND has_movements AND change < 0))",
+    ),
     (
         "every order has a final status",
         "SELECT id || ' ' || status FROM orders.orders
@@ -159,13 +167,15 @@ const RULES: &[(&str, &str)] = &[
     ),
     (
         "a confirmed order has bought its stock",
-        "SELECT o.id::text FROM orders.orders o
-         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')
-           AND (SELECT sum(quantity) FROM orders.order_items i WHERE i.order_id = o.id AND NOT EXISTS (
-                    SELECT FROM catalog.products p WHERE p.id = i.product_id AND p.stock_policy = 'untracked')
-                    AND NOT (o.entered_by IS NOT NULL AND i.sku IS NULL)) -- a custom line
-               IS DISTINCT FROM (SELECT sum(quantity) FROM catalog.inventory_reservations r
-                                 WHERE r.order_id = o.id AND r.status = 'committed')",
+        concat!(
+            with_units!(),
+            "SELECT order_id::text FROM (
+                 SELECT order_id, product_id, ordered FROM units WHERE is_sold
+                 UNION ALL SELECT order_id, product_id, -quantity FROM catalog.inventory_reservations
+                 WHERE status = 'committed' AND order_id IN (SELECT order_id FROM units WHERE is_sold)) entries
+             WHERE product_id NOT IN (SELECT id FROM catalog.products WHERE stock_policy = 'untracked')
+             GROUP BY order_id, product_id HAVING sum(ordered) <> 0"
+        ),
     ),
     (
         "an order that is not confirmed holds no stock",
@@ -216,12 +226,12 @@ const RULES: &[(&str, &str)] = &[
     ),
     (
         "products has restocked the units that a sold order counts",
-        "SELECT o.id::text FROM orders.orders o JOIN (
-             SELECT order_id, product_id, sum(restocked) AS restocked, sum(written_off) AS written_off
-             FROM orders.order_items GROUP BY 1, 2) i ON i.order_id = o.id
-         JOIN catalog.inventory_reservations r ON r.order_id = o.id AND r.product_id = i.product_id
-         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND (r.restocked, r.written_off) <> (i.restocked, i.written_off)
-            OR o.status = 'CANCELLED' AND r.written_off < i.written_off",
+        concat!(
+            with_units!(),
+            "SELECT order_id::text FROM units u JOIN catalog.inventory_reservations r USING (order_id, product_id)
+             WHERE is_sold AND (r.restocked, r.written_off) <> (u.restocked, u.written_off)
+                OR u.status = 'CANCELLED' AND r.written_off < u.written_off"
+        ),
     ),
     (
         "the ledger of an order that was confirmed has the refunds of its payment",
@@ -391,25 +401,28 @@ const NOT_ARCHIVED: &str = "SELECT label FROM unnest($1::uuid[], $2::text[]) AS 
 
 /// Returns the names of all database invariants.
 pub fn rules() -> Vec<&'static str> {
-    RULES.iter().map(|(rule, _)| *rule).chain([ARCHIVED]).collect()
+    RULES.iter().chain(stock::RULES).map(|(rule, _)| *rule).chain([ARCHIVED]).collect()
 }
 
-/// Returns the violated invariants with their details. Analytics is checked last, and only if the others hold.
+/// Returns the violated invariants with their details. The stock on hand and then analytics are checked only if the
+/// others hold.
 pub async fn broken(owner: &Client, analytics: &Client) -> Result<Vec<(&'static str, String)>, String> {
     let mut broken = Vec::new();
-    for (rule, query) in RULES {
-        let rows = owner.query(*query, &[]).await.map_err(|error| format!("{rule}: {error:?}"))?;
-        broken.extend(breaks(rule, rows.iter().map(|row| row.get(0)).collect()));
+    for rules in [RULES, stock::RULES] {
+        for (rule, query) in rules {
+            let rows = owner.query(*query, &[]).await.map_err(|error| format!("{rule}: {error:?}"))?;
+            broken.extend(breaks(rule, rows.iter().map(|row| row.get(0)).collect()));
+        }
+        if !broken.is_empty() {
+            return Ok(broken);
+        }
     }
-    if broken.is_empty() {
-        let failed = |error| format!("{ARCHIVED}: {error:?}");
-        let events = owner.query(EVENTS, &[]).await.map_err(failed)?;
-        let (ids, labels): (Vec<Uuid>, Vec<&str>) =
-            events.iter().map(|row| (row.get::<_, Uuid>(0), row.get::<_, &str>(1))).unzip();
-        let rows = analytics.query(NOT_ARCHIVED, &[&ids, &labels]).await.map_err(failed)?;
-        broken.extend(breaks(ARCHIVED, rows.iter().map(|row| row.get(0)).collect()));
-    }
-    Ok(broken)
+    let failed = |error| format!("{ARCHIVED}: {error:?}");
+    let events = owner.query(EVENTS, &[]).await.map_err(failed)?;
+    let (ids, labels): (Vec<Uuid>, Vec<&str>) =
+        events.iter().map(|row| (row.get::<_, Uuid>(0), row.get::<_, &str>(1))).unzip();
+    let rows = analytics.query(NOT_ARCHIVED, &[&ids, &labels]).await.map_err(failed)?;
+    Ok(Vec::from_iter(breaks(ARCHIVED, rows.iter().map(|row| row.get(0)).collect())))
 }
 
 fn breaks(rule: &'static str, found: Vec<String>) -> Option<(&'static str, String)> {
@@ -425,7 +438,7 @@ pub async fn holds_now(shop: &Shop, owner: &Client, analytics: &Client, poison: 
     if dead.values().sum::<i64>() != poison {
         violations.push(format!("dead letters: {dead:?}, but {poison} were poison"));
     }
-    if violations.is_empty() { Ok(()) } else { Err(violations.join("\n  ")) }
+    if violations.is_empty() { stock::agrees_with_api(shop, owner).await } else { Err(violations.join("\n  ")) }
 }
 
 /// Waits until the shop is idle, all invariants hold, and there are exactly `poison` dead letters. Panics with the
@@ -445,7 +458,7 @@ const IS_BUSY: &str = "SELECT
        EXISTS (SELECT FROM orders.orders
                WHERE status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED', 'COMPENSATED', 'CANCELLED'))
     OR EXISTS (SELECT FROM messaging.messages m JOIN messaging.queues q ON q.id = m.queue_id WHERE NOT q.transient)
-    OR EXISTS (TABLE messaging.delayed_messages)
+    OR EXISTS (TABLE messaging.delayed_messages) OR EXISTS (TABLE orders.stock_reports)
     OR EXISTS (TABLE catalog.outbox) OR EXISTS (TABLE cart.outbox)
     OR EXISTS (TABLE orders.outbox) OR EXISTS (TABLE payments.outbox)";
 const BUSY_POLL_INTERVAL: Duration = Duration::from_millis(50);

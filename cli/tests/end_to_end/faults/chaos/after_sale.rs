@@ -7,12 +7,19 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::load::{TIMEOUT, retry_until_response};
+use super::stockroom::Stockroom;
 use crate::support::Client;
 use crate::support::after_sale::one_unit;
 use crate::support::promises::{Promise, Reported};
 
 /// Takes random steps on a confirmed order. The shop refuses those that its earlier steps rule out.
-pub async fn process(admin: &Client, shopper: &Client, promise: &mut Promise, random: &mut SmallRng) {
+pub async fn process(
+    admin: &Client,
+    shopper: &Client,
+    stockroom: &Stockroom,
+    promise: &mut Promise,
+    random: &mut SmallRng,
+) {
     let order = promise.order.to_string();
     let query = "query($id: ID!) { order(id: $id) { items { id } payments { id } } }";
     let found = send(admin, query, json!({"id": order}), random).await["order"].take();
@@ -21,9 +28,7 @@ pub async fn process(admin: &Client, shopper: &Client, promise: &mut Promise, ra
 
     let shipped = any_unit(random);
     if random.random_bool(0.8) {
-        let input = json!({"orderId": order, "items": shipped});
-        let parcel =
-            mutate(admin, "CreateFulfillment", "fulfillment { id }", input, random).await["fulfillment"].take();
+        let parcel = ship(admin, json!({"orderId": order, "items": shipped}), stockroom, random).await;
         if parcel.is_object() && random.random_bool(0.2) {
             mutate(admin, "CancelFulfillment", "", parcel, random).await;
         }
@@ -47,19 +52,32 @@ pub async fn process(admin: &Client, shopper: &Client, promise: &mut Promise, ra
         let input = json!({"orderId": order, "items": shipped, "reason": "CHANGED_MIND"});
         let requested = mutate(shopper, "RequestReturn", "return { id }", input, random).await["return"].take();
         if requested.is_object() {
-            Box::pin(process_return(admin, &requested["id"], random)).await;
+            Box::pin(process_return(admin, &requested["id"], stockroom, random)).await;
         }
     }
 }
 
-async fn process_return(admin: &Client, id: &Value, random: &mut SmallRng) {
+/// Ships from a random location, or without naming one if that lacks the goods. Returns the parcel, or null.
+pub async fn ship(admin: &Client, mut input: Value, stockroom: &Stockroom, random: &mut SmallRng) -> Value {
+    for location in [stockroom.any_location(random), Value::Null] {
+        input["locationId"] = location;
+        let mut payload = mutate(admin, "CreateFulfillment", "fulfillment { id }", input.clone(), random).await;
+        if payload["fulfillment"].is_object() {
+            return payload["fulfillment"].take();
+        }
+    }
+    Value::Null
+}
+
+pub async fn process_return(admin: &Client, id: &Value, stockroom: &Stockroom, random: &mut SmallRng) {
     if random.random_bool(0.2) {
         mutate(admin, "DeclineReturn", "", json!({"id": id, "message": "It was used."}), random).await;
         return;
     }
     mutate(admin, "ApproveReturn", "", json!({"id": id}), random).await;
     let restock = random.random_bool(0.7);
-    mutate(admin, "ReceiveReturn", "", json!({"id": id, "restock": restock}), random).await;
+    let input = json!({"id": id, "restock": restock, "locationId": restock.then(|| stockroom.any_location(random))});
+    mutate(admin, "ReceiveReturn", "", input, random).await;
     let last_step = if random.random_bool(0.8) { "RefundReturn" } else { "CloseReturn" };
     mutate(admin, last_step, "", json!({"id": id}), random).await;
 }
@@ -83,7 +101,7 @@ pub async fn mutate(client: &Client, name: &str, fields: &str, mut input: Value,
     }
 }
 
-async fn send(client: &Client, query: &str, variables: Value, random: &mut SmallRng) -> Value {
+pub async fn send(client: &Client, query: &str, variables: Value, random: &mut SmallRng) -> Value {
     let mut disconnected = false;
     Box::pin(retry_until_response(|| client.try_graphql(query, variables.clone()), random, &mut disconnected)).await
 }

@@ -52,6 +52,9 @@ async fn duplicates(transport: Transport, default_orders: usize) {
         {
             assert!(oracle::count(&owner, &format!("SELECT count(*) FROM orders.{rows}")).await > 0, "no {rows}");
         }
+        for rows in ["order_holds WHERE bundles IS NOT NULL", "stock_movements WHERE kind = 'counted'"] {
+            assert!(oracle::count(&owner, &format!("SELECT count(*) FROM catalog.{rows}")).await > 0, "no {rows}");
+        }
     }
     println!("{orders} orders over {transport:?}, {copies} events sent again: {stored} orders, 0 violations");
 }

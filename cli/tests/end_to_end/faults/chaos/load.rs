@@ -16,6 +16,7 @@ use uuid::Uuid;
 
 use super::after_sale;
 use super::mixed::Market;
+use super::stockroom::Stockroom;
 use crate::support::Client;
 use crate::support::app::App;
 use crate::support::drafts::{draft_input, eur};
@@ -34,6 +35,8 @@ const SUBSCRIBE_EVERY: usize = 4;
 const SUBSCRIPTION_TIME: Duration = Duration::from_secs(2);
 /// Share of the confirmed orders that get parcels, refunds or returns.
 const AFTER_SALE: f64 = 0.4;
+/// Share of the orders that a count, a transfer or a change of the bundle follows.
+const STOCKROOM: f64 = 0.25;
 /// Share of the orders that staff enter.
 const BY_STAFF: f64 = 0.1;
 /// Every nth order has mixed payments and edits.
@@ -57,6 +60,7 @@ struct Goods {
     code: String,
     app_method: String,
     market: Market,
+    stockroom: Stockroom,
 }
 
 #[derive(Default)]
@@ -89,10 +93,14 @@ impl Load {
             let data = admin.graphql(update, json!({"input": {"id": product, "stockPolicy": policy}})).await;
             assert_eq!(data["updateProduct"]["product"]["stockPolicy"], policy);
         }
+        // The bundle has a tracked component, one on backorder and an untracked one.
+        let stockroom =
+            Stockroom::open(&admin, &[products[2].clone(), products[0].clone()], Some(products[1].clone())).await;
+        products.push(stockroom.bundle.clone());
         // Every order may use the code, so no checkout is refused.
         let code = admin.create_code("10", orders).await.text;
         let market = Market::open(admin, pages.clone(), products.clone(), (orders / MIXED_EVERY).clamp(3, 300)).await;
-        let goods = Goods { products, code, app_method, market };
+        let goods = Goods { products, code, app_method, market, stockroom };
         let progress = Arc::new(Progress::default());
         let mut shoppers = JoinSet::new();
         for number in 0..SHOPPERS {
@@ -177,8 +185,11 @@ async fn run_shopper(
         if let Some((shopper, promise)) = bought.last_mut() {
             poll_status(shopper, promise).await;
             if promise.reported == Reported::Confirmed && random.random_bool(AFTER_SALE) {
-                Box::pin(after_sale::process(&admin, shopper, promise, &mut random)).await;
+                Box::pin(after_sale::process(&admin, shopper, &goods.stockroom, promise, &mut random)).await;
             }
+        }
+        if random.random_bool(STOCKROOM) {
+            Box::pin(goods.stockroom.work(&admin, &mut random)).await;
         }
         bought.push((shopper, promise));
     }

@@ -39,6 +39,7 @@ dimensions! {
     placed: Placed { ByGuest, ByAccount, AsDraft }
     print: Print { Metadata, Input, InputWithSurcharge }
     book: Book { Paper, Download, DownloadBilledToFrance }
+    shirt: Shirt { Plenty, Bundle, QuantityRule, LastUnits }
     price: Price { Regular, Sale, Group, Tier }
     discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several }
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::cases::{Book, Case, Currency, Discount, Fixed, Payment, Placed, Price, Print, Rules, Shipping, Tax};
+use super::cases::{Book, Case, Currency, Discount, Fixed, Payment, Placed, Price, Print, Rules, Shipping, Shirt, Tax};
 use super::order::Order;
 use super::store::{Shelf, Store};
 use super::{SOON, amounts, get, list, minor, tax, text, until, with};
@@ -56,7 +56,7 @@ impl<'a> Purchase<'a> {
     pub async fn complete(self) -> Order<'a> {
         let (store, case) = (self.store, self.case);
         let shelves = &store.shelves[&(case.price, case.discount)];
-        let (shelf, twin) = (&shelves[0], &shelves[shelves.len() - 1]);
+        let (shelf, twin) = (&store.of_case[&case.number], &shelves[shelves.len() - 1]);
 
         let currency = if case.currency == Currency::AtRateOne { Currency::Own } else { case.currency };
         let (cart, reversed) = self.cart(currency, lines(case, twin).into_iter().rev().collect(), &twin.codes).await;
@@ -184,9 +184,12 @@ impl<'a> Purchase<'a> {
     async fn assert_features_apply(&self, id: &Value, price: &Value) {
         let (case, admin) = (self.case, &self.store.admin);
         let fields = "reverseCharge taxLines { name } discounts { target } giftCardTotal { amount currencyCode }
-            items { taxPercent unitPrice { amount } }";
+            items { taxPercent unitPrice { amount } components { quantity } product { inStock quantityRule { max } } }";
         let order = get(admin, &format!("order(id: {id}) {{ {fields} }}")).await;
         let [printed, book, plain] = list(&order["items"]) else { panic!("not three items: {order}") };
+        assert_eq!(printed["components"] == json!([{"quantity": 2}]), case.shirt == Shirt::Bundle, "{order}");
+        assert_eq!(printed["product"]["quantityRule"]["max"] == 3, case.shirt == Shirt::QuantityRule, "{order}");
+        assert_eq!(printed["product"]["inStock"], case.shirt != Shirt::LastUnits, "{order}");
         let surcharge = minor(&printed["unitPrice"]) - minor(&plain["unitPrice"]);
         assert_eq!(surcharge.signum(), i64::from(case.print == Print::InputWithSurcharge), "{order}");
         assert_eq!(order["giftCardTotal"]["currencyCode"], case.currency.code());

@@ -7,21 +7,24 @@ use std::time::Duration;
 use axum::routing::post;
 use axum::{Json, Router};
 use chrono::{TimeDelta, Utc};
+use futures_util::{StreamExt, stream};
 use serde_json::{Value, json};
 use service::Role;
 use testkit::{MailServer, ReceivedEmail};
 use tokio::net::TcpListener;
 
-use super::cases::{Book, Currency, Discount, Fixed, Price, Print, Shipping, Tax};
+use super::cases::{Book, Case, Currency, Discount, Fixed, Price, Print, Shipping, Shirt, Tax};
 use super::{PARALLEL_CASES, get, list, text, with};
 use crate::support::app::App;
 use crate::support::drafts::eur;
+use crate::support::stock::bundle_input;
 use crate::support::{Client, Shop};
 
 /// The content of every download.
 pub const FILE: &str = "Chapter one";
 
 /// The products that one kind of price and of discount applies to.
+#[derive(Clone)]
 pub struct Shelf {
     /// Two sizes of a shirt at one price, and a more expensive third.
     pub medium: Value,
@@ -58,6 +61,8 @@ pub struct Store {
     pub group: Value,
     /// Several discounts have a second shelf, for which they were created in reverse order.
     pub shelves: HashMap<(Price, Discount), Vec<Shelf>>,
+    /// The shelf of each case, by its number. It has its own shirts, unless there are plenty.
+    pub of_case: HashMap<usize, Shelf>,
     pub methods: HashMap<(Tax, Shipping), Value>,
     pub sent: Arc<Mutex<Sent>>,
 }
@@ -131,7 +136,7 @@ impl Discount {
 }
 
 impl Store {
-    pub async fn open() -> Store {
+    pub async fn open(cases: &[Case]) -> Store {
         let sent = Arc::<Mutex<Sent>>::default();
         let (smtp, outside) = (receive_emails(Arc::clone(&sent)).await, receive_requests(Arc::clone(&sent)).await);
         let (vies, hashing_threads) = (format!("{outside}/vies"), PARALLEL_CASES.to_string());
@@ -159,8 +164,8 @@ impl Store {
         let app = App::start().await;
         let app_method = app.connect(&admin, &["PAYMENT", "SHIPPING_RATES"]).await;
 
-        let mut store =
-            Store { shop, admin, app, app_method, group, shelves: HashMap::new(), methods: HashMap::new(), sent };
+        let (shelves, of_case, methods) = Default::default();
+        let mut store = Store { shop, admin, app, app_method, group, shelves, of_case, methods, sent };
         store.add_price_lists().await;
         store.add_zones().await;
         for discount in Discount::ALL {
@@ -169,8 +174,57 @@ impl Store {
         }
         let reversed = Discount::Several.inputs("Reversed").into_iter().rev().collect();
         store.add_shelves(Discount::Several, "Reversed", reversed).await;
+        let cloth = store.admin.create_product("Cloth", "1.00", 10_000).await;
+        let shelves = stream::iter(cases).map(|case| store.shelf_for(*case, &cloth));
+        let of_case = shelves.buffer_unordered(PARALLEL_CASES).collect().await;
+        store.of_case = of_case;
         store.add_rate_of_app().await;
         store
+    }
+
+    async fn shelf_for(&self, case: Case, cloth: &str) -> (usize, Shelf) {
+        let shared = self.shelves[&(case.price, case.discount)][0].clone();
+        let stock = match case.shirt {
+            Shirt::Plenty => return (case.number, shared),
+            Shirt::Bundle => [0; 3],
+            Shirt::QuantityRule => [10_000; 3],
+            // The order, an exchange and an edit take this many.
+            Shirt::LastUnits => [3, 3, 1],
+        };
+        let [medium, large, extra_large] = self.add_shirts(&format!("{:?}", case.discount), case.price, stock).await;
+        if case.shirt == Shirt::QuantityRule {
+            // Only both lines together reach the maximum, and staff may add fewer than the minimum.
+            let rule = json!({"id": medium, "quantityRule": {"min": 2, "max": 3}});
+            self.admin.mutate("UpdateProductGroup", "", rule).await;
+        }
+        if case.shirt == Shirt::Bundle {
+            for (shirt, units) in [(&medium, 2), (&large, 3), (&extra_large, 4)] {
+                self.admin.mutate("SetBundle", "", bundle_input(text(shirt), &[(cloth, units)])).await;
+            }
+        }
+        (case.number, Shelf { medium, large, extra_large, ..shared })
+    }
+
+    /// Returns the ids of the three sizes.
+    async fn add_shirts(&self, tag: &str, price: Price, stock: [u32; 3]) -> [Value; 3] {
+        let shirt = async |size: &str, amount: &str, stock: u32, group: &Value| {
+            let fields = json!({"name": "Shirt", "price": eur(amount), "stockQuantity": stock, "groupId": group,
+                "options": [{"name": "Size", "value": size}]});
+            self.add_product(tag, price, fields).await
+        };
+        let medium = shirt("M", "19.99", stock[0], &Value::Null).await;
+        let group = &medium["groupId"];
+        let (large, extra_large) =
+            (shirt("L", "19.99", stock[1], group).await, shirt("XL", "24.49", stock[2], group).await);
+        let inputs = json!([{"key": Print::Input.key(), "label": "Name", "type": "TEXT", "maxLength": 20},
+            {"key": Print::InputWithSurcharge.key(), "label": "Embroidery", "type": "TEXT", "surcharge": eur("3.33")}]);
+        self.admin.mutate("SetProductInputs", "", json!({"groupId": group, "inputs": inputs})).await;
+        [medium, large, extra_large].map(|mut product| product["id"].take())
+    }
+
+    async fn add_product(&self, tag: &str, price: Price, fields: Value) -> Value {
+        let input = json!({"sku": uuid::Uuid::new_v4(), "stockQuantity": 10_000, "tags": [tag, format!("{price:?}")]});
+        self.admin.mutate("CreateProduct", "product { id groupId }", with(input, fields)).await["product"].take()
     }
 
     async fn add_rate_of_app(&mut self) {
@@ -247,27 +301,12 @@ impl Store {
             create(&self.admin, "discount", with(input, scope.clone())).await;
         }
         for price in Price::ALL {
-            let product = async |name: &str, amount: &str, fields: Value| {
-                let input = json!({"name": name, "sku": uuid::Uuid::new_v4(), "price": eur(amount),
-                    "stockQuantity": 10_000, "tags": [tag, format!("{price:?}")]});
-                self.admin.mutate("CreateProduct", "product { id groupId }", with(input, fields)).await["product"]
-                    .take()
-            };
-            let size =
-                |size: &str, group: &Value| json!({"groupId": group, "options": [{"name": "Size", "value": size}]});
-            let medium = product("Shirt", "19.99", size("M", &Value::Null)).await;
-            let shelf = Shelf {
-                medium: medium["id"].clone(),
-                large: product("Shirt", "19.99", size("L", &medium["groupId"])).await["id"].take(),
-                extra_large: product("Shirt", "24.49", size("XL", &medium["groupId"])).await["id"].take(),
-                book: product("Book", "12.35", json!({"taxClass": "books", "shippingClass": "Heavy"})).await["id"]
-                    .take(),
-                download: product("Audiobook", "12.35", json!({"requiresShipping": false})).await["id"].take(),
-                codes: codes.clone(),
-            };
-            let inputs = json!([{"key": Print::Input.key(), "label": "Name", "type": "TEXT", "maxLength": 20},
-                {"key": Print::InputWithSurcharge.key(), "label": "Embroidery", "type": "TEXT", "surcharge": eur("3.33")}]);
-            self.admin.mutate("SetProductInputs", "", json!({"groupId": medium["groupId"], "inputs": inputs})).await;
+            let [medium, large, extra_large] = self.add_shirts(tag, *price, [10_000; 3]).await;
+            let book = json!({"name": "Book", "price": eur("12.35"), "taxClass": "books", "shippingClass": "Heavy"});
+            let download = json!({"name": "Audiobook", "price": eur("12.35"), "requiresShipping": false});
+            let book = self.add_product(tag, *price, book).await["id"].take();
+            let download = self.add_product(tag, *price, download).await["id"].take();
+            let shelf = Shelf { medium, large, extra_large, book, download, codes: codes.clone() };
             self.admin.attach_file(text(&shelf.download), "book.txt", FILE.as_bytes()).await;
             self.shelves.entry((*price, discount)).or_default().push(shelf);
         }
