@@ -88,7 +88,7 @@ async function submit() {
     </UFormField>
     <ActionErrors domain="console" :errors="action.userErrors.value" :fault="action.fault.value" />
     <UButton type="submit" color="neutral" :loading="action.pending.value" :disabled="!isValid">
-      {{ $t(mode === 'count' ? 'consoleStock.count.save' : 'consoleStock.adjust.action') }}
+      {{ $t(mode === 'count' ? 'consoleStock.adjust.record' : 'consoleStock.adjust.action') }}
     </UButton>
   </form>
 </template>
