@@ -1,3 +1,6 @@
+-- In the order of a checkout, so that one in progress can finish.
+LOCK TABLE order_holds, inventory_reservations, products, inventory_history, edit_holds;
+
 CREATE TABLE locations (
     id           uuid    PRIMARY KEY,
     name         text    NOT NULL,

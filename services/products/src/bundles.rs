@@ -54,6 +54,12 @@ pub async fn set(tx: &Transaction, editor: &Editor, id: ProductId, wanted: &[New
         stockroom::incoming::cancel_all(tx, &[id]).await?;
     }
     repository::set(tx, id, &components).await?;
+    if components.is_empty() {
+        // Orders from before it became a bundle may have given units back to its own row.
+        room = stockroom::repository::lock(tx, &[id]).await?;
+        room.clear(id, "no longer a bundle");
+        stockroom::repository::save(tx, &room, editor.actor()).await?;
+    }
     let changed = [catalogue::find(tx, id).await?.ok_or_else(no_product)?];
     editor.write_with_stock(tx, &changed, &changed).await?;
     catalogue::find(tx, id).await?.ok_or_else(no_product)

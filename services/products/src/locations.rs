@@ -13,6 +13,9 @@ use crate::editor::Editor;
 use crate::stockroom::model::no_location;
 use crate::{Products, stockroom};
 
+/// Maximum number of variants that a location puts on sale or takes off at once. Their checkouts wait meanwhile.
+const MAX_SWITCHED: usize = 10_000;
+
 #[async_methods]
 impl LocationsApi for Products {
     async fn locations(&self, _: &Caller) -> Result<Vec<Location>, Error> {
@@ -55,7 +58,12 @@ pub async fn create(tx: &Transaction, name: &str, sells_online: bool) -> Result<
 async fn update(tx: &Transaction, editor: Editor, id: LocationId, change: LocationFields) -> Result<Location, Error> {
     // Variants are locked before locations, so they are read twice.
     if repository::all(tx).await?.iter().any(|it| it.id == id && change.sells_online == Some(!it.sells_online)) {
-        repository::lock_stocked(tx, id).await?;
+        let stocked = repository::lock_stocked(tx, id).await?.len();
+        if stocked > MAX_SWITCHED {
+            let message =
+                format!("cannot be changed while the location has more than {MAX_SWITCHED} variants in stock");
+            return Err(Error::invalid("sells_online", "too_many", message));
+        }
     }
     let before = lock(tx, id).await?;
     let name = change.name.as_deref().unwrap_or(&before.name).trim().to_owned();

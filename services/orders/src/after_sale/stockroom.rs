@@ -33,7 +33,7 @@ pub struct Stockroom {
     products: Arc<dyn OrderStockApi>,
     cart: Arc<dyn ShippingApi>,
     keys: TokenKeys,
-    /// Whether every unfinished order has to be reported.
+    /// Whether the products service may need a report of every unfinished order.
     needs_all: AtomicBool,
     wake: Notify,
 }
@@ -120,6 +120,10 @@ impl Stockroom {
 
     /// Fails if any order does, because a count would offer its units for sale again.
     async fn send_all(&self) -> Result<(), Error> {
+        if !self.products.report_units(&self.caller()?, UnitsReport::default()).await?.needs_all {
+            self.needs_all.store(false, Relaxed);
+            return Ok(());
+        }
         let mut after = OrderId(uuid::Uuid::nil());
         loop {
             let ids = repository::unfinished(&self.database.read().await?, after, BATCH.into()).await?;

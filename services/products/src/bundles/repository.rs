@@ -17,7 +17,8 @@ database::statements! {
         SELECT bundle_id, b.group_id, b.name AS bundle_name, c.name,
             (c.is_bundle OR c.rules -> 'download' = 'true' OR c.tax_class = $2) IS TRUE AS is_unfit
         FROM used, LATERAL (SELECT * FROM products WHERE id = bundle_id OFFSET 0) b,
-            LATERAL (SELECT * FROM products WHERE id = component_id OFFSET 0) c";
+            LATERAL (SELECT * FROM products WHERE id = component_id OFFSET 0) c
+        WHERE b.deleted_at IS NULL";
     HAS_CHANGED_BUNDLES = "SELECT FROM changed_bundles LIMIT 1";
     TAKE_CHANGED_BUNDLES = "WITH taken AS (
             DELETE FROM changed_bundles

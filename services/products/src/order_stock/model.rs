@@ -53,8 +53,10 @@ pub fn take(
             return Err(Error::conflict("out_of_stock", format!("{name}: {quantity} requested, but {left} in stock")));
         }
         if product.policy != StockPolicy::Untracked {
-            let untracked = if hold.reserved(product_id).is_some() { 0 } else { of(&earlier) };
-            let restocked = units_of(&hold.restocked, product_id).min(untracked);
+            // A component may have been restocked through another line.
+            let back = units_of(&hold.restocked, product_id);
+            let untracked = if hold.reserved(product_id).is_some() { 0 } else { of(&earlier).max(back) };
+            let restocked = back.min(untracked);
             taken.push(Taken { line: StockLine { product_id, quantity }, advanced, untracked, restocked });
         }
     }

@@ -69,11 +69,13 @@ pub async fn follow(tx: &Transaction, editor: &Editor, reports: &[OrderUnits]) -
     let inherited: BTreeSet<(OrderId, ProductId)> =
         tx.run(&settle).await?.iter().map(|row| (row.get("order_id"), row.get("product_id"))).collect();
     drop(settle);
-    let reported = |Line { order_id, units, .. }| {
+    let reported = |Line { order_id, units, is_reserved, .. }| {
         let is_inherited = inherited.contains(&(order_id, units.product_id));
-        ReportedLine { order_id, units, is_inherited }
+        ReportedLine { order_id, units, is_inherited, is_reserved }
     };
-    let lines = Vec::from_iter(lines.into_iter().filter(|line| line.is_reserved).map(reported));
+    let lines = Vec::from_iter(
+        lines.into_iter().filter(|line| line.is_reserved || !line.units.locations.is_empty()).map(reported),
+    );
     if lines.is_empty() {
         return Ok(());
     }

@@ -107,7 +107,7 @@ database::statements! {
             RETURNING o.order_id, o.expires_at)
         UPDATE inventory_reservations r SET expires_at = holds.expires_at FROM holds WHERE r.order_id = holds.order_id";
     LATER_UNITS = "SELECT wanted.order_id, wanted.product_id, (
-            SELECT coalesce(sum(quantity - restocked - written_off), 0)::bigint FROM inventory_reservations r
+            SELECT coalesce(sum(quantity - greatest(restocked + written_off, settled)), 0)::bigint FROM inventory_reservations r
             WHERE r.product_id = wanted.product_id AND r.order_id > wanted.order_id AND r.order_id <> ALL ($3::uuid[])
               AND r.status IN ('held', 'committed')) AS units
         FROM unnest($1::uuid[], $2::uuid[]) AS wanted (order_id, product_id)";

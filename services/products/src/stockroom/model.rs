@@ -174,6 +174,9 @@ impl Stockroom {
         let levels = self.variants.iter().filter_map(|(id, variant)| Some((*id, *variant.levels.get(&location.id)?)));
         for (id, units) in levels.collect::<Vec<_>>() {
             if location.sells_online {
+                if self.variants[&id].available.saturating_add(units) > MAX_UNITS {
+                    return Err(too_many("sells_online"));
+                }
                 self.offer(id, units, &format!("{} sells online", location.name));
             } else {
                 self.require_unsold(id, units)?;

@@ -11,27 +11,44 @@ use service::Error;
 
 use super::model::{Movement, Stockroom};
 
-/// The reported totals of one reservation line.
+/// The reported totals of one of an order's goods.
 #[derive(Debug, Clone)]
 pub struct ReportedLine {
     pub order_id: OrderId,
     pub units: ProductUnits,
     /// Whether this is the first report of a line that an earlier release reserved.
     pub is_inherited: bool,
+    /// False if the units were sold untracked.
+    pub is_reserved: bool,
 }
 
 impl Stockroom {
     /// Records what has changed since `past`. The committed and available stock must already reflect the lines.
     pub fn follow_orders(&mut self, lines: &[ReportedLine], past: &[Movement]) {
         let default = self.locations[0].id;
-        let mut new: Vec<Movement> = lines.iter().flat_map(|line| differences(line, past, default)).collect();
+        let mut new = Vec::new();
+        for line in lines {
+            let is_tracked =
+                self.variants.get(&line.units.product_id).is_some_and(|it| it.policy != StockPolicy::Untracked);
+            for mut movement in differences(line, past, default) {
+                // Untracked units never came from a location's stock. They are noted, so that a later count does not
+                // make them look new.
+                let applies = line.is_reserved || (is_tracked && movement.kind == Restocked);
+                match movement.named_location_id {
+                    Some(named) if applies => {
+                        movement.location_id = self.location(Some(named)).map_or(default, |it| it.id)
+                    }
+                    None if !line.is_reserved => continue,
+                    Some(_) | None => {}
+                }
+                new.push(Movement { is_hidden: movement.is_hidden || !line.is_reserved, ..movement });
+            }
+        }
         // Until the named locations have given their units, the default one seems to lack them.
         new.sort_by_key(|movement| movement.named_location_id.is_none());
         for mut movement in new {
-            match movement.named_location_id {
-                Some(named) => movement.location_id = self.location(Some(named)).map_or(default, |found| found.id),
-                None if movement.is_hidden => {}
-                None => self.share_out(&mut movement, past),
+            if movement.named_location_id.is_none() && !movement.is_hidden {
+                self.share_out(&mut movement, past);
             }
             self.record(movement);
         }

@@ -39,7 +39,7 @@ fn report(room: &mut Stockroom, change: (i32, i32), shipped: u32, restocked: u32
     let units =
         ProductUnits { product_id: SADDLE, ordered: 2, shipped, cancelled: 0, restocked, written_off: 0, locations };
     let past: Vec<Movement> = room.movements.clone();
-    room.follow_orders(&[ReportedLine { order_id: ORDER, units, is_inherited: false }], &past);
+    room.follow_orders(&[ReportedLine { order_id: ORDER, units, is_inherited: false, is_reserved: true }], &past);
 }
 
 #[test]
@@ -96,4 +96,27 @@ fn the_parcels_of_a_batch_share_the_goods_of_their_location() {
     let (mut room, two) = (room(5, 4, 3, 0), [StockLine { product_id: SADDLE, quantity: 2 }]);
     assert_eq!(room.pack(SHOP, &two).unwrap(), None);
     assert!(room.pack(SHOP, &two).unwrap().unwrap().contains("1 of 2 × Saddle"));
+}
+
+#[test]
+fn units_that_shipped_untracked_do_not_leave_their_location_after_a_count() {
+    let (mut room, mut past) = (room(0, 0, 0, 2), Vec::new());
+    let locations = vec![LocationUnits { location_id: ATTIC, shipped: 3, restocked: 0 }];
+    let units = ProductUnits {
+        product_id: SADDLE,
+        ordered: 5,
+        shipped: 3,
+        cancelled: 0,
+        restocked: 0,
+        written_off: 0,
+        locations,
+    };
+    for is_reserved in [false, true] {
+        room.follow_orders(
+            &[ReportedLine { order_id: ORDER, units: units.clone(), is_inherited: false, is_reserved }],
+            &past,
+        );
+        past.clone_from(&room.movements);
+        assert_eq!(figures(&room), (0, vec![0, 0, 2]));
+    }
 }

@@ -10,7 +10,7 @@ use products_client::StockPolicy;
 use super::bundles::goods_of_lines;
 use super::{Illegal, Ledger, Reservation, ReservationState, units_of};
 
-/// For an order and a product, the units that newer orders outside the batch hold or have bought.
+/// For an order and a product, the units that newer orders outside the batch hold or have bought, and that have not shipped.
 pub type LaterUnits = BTreeMap<(OrderId, ProductId), i64>;
 
 /// A change to the received stock that an order causes.
