@@ -74,9 +74,10 @@ pub fn section(kind: LineKind, entries: &[ImportLine], summary: &ImportSummary) 
 }
 
 fn entry(entry: &ImportLine) -> String {
-    let change = |FieldChange { field, from, to }: &FieldChange| match field.as_str() {
-        "setting" if from.is_empty() => to.clone(),
-        "setting" => format!("\"{from}\" -> \"{to}\""),
+    let change = |FieldChange { field, from, to, location_name }: &FieldChange| match (field.as_str(), location_name) {
+        ("setting", _) if from.is_empty() => to.clone(),
+        ("setting", _) => format!("\"{from}\" -> \"{to}\""),
+        (_, Some(location)) => format!("{field} at {location} \"{from}\" -> \"{to}\""),
         _ => format!("{field} \"{from}\" -> \"{to}\""),
     };
     let details = match entry.price {

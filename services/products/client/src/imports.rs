@@ -12,7 +12,7 @@ use std::str::FromStr;
 
 use axum::body::Bytes;
 use chrono::{DateTime, Utc};
-use events::{Currency, Money};
+use events::{Currency, Money, OrderId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -447,6 +447,9 @@ pub struct ImportLine {
     /// The notice, or why the row is left out, in English.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
+    /// The ids of up to 20 orders that lack units after this line's count.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub short_order_ids: Vec<OrderId>,
 }
 
 /// A field that an import changes. Long values are shortened.
@@ -459,6 +462,9 @@ pub struct FieldChange {
     pub from: String,
     /// The value after the import.
     pub to: String,
+    /// The location whose units on hand change, if the shop has several.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location_name: Option<String>,
 }
 
 /// Selects a part of the export.

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use catalogue_files::Issue;
+use catalogue_files::{Format, Issue};
 use database::{Database, Transaction};
 use products::Products;
-use products_client::imports::{ImportFailure, ImportOptions, ImportStatus, ImportSummary};
+use products_client::imports::{ImportFailure, ImportOptions, ImportStatus, ImportSummary, RecordKind};
 use service::Error;
 
 use super::Imports;
@@ -88,7 +88,8 @@ impl Context {
             Box::pin(async move {
                 context.hold(tx).await?;
                 jobs::set_kind(tx, id, kind).await?;
-                if context.pass == Pass::Import {
+                let is_count = kind == RecordKind::Inventory && format == Format::Prost.name();
+                if context.pass == Pass::Import && !is_count {
                     moves::begin(tx, id, &format).await?;
                 }
                 downloads::delete(tx, id).await?;

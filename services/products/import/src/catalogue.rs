@@ -7,8 +7,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use catalogue_files::{self as file, Catalogue};
 use database::{Transaction, outbox};
 use events::{CorrelationId, Draft, Metadata, ProductId};
-use products::importing::{self, Change};
+use products::importing::{self, Change, stockroom};
 use products::model::entry;
+use products_client::bundles::NewComponent;
+use products_client::stockroom::StockMovementKind;
 use service::Error;
 use shop_settings::Shop;
 
@@ -20,7 +22,7 @@ use super::model::plan::{self, Carried, Plan, Rules};
 use super::model::report::Report;
 use super::repository::leases::Job;
 use super::repository::snapshot::{self, Pass};
-use super::repository::{downloads, history, sources, writes};
+use super::repository::{downloads, history, shop, sources, writes};
 
 /// Variants per transaction. An order for one of them waits until the batch commits. A product is never split.
 const BATCH_VARIANTS: usize = 500;
@@ -49,6 +51,8 @@ pub async fn run(imports: &Imports, job: &Job, mut catalogue: Catalogue) -> Resu
         catalogue.products.reverse();
     }
     drop(db);
+    // A bundle needs its components.
+    catalogue.products.sort_by_key(|product| product.variants.iter().any(|row| row.components.value().is_some()));
     let (context, mut report) = (Context::new(imports, job), Report::of_file(&catalogue));
     report.summary.images += source::preview_categories(&context, &mut catalogue).await?;
     let mut progress = context.begin(job, report, std::mem::take(&mut catalogue.issues)).await?;
@@ -105,7 +109,11 @@ impl Run {
         let work = self.context.database.write_batch(move |tx| {
             Box::pin(async move {
                 run.context.hold(tx).await?;
-                let snapshot = snapshot::load(tx, &batch, run.context.pass).await?;
+                let mut snapshot = snapshot::load(tx, &batch, run.context.pass).await?;
+                let has_units = |row: &file::Variant| row.stock.or(row.stock_counted).or(row.on_hand).is_some();
+                if !snapshot.waiting_stock.is_empty() || batch.iter().flat_map(|one| &one.variants).any(has_units) {
+                    snapshot::load_stock(tx, &mut snapshot).await?;
+                }
                 let plan = {
                     let mut carried = run.carried.lock().unwrap_or_else(PoisonError::into_inner);
                     if run.context.pass == Pass::Import {
@@ -186,7 +194,46 @@ pub async fn apply(
     let ids: Vec<ProductId> = plan.stock_changes.iter().map(|change| change.product_id).collect();
     let restocked = if ids.is_empty() { Vec::new() } else { importing::find_variants(tx, &ids).await? };
     events.extend(entry::updated_events(&updated, &restocked, correlation_id));
-    Ok(outbox::record(tx, &events).await?)
+    outbox::record(tx, &events).await?;
+    let written = Vec::from_iter(updated.iter().map(|variant| variant.id).chain(ids));
+    if !written.is_empty() {
+        context.products.invalidate_bundles(tx, &written).await?;
+    }
+    write_bundles(tx, &plan.bundles, context).await?;
+    write_on_hand(tx, plan, context).await
+}
+
+async fn write_on_hand(tx: &Transaction, plan: &Plan, context: &Context) -> Result<(), Error> {
+    let ids =
+        Vec::from_iter(plan.counts.iter().map(|one| one.product_id).chain(plan.adjustments.iter().map(|one| one.0)));
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let (mut room, reason) = (stockroom::lock(tx, &ids).await?, &context.author.reason);
+    for count in &plan.counts {
+        room.count(count, reason)?;
+    }
+    for &(id, location, change) in &plan.adjustments {
+        room.change(id, Some(location), change, StockMovementKind::Adjusted, reason)?;
+    }
+    context.products.save_stock(tx, room, &context.author.actor).await
+}
+
+async fn write_bundles(
+    tx: &Transaction,
+    bundles: &[(ProductId, Vec<file::Component>)],
+    context: &Context,
+) -> Result<(), Error> {
+    for (id, components) in bundles {
+        let ids = shop::ids_by_code(tx, &Vec::from_iter(components.iter().map(|one| one.sku.as_str())), &[]).await?;
+        let resolve = |file::Component { sku, quantity }: &file::Component| {
+            let missing = || Error::conflict("product_not_found", format!("its component \"{sku}\" was not imported"));
+            Ok(NewComponent { product_id: *ids.get(sku).ok_or_else(missing)?, quantity: quantity.cast_signed() })
+        };
+        let components: Vec<NewComponent> = components.iter().map(resolve).collect::<Result<_, Error>>()?;
+        context.products.write_bundle(tx, *id, &components).await?;
+    }
+    Ok(())
 }
 
 fn changes(plan: &Plan) -> Vec<Change> {

@@ -140,6 +140,7 @@ impl<'a> Run<'a> {
             self.report.record(
                 &Row { line: item.line, key, label: item.label, total: None, sale: None, notices, record },
                 outcome,
+                Default::default(),
             );
             if position % BATCH_ITEMS == 0 || position == count {
                 self.report = Report::after(self.context.store(position, self.report).await?.summary);

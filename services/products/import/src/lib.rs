@@ -10,6 +10,7 @@
 mod batch;
 mod catalogue;
 mod content;
+mod counts;
 mod downloads;
 mod handlers;
 mod inventory;

@@ -3,6 +3,7 @@
 pub mod baseline;
 pub mod categories;
 pub mod changes;
+pub mod counts;
 pub mod edits;
 pub mod export;
 pub mod failure;
@@ -11,6 +12,7 @@ pub mod images;
 pub mod inventory;
 pub mod job;
 pub mod links;
+pub mod locations;
 pub mod matching;
 pub mod merge;
 pub mod plan;

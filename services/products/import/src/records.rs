@@ -6,6 +6,8 @@
 use std::sync::Arc;
 
 use catalogue_files::{Format, Issue, IssueCode, Kind, RecordFile, Severity};
+use products_client::imports::ImportLine;
+use products_client::locations::Location;
 use service::Error;
 use service::imports::{Batch, Effect, Outcome, Source};
 
@@ -15,7 +17,7 @@ use super::model::report::Report;
 use super::repository::fetched;
 use super::repository::leases::Job;
 use super::repository::snapshot::Pass;
-use super::{Imports, inventory, redirects, reviews};
+use super::{Imports, counts, inventory, redirects, reviews};
 
 /// Number of server errors in one batch at which the job fails. This many indicate a failing service, not bad records.
 const MAX_SERVER_ERRORS: usize = 50;
@@ -26,25 +28,23 @@ struct Run<'a> {
     kind: Kind,
     batch: Batch,
     site: Option<String>,
+    /// The shop's location for each one of an inventory file.
+    locations: Arc<[Location]>,
 }
 
 /// Previews or imports the records, from the job's position to the end.
 pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Result<(), Stop> {
     let context = Context::new(imports, job);
     if file.kind == Kind::Reviews && !imports.shop.get().reviews.enabled {
-        let message = "Shoppers see no reviews until you turn them on under Settings > Reviews.".to_owned();
-        file.issues.push(Issue {
-            line: 0,
-            severity: Severity::Notice,
-            code: IssueCode::CheckValues,
-            message,
-            product: None,
-        });
+        file.issues.push(notice("Shoppers see no reviews until you turn them on under Settings > Reviews.".to_owned()));
     }
+    let mapping = inventory::map_locations(&context, &file.locations).await?;
+    file.issues.extend(mapping.notices.iter().cloned().map(notice));
     let mut progress = context.begin(job, Report::of_records(&file), std::mem::take(&mut file.issues)).await?;
     let source = if file.format == Format::WooCommerce { Source::WooCommerce } else { Source::Shopify };
     let batch = Batch { import_id: job.import.id.0, source, dry_run: context.pass == Pass::Preview };
-    let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch };
+    let locations = inventory::create_locations(&context, mapping).await?.into();
+    let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch, locations };
     let mut batches = Batches::new(file);
     loop {
         let position = progress.position;
@@ -62,6 +62,10 @@ pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Res
     }
 }
 
+fn notice(message: String) -> Issue {
+    Issue { line: 0, severity: Severity::Notice, code: IssueCode::CheckValues, message, product: None }
+}
+
 impl Run<'_> {
     async fn process(&self, progress: &Progress, rows: Arc<[Row]>) -> Result<Progress, Stop> {
         let (context, kind, position) = (Arc::clone(&self.context), self.kind, progress.position + rows.len());
@@ -77,14 +81,22 @@ impl Run<'_> {
         };
         let incoming =
             if kind == Kind::Reviews { self.imports.with_authors(self.batch, &rows).await? } else { Vec::new() };
-        let site = self.site.clone();
+        let (site, locations) = (self.site.clone(), Arc::clone(&self.locations));
+        let counts: Vec<_> = records_of!(rows, Count).collect();
         let stock: Vec<_> = records_of!(rows, Stock).collect();
         let urls: Vec<_> = records_of!(rows, Redirect).collect();
         let work = self.context.database.write_batch(move |tx| {
             Box::pin(async move {
                 context.hold(tx).await?;
+                let mut details = Vec::new();
                 let outcomes = match kind {
-                    Kind::Inventory => inventory::apply(tx, &stock, &context).await?,
+                    Kind::Inventory => {
+                        let mut all = inventory::apply(tx, &stock, &locations, &context).await?;
+                        all.extend(counts::apply(tx, &counts, &context).await?);
+                        let outcomes;
+                        (outcomes, details) = all.into_iter().unzip();
+                        outcomes
+                    }
                     Kind::Redirects => redirects::apply(tx, &urls, &context).await?,
                     Kind::Reviews => reviews::apply(tx, &incoming, &context).await?,
                     Kind::Translations
@@ -101,10 +113,11 @@ impl Run<'_> {
                     let labels: Vec<String> = stored.map(|((row, _), _)| row.label.to_lowercase()).collect();
                     fetched::save(tx, records::kind(kind), site.as_deref(), &labels).await?;
                 }
-                let mut outcomes = outcomes.into_iter();
+                let (mut outcomes, mut details) = (outcomes.into_iter(), details.into_iter());
                 for row in rows.iter() {
                     let outcome = row.record.as_ref().err().cloned().or_else(|| outcomes.next());
-                    report.record(row, outcome.ok_or_else(|| Error::internal("a record has no outcome"))?);
+                    let shown = if row.record.is_ok() { details.next() } else { None }.unwrap_or_default();
+                    report.record(row, outcome.ok_or_else(|| Error::internal("a record has no outcome"))?, shown);
                 }
                 if kind == Kind::Orders && context.pass == Pass::Import {
                     crate::proof::repository::store(tx, &rows).await?;
@@ -130,7 +143,8 @@ impl Run<'_> {
                     }
                     tracing::warn!(?error, import_id = %self.batch.import_id, line = row.line, "cannot import a record");
                     let mut report = Report::after(progress.summary);
-                    report.record(row, Outcome::refused(format!("The record cannot be saved: {}.", error.message)));
+                    let outcome = Outcome::refused(format!("The record cannot be saved: {}.", error.message));
+                    report.record(row, outcome, ImportLine::default());
                     self.context.store(progress.position + 1, report).await?
                 }
                 result => result?,

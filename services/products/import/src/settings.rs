@@ -172,7 +172,7 @@ fn refusing<T>(result: Result<T, Error>, outcome: &mut Outcome) -> Result<Option
 }
 
 fn change(from: String, to: String) -> Option<FieldChange> {
-    Some(FieldChange { field: "setting".to_owned(), from, to })
+    Some(FieldChange { field: "setting".to_owned(), from, to, location_name: None })
 }
 
 /// The shop's values for the keys that `shape` has.

@@ -2,6 +2,7 @@
 
 mod blanks;
 mod content;
+mod counts;
 mod downloads;
 mod fields;
 mod kinds;
@@ -344,8 +345,10 @@ async fn sold_units_come_back_only_on_request() {
     assert_eq!(importer.import(&file(10)).await.has([0, 0, 1, 0]).summary.stock_kept, 1);
     importer.import(&file(20)).await.has([0, 1, 0, 0]);
     assert_eq!(shop.stock_of(cap.id).await, stock(17, 3, 0));
-    importer.import_with(&file(20), ImportOptions { reset_stock: true, ..ImportOptions::default() }).await;
+    let reset = ImportOptions { reset_stock: true, ..ImportOptions::default() };
+    importer.import_with(&file(20), reset).await.says("on top of 3 sold");
     assert_eq!(shop.stock_of(cap.id).await, stock(20, 3, 0));
+    counts::a_count_keeps_sold_units_sold(&importer).await;
 }
 
 #[tokio::test]
@@ -394,6 +397,7 @@ Fragile.","{""isbn"":""1""}","{""cost"":""2""}"
         catalogue[602]
     );
     target.import(&file.replace("Cap,", "Hat,")).await.has([0, 2, 601, 0]);
+    counts::a_bundle_moves_with_its_contents_and_without_stock(&source, &target).await;
 }
 
 #[tokio::test]

@@ -189,3 +189,16 @@ impl Parts {
         Some(if self.is_negative { -value } else { value }.round_dp(DECIMAL_PLACES).normalize())
     }
 }
+
+/// Whether a spreadsheet would change a SKU or barcode by reading it as a number, as it does `007`, `1.10` and
+/// more than 15 digits. Such a code is exported with an apostrophe, and so is one that only looks escaped.
+pub fn is_number_like(code: &str) -> bool {
+    let code = code.trim_start_matches('\'');
+    let is_kept = code.len() <= 15 && code.parse::<u64>().is_ok_and(|number| number.to_string() == code);
+    code.starts_with(|c: char| c.is_ascii_digit()) && code.replace(',', ".").parse::<f64>().is_ok() && !is_kept
+}
+
+/// Keeps a spreadsheet from reading a code as a number.
+pub fn escape_code(code: &str) -> String {
+    if is_number_like(code) { format!("'{code}") } else { code.to_owned() }
+}

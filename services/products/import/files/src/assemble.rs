@@ -10,7 +10,7 @@ pub use self::unique::{distinct_slug, generated_sku};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, description, fields, metadata, presentation, price, selling, text};
+use crate::values::{self, description, fields, metadata, presentation, price, quantity, selling, text};
 use crate::{Assumed, Field, IssueCode, Product, Variant};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -69,7 +69,16 @@ pub(crate) fn product<'a, T>(
         let read = row.check_width().and_then(|()| variant(row, &shared)).and_then(|variant| {
             let [metadata, private] =
                 [Column::Metadata, Column::PrivateMetadata].map(|column| metadata::read(row, column));
-            Ok(Variant { metadata: metadata?, private_metadata: private?, ..variant })
+            let inherits =
+                row.sheet.layout.format == crate::Format::WooCommerce && row.peek(Column::LowStock).is_none();
+            Ok(Variant {
+                metadata: metadata?,
+                private_metadata: private?,
+                on_hand: quantity::counted(row, Column::OnHand)?,
+                low_stock_threshold: quantity::low_stock_threshold(if inherits { first_row } else { row }),
+                components: quantity::components(row)?,
+                ..variant
+            })
         });
         match read {
             Ok(variant) => {

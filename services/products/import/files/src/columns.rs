@@ -69,6 +69,8 @@ pub(crate) enum Column {
     Currency,
     Stock,
     StockCounted,
+    LowStock,
+    Components,
     StockPolicy,
     TrackStock,
     InStock,
@@ -113,6 +115,7 @@ pub(crate) enum Column {
     Available,
     OnHand,
     OnHandNew,
+    ExpectedOnHand,
     Committed,
     Unavailable,
     /// The available units at the location that the heading names.
@@ -265,6 +268,7 @@ impl Column {
                 | Column::Swatches
         ) || matches!(self, Column::MinQuantity | Column::MaxQuantity | Column::QuantityStep | Column::SoldIndividually)
             || matches!(self, Column::Cost | Column::Related | Column::Inputs)
+            || matches!(self, Column::OnHand | Column::LowStock | Column::Components)
     }
 
     fn marks_products(self) -> bool {
@@ -284,6 +288,8 @@ impl Column {
                     | Column::Available
                     | Column::OnHand
                     | Column::OnHandNew
+                    | Column::ExpectedOnHand
+                    | Column::LowStock
                     | Column::StockAt(_)
                     | Column::ItemQuantity
                     | Column::Rating

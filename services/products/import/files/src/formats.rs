@@ -31,7 +31,9 @@ pub(crate) fn read(sheet: &Sheet) -> Result<Vec<Product>, ReadError> {
 fn report_missing_stock_column(sheet: &Sheet, products: &[Product]) {
     let named = products.iter().filter(|product| product.name.is_some());
     let mut creatable = named.flat_map(|product| &product.variants).filter(|variant| variant.price.is_some());
-    if !sheet.has(Column::Stock) && creatable.any(|variant| variant.stock.or(variant.stock_counted).is_none()) {
+    if !sheet.has(Column::Stock)
+        && creatable.any(|variant| variant.stock.or(variant.stock_counted).or(variant.on_hand).is_none())
+    {
         let message = "No column of stock quantities is recognised, so new variants start sold out, or untracked if \
                        the file says so. If there is such a column, map it to \"Stock\".";
         sheet.report.notice(sheet.heading_line(), IssueCode::NoStockColumn, message);

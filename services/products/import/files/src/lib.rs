@@ -18,19 +18,19 @@ mod values;
 mod write;
 
 pub use assemble::{distinct_slug, generated_sku};
+pub use catalogue_values::number::is_number_like;
 pub use columns::standard_headings;
 pub use error::{ErrorCode, ReadError};
 pub use issue::{Issue, IssueCode, Severity};
 pub use model::{
-    Assumed, Catalogue, Category, CategoryPath, Field, Format, NetContent, OptionValue, Product, Sale, Source,
-    StockPolicy, Unit, UnknownUnit, Variant,
+    Assumed, Catalogue, Category, CategoryPath, Component, Field, Format, NetContent, OptionValue, Product, Sale,
+    Source, StockPolicy, Unit, UnknownUnit, Variant,
 };
 pub use model::{Origin, SourceRow};
 pub use options::ReadOptions;
 pub use records::sale::{PastSale, PastSaleLine, PastTax};
 pub use records::translations::{TranslatedObject, TranslatedText};
-pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
-pub use values::text::is_number_like;
+pub use records::{Entry, Kind, Record, RecordFile, Redirect, Review, StockCount, StockLevel};
 pub use write::{write_headings, write_product};
 
 /// The contents of a file of any kind.

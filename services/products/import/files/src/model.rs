@@ -273,9 +273,18 @@ pub struct Variant {
     pub currency: Option<Currency>,
     /// Stock that a new variant starts with. With `stock_counted`, the stock that the shop is expected to have.
     pub stock: Option<u32>,
-    /// Prost's format only: the result of a stock-take, which also replaces the stock of an existing variant. For an
-    /// existing variant, refuse it if `stock` is missing, or if the shop's stock equals neither `stock` nor this.
+    /// Prost's format only: the available stock, which also replaces that of an existing variant. For an existing
+    /// variant, refuse it if `stock` is missing, or if the shop's stock equals neither `stock` nor this.
     pub stock_counted: Option<u32>,
+    /// The units at the default location, including those that are sold and not yet shipped. It overrides `stock`.
+    #[serde(default)]
+    pub on_hand: Option<u32>,
+    /// The stock at which the variant counts as low.
+    #[serde(default)]
+    pub low_stock_threshold: Field<u32>,
+    /// The contents of a bundle: 1 to 30 different SKUs.
+    #[serde(default)]
+    pub components: Field<Vec<Component>>,
     /// How stock is counted.
     pub stock_policy: Option<StockPolicy>,
     /// WooCommerce only: whether the variant is in stock, if the row says so without a quantity.
@@ -323,8 +332,17 @@ pub struct Variant {
     /// Prost's format only: the variant's id in the exporting shop, as written. It is a precondition: the id must
     /// belong to the variant that has this SKU.
     pub id: Option<String>,
-    /// Prost's format only: the exported version. It is a precondition for every change except `stock_counted`.
+    /// Prost's format only: the exported version. It is a precondition for every change except the stock.
     pub version: Option<i64>,
+}
+
+/// A variant in a bundle.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Component {
+    /// The variant's SKU.
+    pub sku: String,
+    /// The units in one bundle: 1 to 999.
+    pub quantity: u32,
 }
 
 /// A sale price with a start, an end or both.

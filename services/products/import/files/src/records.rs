@@ -3,6 +3,7 @@
 
 mod address;
 mod checks;
+mod counts;
 mod customers;
 mod discounts;
 mod gift_cards;
@@ -20,12 +21,12 @@ use std::sync::{Mutex, PoisonError};
 
 use catalogue_values::limits;
 
-pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, Review, StockLevel};
+pub use self::model::{Entry, Kind, Record, RecordFile, Redirect, Review, StockCount, StockLevel};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
 use crate::values::{text, time};
-use crate::{IssueCode, ReadError};
+use crate::{Format, IssueCode, ReadError};
 
 /// The rows of an entry, by their positions in the sheet.
 enum Group {
@@ -50,7 +51,10 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
     for (_, &position) in sheet.layout.positions.iter().filter(|(column, _)| **column != Column::Unread) {
         sheet.mark_used(position);
     }
+    let is_inventory = kind == Kind::Inventory && sheet.layout.format == Format::Shopify;
+    let locations = if is_inventory { inventory::location_names(&sheet) } else { Vec::new() };
     Ok(RecordFile {
+        locations: locations.clone(),
         kind,
         format: sheet.layout.format,
         site: None,
@@ -62,7 +66,8 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
         count: groups.len(),
         unmoderated_reviews: sheet.rows().filter(|&row| kind == Kind::Reviews && reviews::is_unmoderated(row)).count(),
         read_entry: {
-            let reader = Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), namesakes, sheet });
+            let reader =
+                Mutex::new(Reader { kind, notation: discounts::Notation::of(&sheet), namesakes, locations, sheet });
             Box::new(move |index| reader.lock().unwrap_or_else(PoisonError::into_inner).entry(&groups[index]))
         },
     })
@@ -71,6 +76,7 @@ pub(crate) fn open(kind: Kind, sheet: Sheet) -> Result<RecordFile, ReadError> {
 /// Identifies a row's record. Empty if the row does not.
 fn key(kind: Kind, row: Row<'_>) -> String {
     match kind {
+        Kind::Inventory if row.sheet.layout.format == Format::Prost => counts::key(row),
         Kind::Inventory => inventory::key(row),
         Kind::Redirects => redirects::key(row),
         Kind::Customers => customers::key(row),
@@ -110,15 +116,15 @@ fn numbered(name: String, row: Row<'_>, namesakes: &Namesakes) -> String {
 }
 
 fn groups(kind: Kind, sheet: &Sheet, namesakes: &Namesakes) -> Vec<Group> {
+    let spans_rows =
+        matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) && sheet.layout.format != Format::Prost;
     let mut groups = Vec::new();
     let mut by_key = HashMap::new();
     for (index, row) in sheet.rows().enumerate() {
         let key = numbered(key(kind, row), row, namesakes);
         let position = if key.is_empty() { groups.len() } else { *by_key.entry(key).or_insert(groups.len()) };
         match groups.get_mut(position) {
-            Some(Group::Rows(rows)) if matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) => {
-                rows.push(index)
-            }
+            Some(Group::Rows(rows)) if spans_rows => rows.push(index),
             Some(Group::Rows(rows)) => {
                 let first = rows[0];
                 groups.push(Group::Repeat { index, first });
@@ -133,6 +139,7 @@ struct Reader {
     kind: Kind,
     notation: discounts::Notation,
     namesakes: Namesakes,
+    locations: Vec<String>,
     sheet: Sheet,
 }
 
@@ -173,7 +180,10 @@ impl Reader {
         }
         let row = rows[0];
         Ok(match self.kind {
-            Kind::Inventory => Record::Stock(inventory::read(rows)?),
+            Kind::Inventory if self.sheet.layout.format == Format::Prost => {
+                Record::Count(counts::read(row).map_err(at(row))?)
+            }
+            Kind::Inventory => Record::Stock(inventory::read(rows, &self.locations)?),
             Kind::Translations => Record::Translations(Box::new(translations::read(rows)?)),
             Kind::Redirects => Record::Redirect(redirects::read(row).map_err(at(row))?),
             Kind::Customers => Record::Customer(Box::new(customers::read(row).map_err(at(row))?)),

@@ -1,6 +1,6 @@
 //! CSV writer for Prost's own format.
 
-use catalogue_values::number::DecimalSeparator;
+use catalogue_values::number::{DecimalSeparator, escape_code};
 use events::{FieldType, MetadataChange, Money};
 use rust_decimal::Decimal;
 use shop_settings::FieldDefinition;
@@ -8,10 +8,10 @@ use tables::{BYTE_ORDER_MARK, CsvWriter};
 
 use crate::columns::fields::heading;
 use crate::values::selling::UNLISTED_DRAFT;
-use crate::values::{images, list, metadata, presentation, text};
+use crate::values::{images, list, metadata, presentation};
 use crate::{CategoryPath, Field, Product, Variant};
 
-const COLUMNS: usize = 47;
+const COLUMNS: usize = 49;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -62,6 +62,8 @@ const HEADINGS: [&str; COLUMNS] = [
     "related",
     "inputs",
     "shipping_class",
+    "low_stock_threshold",
+    "components",
 ];
 
 /// Writes the start of a file: the byte order mark and the headings.
@@ -99,7 +101,7 @@ fn take_value(
     Some(if field.kind == FieldType::Number {
         value.replace('.', &separator.as_char().to_string())
     } else {
-        code(&value)
+        escape_code(&value)
     })
 }
 
@@ -120,7 +122,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
     let statuses = if product.unlisted == Some(true) { ["unlisted", UNLISTED_DRAFT] } else { ["active", "draft"] };
     let net_content = variant.net_content.value();
     [
-        code(&variant.sku),
+        escape_code(&variant.sku),
         cell(product.name.as_ref()),
         amount(variant.price.as_ref()),
         cell(variant.price.map(Money::currency).or(variant.currency)),
@@ -145,7 +147,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         join(product.tags.iter().flatten().map(|tag| list::escape(tag, &[','])), ", "),
         field(&product.description_html),
         field(&variant.weight_grams),
-        cell(variant.barcode.value().map(|barcode| code(barcode))),
+        cell(variant.barcode.value().map(|barcode| escape_code(barcode))),
         field(&variant.image),
         cell(net_content.map(|content| number(content.amount.normalize()))),
         cell(net_content.map(|content| content.unit.as_str())),
@@ -167,12 +169,9 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         cell(product.related.as_ref().map(|slugs| slugs.join(", "))),
         cell(product.inputs.as_ref().filter(|inputs| !inputs.is_empty()).map(|inputs| serde_json::json!(inputs))),
         field(&variant.shipping_class),
+        field(&variant.low_stock_threshold),
+        cell(variant.components.value().map(|components| serde_json::json!(components))),
     ]
-}
-
-/// Keeps a spreadsheet from reading a code as a number.
-fn code(code: &str) -> String {
-    if text::is_number_like(code) { format!("'{code}") } else { code.to_owned() }
 }
 
 fn cell(value: Option<impl ToString>) -> String {

@@ -45,6 +45,8 @@ pub enum Part {
     Inputs,
     Related,
     ShippingClass,
+    /// Never stored, because release 0.4.0 cannot read a baseline with an unknown part.
+    LowStock,
 }
 
 /// A variant's row in its last product file, and the values that imports gave it.
@@ -85,6 +87,8 @@ pub struct Values {
     fingerprints: BTreeMap<Part, String>,
     /// In full, because a download replaces an address and is not an edit.
     pub images: Option<Vec<String>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    low_stock: Option<i32>,
 }
 
 /// Identifies a product among the files of one source.
@@ -167,7 +171,11 @@ impl Values {
         ];
         let set = optional.into_iter().filter(|(_, value)| !value.is_null() && *value != json!([]));
         let fingerprints = fields.into_iter().chain(set).map(|(part, value)| (part, fingerprint(&value)));
-        Values { fingerprints: fingerprints.collect(), images: Some(variant.images.clone()) }
+        Values {
+            fingerprints: fingerprints.collect(),
+            images: Some(variant.images.clone()),
+            low_stock: variant.low_stock_threshold,
+        }
     }
 
     /// The values that imports gave a variant. Without a baseline, they are known only if it has never changed.
@@ -190,6 +198,9 @@ impl Values {
         if before.images != after.images {
             self.images = after.images;
         }
+        if before.low_stock != after.low_stock {
+            self.low_stock = after.low_stock;
+        }
         self
     }
 }
@@ -200,5 +211,6 @@ pub fn edited(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> BTr
     let shown = |values: &Values| values.images.as_deref().map(|images| snapshot.stored_images.gallery(images));
     let parts = current.fingerprints.keys().chain(imported.fingerprints.keys()).copied();
     let changed = parts.filter(|part| imported.fingerprints.get(part) != current.fingerprints.get(part));
+    let changed = changed.chain((imported.low_stock != current.low_stock).then_some(Part::LowStock));
     changed.chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
 }

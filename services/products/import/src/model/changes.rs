@@ -32,6 +32,8 @@ impl Changes {
             export::stock_policy(*policy).as_str().to_owned()
         });
         self.compare("description", &from.description, &to.description, |one| list(one, String::clone));
+        let [old, new] = [from, to].map(|variant| variant.low_stock_threshold);
+        self.compare("low_stock_threshold", &old, &new, |one| list(one, i32::to_string));
         self.compare("brand", &from.brand, &to.brand, |one| list(one, String::clone));
         self.compare("tags", &from.tags, &to.tags, |all| all.join(", "));
         self.compare("categories", &from.category_ids, &to.category_ids, |all| list(all, |id| category_path(*id)));
@@ -87,7 +89,8 @@ impl Changes {
     /// Adds a field if its values differ and it is not listed yet.
     pub fn compare<T: PartialEq>(&mut self, field: &str, from: &T, to: &T, show: impl Fn(&T) -> String) {
         if from != to && !self.0.iter().any(|change| change.field == field) {
-            self.0.push(FieldChange { field: field.to_owned(), from: shorten(show(from)), to: shorten(show(to)) });
+            let (from, to) = (shorten(show(from)), shorten(show(to)));
+            self.0.push(FieldChange { field: field.to_owned(), from, to, location_name: None });
         }
     }
 }

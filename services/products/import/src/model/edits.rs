@@ -143,6 +143,7 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::Price => ("price", clear(&mut row.price) | clear(&mut row.compare_at_price) | clear(&mut row.currency)),
         Part::Status => ("status", clear(&mut row.draft)),
         Part::StockPolicy => ("stock policy", clear(&mut row.stock_policy) | clear(&mut row.in_stock)),
+        Part::LowStock => ("low-stock level", clear(&mut row.low_stock_threshold)),
         Part::Weight => ("weight", clear(&mut row.weight_grams)),
         Part::TaxClass => ("tax class", clear(&mut row.tax_class) | clear(&mut row.marked_taxable)),
         Part::ShippingClass => ("shipping class", clear(&mut row.shipping_class)),

@@ -46,6 +46,7 @@ pub fn product(shop: &ShopProduct, categories: &Tree) -> Option<file::Product> {
 
 fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
     let options = variant.options.iter().cloned();
+    let has_stock = variant.components.is_empty();
     file::Variant {
         sale: file::Field::Absent,
         line: 0,
@@ -55,9 +56,12 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         price: Some(variant.price),
         compare_at_price: variant.compare_at_price.into(),
         currency: Some(variant.price.currency()),
-        stock: Some(variant.stock_quantity.unsigned_abs()),
+        stock: has_stock.then_some(variant.stock_quantity.unsigned_abs()),
         stock_counted: None,
-        stock_policy: Some(stock_policy(variant.stock_policy)),
+        on_hand: None,
+        low_stock_threshold: variant.low_stock_threshold.map(i32::unsigned_abs).into(),
+        components: (!has_stock).then(|| components(variant)).into(),
+        stock_policy: has_stock.then_some(stock_policy(variant.stock_policy)),
         in_stock: None,
         draft: Some(variant.draft),
         assumed: file::Assumed::default(),
@@ -80,6 +84,11 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         id: Some(variant.id.to_string()),
         version: Some(variant.version),
     }
+}
+
+/// The contents of a bundle; empty for any other variant.
+pub fn components(variant: &Product) -> Vec<file::Component> {
+    variant.components.iter().map(|one| file::Component { sku: one.sku.clone(), quantity: one.quantity }).collect()
 }
 
 /// The minimum, maximum and step.

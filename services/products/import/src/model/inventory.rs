@@ -4,16 +4,20 @@ use std::collections::HashSet;
 
 use catalogue_files::{self as file, StockLevel};
 use catalogue_values::slug;
+use products_client::imports::ImportLine;
+use products_client::locations::Location;
 use products_client::{Product, StockPolicy};
 use serde_json::json;
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};
 
-use super::baseline;
+use super::changes::Changes;
 use super::edits::{self, Fate};
+use super::locations::{self, Shares};
 use super::plan::{Plan, StockChange};
 use super::snapshot::{LastImport, Snapshot};
 use super::stock::{self, Figures, StockMode};
+use super::{baseline, counts};
 
 /// Identifies a row among inventory files.
 pub fn key(level: &StockLevel) -> String {
@@ -50,11 +54,11 @@ fn pick<T: Copy>(level: &StockLevel, variants: &[(T, &str, Vec<String>)]) -> Opt
 }
 
 /// The stock that waits for each row of a product.
-pub fn waiting_for<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Vec<Option<&'a StockLevel>> {
+pub fn waiting_for<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Vec<Option<&'a (StockLevel, Shares)>> {
     let mut found = vec![None; product.variants.len()];
     let rows = product.variants.iter().enumerate();
     let rows: Vec<_> = rows.map(|(index, row)| (index, row.sku.as_str(), baseline::option_values(row))).collect();
-    for level in &snapshot.waiting_stock {
+    for waiting @ (level, _) in &snapshot.waiting_stock {
         let index = match (&level.handle, &product.handle) {
             (Some(named), Some(handle)) if named == handle => pick(level, &rows),
             (Some(_), Some(_)) => None,
@@ -64,7 +68,7 @@ pub fn waiting_for<'a>(product: &file::Product, snapshot: &'a Snapshot) -> Vec<O
         if let Some(index) = index
             && (found[index].is_none() || level.options.as_ref() == Some(&rows[index].2))
         {
-            found[index] = Some(level);
+            found[index] = Some(waiting);
         }
     }
     found
@@ -92,57 +96,103 @@ fn find<'a>(level: &StockLevel, snapshot: &'a Snapshot) -> Fate<&'a Product> {
     found.map_or(Fate::NotImported, Fate::Exists)
 }
 
-/// Plans a batch, and returns an outcome for each row.
-pub fn plan(levels: &[StockLevel], snapshot: &Snapshot, mode: StockMode) -> (Plan, Vec<Outcome>) {
-    let (mut plan, mut outcomes) = (Plan::default(), Vec::new());
-    let waiting: HashSet<_> = snapshot.waiting_stock.iter().map(|level| (key(level), level.available)).collect();
+/// Plans a batch, and returns the result of each row. `in_file` has the shop's location for each one of the file.
+pub fn plan(
+    levels: &[StockLevel],
+    in_file: &[Location],
+    snapshot: &Snapshot,
+    mode: StockMode,
+) -> (Plan, Vec<(Outcome, ImportLine)>) {
+    let (mut plan, mut results) = (Plan::default(), Vec::new());
+    let waiting: HashSet<_> =
+        snapshot.waiting_stock.iter().map(|(level, shares)| (key(level), level.available, shares.clone())).collect();
     let (mut keys, mut variants) = (HashSet::new(), HashSet::new());
     for level in levels {
-        outcomes.push(match find(level, snapshot) {
+        let (shares, mut line) = (locations::shares(in_file, &level.by_location), ImportLine::default());
+        let outcome = match find(level, snapshot) {
             Fate::Deleted => Outcome::skipped("The variant was deleted in Prost."),
+            Fate::Exists(variant) if !variant.components.is_empty() => Outcome::skipped(stock::BUNDLE),
             Fate::Exists(variant) if variants.insert(variant.id) => {
                 plan.applied_stock.push(key(level));
-                count(variant, level.available.cast_signed(), snapshot, mode, &mut plan)
+                line = counts::named(variant);
+                follow(variant, level.available.cast_signed(), shares, snapshot, mode, &mut plan, &mut line)
                     .unwrap_or_else(Outcome::refused)
             }
             Fate::NotImported if keys.insert(key(level)) => {
-                let is_known = waiting.contains(&(key(level), level.available));
-                plan.waiting_stock.extend((!is_known).then(|| level.clone()));
+                let is_known = waiting.contains(&(key(level), level.available, shares.clone()));
+                plan.waiting_stock.extend((!is_known).then(|| (level.clone(), shares)));
                 Outcome::new(if is_known { Effect::Unchanged } else { Effect::Created }).with_message(
                     "The variant is not in the shop yet. It gets this stock when its product is imported.",
                 )
             }
             Fate::Exists(_) | Fate::NotImported => Outcome::refused("An earlier row has the stock of this variant."),
-        });
+        };
+        results.push((outcome, line));
     }
-    (plan, outcomes)
+    (plan, results)
 }
 
-fn count(
+fn follow(
     variant: &Product,
     file: i32,
+    shares: Shares,
     snapshot: &Snapshot,
     mode: StockMode,
     plan: &mut Plan,
+    line: &mut ImportLine,
 ) -> Result<Outcome, String> {
     let last = snapshot.last_imports.get(&variant.id).cloned().unwrap_or_default();
-    let current = variant.stock_quantity - variant.backordered_quantity;
+    let before = snapshot.stock.get(&variant.id).ok_or("The variant was deleted in Prost.")?;
+    // The file's total includes its locations that do not sell online here.
+    let offline =
+        Vec::from_iter(snapshot.locations.iter().filter(|it| !it.sells_online && shares.contains_key(&it.id)));
+    let current =
+        offline.iter().fold(before.available, |sum, it| sum.saturating_add(locations::on_hand(before, it.id)));
     let opening = snapshot.never_stocked.contains(&variant.id).then_some(0);
     let figures = Figures { current, last: last.stock.or(opening), file: Some(file), counted: None };
-    let stock_after = stock::after_import(mode, figures)?;
-    let stock = stock::recorded(mode, figures, stock_after);
-    if stock != last.stock {
-        plan.last_imports.push((variant.id, LastImport { stock, ..last }));
+    let total = stock::after_import(mode, figures)?;
+
+    let wanted = locations::follow(mode, before, &last.shares, &shares);
+    let (mut stock_after, mut levels) = (total, Vec::new());
+    for location in offline {
+        let units = wanted[&location.id].min(stock_after - before.available.min(0)).max(0);
+        stock_after -= units;
+        levels.extend((units != locations::on_hand(before, location.id)).then_some((location, units)));
     }
-    let mut outcome = Outcome::new(Effect::Unchanged);
-    if stock_after != current {
-        plan.stock_changes.push(StockChange { product_id: variant.id, change: stock_after - current, stock_after });
-        outcome.effect = Effect::Changed;
+    let change = stock_after - before.available;
+    let mut changes = Changes::default();
+    changes.compare("stock", &before.available, &stock_after, i32::to_string);
+    if snapshot.locations.len() > 1 {
+        levels.extend(locations::spread(&snapshot.locations, before, &wanted, change));
+        for (location, units) in levels {
+            let old = locations::on_hand(before, location.id);
+            changes.0.push(counts::change(old, units, Some(&location.name)));
+            plan.adjustments.push((variant.id, location.id, units - old));
+        }
+    } else if change != 0 {
+        plan.stock_changes.push(StockChange { product_id: variant.id, change, stock_after });
     }
-    if stock_after != file {
-        outcome.messages.push(format!("The stock is {stock_after}, not {file}, because of sales or edits in Prost."));
+    let now = LastImport { stock: stock::recorded(mode, figures, total), shares, ..last.clone() };
+    plan.last_imports.extend((now != last).then_some((variant.id, now)));
+
+    line.changes = changes.0;
+    let mut outcome = Outcome::new(if line.changes.is_empty() { Effect::Unchanged } else { Effect::Changed });
+    if total != file {
+        outcome.messages.push(format!("The stock is {total}, not {file}, because of sales or edits in Prost."));
     } else if file > 0 && variant.stock_policy == StockPolicy::Untracked {
-        outcome.messages.push("The stock of this variant is not tracked, so it does not limit sales.".to_owned());
+        outcome.messages.push(stock::UNTRACKED.to_owned());
     }
+    outcome.messages.extend(stock::replaced(before.committed).filter(|_| mode == StockMode::Reset && change != 0));
     Ok(outcome)
+}
+
+/// Moves the shares of a new variant's opening stock to their locations, if the shop still has those.
+pub fn open_with(variant: &mut Product, shares: &Shares, snapshot: &Snapshot, plan: &mut Plan) {
+    for location in &snapshot.locations {
+        let units = shares.get(&location.id).map_or(0, |units| variant.stock_quantity.min(*units));
+        if units > 0 {
+            variant.stock_quantity -= units;
+            plan.adjustments.push((variant.id, location.id, units));
+        }
+    }
 }

@@ -132,6 +132,7 @@ pub fn own_fields(
         variant.options = options.iter().map(|option| ProductOption::new(&option.name, &option.value)).collect();
     }
     variant.stock_policy = row.stock_policy.map_or(variant.stock_policy, stock_policy);
+    apply(&row.low_stock_threshold.map(u32::cast_signed), &mut variant.low_stock_threshold);
     variant.draft = row.draft.unwrap_or(variant.draft);
     apply(&row.weight_grams.map(u32::cast_signed), &mut variant.weight_grams);
     if row.marked_taxable {

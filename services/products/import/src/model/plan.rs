@@ -3,16 +3,18 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Format};
-use events::{Currency, Metadata, Money, ProductGroupId, ProductId};
+use events::{Currency, LocationId, Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
 use products_client::imports::Import;
+use products_client::stockroom::CountedUnits;
 use shop_settings::Shop;
 
 use super::baseline::Baseline;
 use super::categories::Node;
 use super::edits::Fate;
 use super::images::Wanted;
+use super::locations::Shares;
 use super::matching::{self, Claims, Target};
 use super::report::Report;
 use super::sales::Sales;
@@ -47,6 +49,8 @@ pub struct Rules {
     pub sources: HashSet<file::Source>,
     /// All SKUs that were generated for the file.
     pub generated_skus: HashSet<String>,
+    /// The SKUs of the file, if it has bundles.
+    pub skus: HashSet<String>,
     /// The ids for new products, by handle and by reference.
     pub reserved_ids: HashMap<String, ProductGroupId>,
     /// The shop's products for the references in the file; `None` for one that stays deleted.
@@ -61,7 +65,9 @@ impl Rules {
     pub fn new(catalogue: &Catalogue, Import { id, options, .. }: &Import, settings: Shop) -> Rules {
         let handles = catalogue.products.iter().filter_map(|product| product.handle.clone()).collect();
         let rows = catalogue.products.iter().flat_map(|product| &product.variants);
+        let has_bundles = rows.clone().any(|row| row.components.value().is_some());
         Rules {
+            skus: rows.clone().filter(|_| has_bundles).map(|row| row.sku.clone()).collect(),
             format: catalogue.format,
             currency: options.currency,
             stock: StockMode::of(catalogue.format, options),
@@ -121,6 +127,12 @@ pub struct Plan {
     pub changed_options: Vec<ProductId>,
     /// Changes to the stock of existing variants.
     pub stock_changes: Vec<StockChange>,
+    /// New figures on hand, which are recorded after the variants.
+    pub counts: Vec<CountedUnits>,
+    /// Units to add at a location, or to remove. A shop with one location has `stock_changes` instead.
+    pub adjustments: Vec<(ProductId, LocationId, i32)>,
+    /// New, changed or removed contents of bundles.
+    pub bundles: Vec<(ProductId, Vec<file::Component>)>,
     pub last_imports: Vec<(ProductId, LastImport)>,
     pub baselines: Vec<(ProductId, Baseline)>,
     /// The paths of products in the old shop.
@@ -128,7 +140,7 @@ pub struct Plan {
     /// Those of `old_urls` that the old shop stated, which replace paths derived from names.
     pub permalinks: Vec<String>,
     /// Rows of an inventory file whose variant the shop lacks.
-    pub waiting_stock: Vec<file::StockLevel>,
+    pub waiting_stock: Vec<(file::StockLevel, Shares)>,
     /// The keys of inventory rows that no longer wait.
     pub applied_stock: Vec<String>,
     /// `None` unless the merchant chose to download images.
@@ -230,7 +242,8 @@ impl Plan {
         if let Some(update) = &mut planned.update {
             update.changes.0.extend(sale);
         }
-        let PlannedRow { variant, update, last_import, private_metadata, cost, notices } = planned;
+        let PlannedRow { variant, update, last_import, private_metadata, cost, components, notices } = planned;
+        self.bundles.extend(components.map(|components| (variant.id, components)));
         self.costs.extend((!cost.is_absent()).then_some((variant.id, cost.apply(None))));
         self.metadata.extend(private_metadata.map(|private| (variant.id, variant.metadata.clone(), private)));
         notices.into_iter().for_each(|notice| report.notice(row.line, &variant, notice));
@@ -244,7 +257,16 @@ impl Plan {
             return;
         };
         report.matched(row, &variant, update.changes.0);
-        let in_file = row.stock_counted.or(row.stock).map(u32::cast_signed);
+        if let Some(on_hand) = update.on_hand {
+            self.counts.push(CountedUnits {
+                product_id: variant.id,
+                location_id: None,
+                on_hand,
+                expected_on_hand: None,
+            });
+        }
+        let applies = row.on_hand.is_none() && variant.components.is_empty();
+        let in_file = row.stock_counted.or(row.stock).filter(|_| applies).map(u32::cast_signed);
         report.summary.stock_kept += u32::from(in_file.is_some_and(|stock| stock != update.stock_after.max(0)));
         if update.stock_after != update.stock_before {
             let change = update.stock_after - update.stock_before;

@@ -103,6 +103,7 @@ impl Batches {
 fn sent_bytes(record: &Record) -> serde_json::Result<usize> {
     let json = match record {
         Record::Stock(_)
+        | Record::Count(_)
         | Record::Redirect(_)
         | Record::Translations(_)
         | Record::Review(_)

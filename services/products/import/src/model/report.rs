@@ -73,16 +73,17 @@ impl Report {
         })
     }
 
-    /// Adds a record other than a product.
-    pub fn record(&mut self, row: &Row, outcome: Outcome) {
+    /// Adds a record other than a product. `details` can name its variant and list its changes.
+    pub fn record(&mut self, row: &Row, outcome: Outcome, details: ImportLine) {
         self.summary.processed += 1;
-        let name = Some(row.label.clone()).filter(|label| !label.is_empty());
-        let entry = ImportLine { line: row.line, name, ..ImportLine::default() };
+        let name = details.name.clone().or(Some(row.label.clone()).filter(|label| !label.is_empty()));
+        let changed = ImportLine { line: row.line, name, ..details };
+        let entry = ImportLine { changes: Vec::new(), short_order_ids: Vec::new(), ..changed.clone() };
         let result =
             RecordResult { key: row.key, line: row.line, reason: None, source_total: row.total, shop_total: None };
         match outcome.effect {
             Effect::Created => self.add(LineKind::Created, ImportLine { price: row.total, ..entry.clone() }),
-            Effect::Changed => self.add(LineKind::Changed, ImportLine { price: row.total, ..entry.clone() }),
+            Effect::Changed => self.add(LineKind::Changed, ImportLine { price: row.total, ..changed }),
             Effect::Unchanged => self.summary.unchanged += 1,
             Effect::Skipped | Effect::Refused => {
                 let kind = if outcome.effect == Effect::Skipped { LineKind::Skipped } else { LineKind::Refused };
@@ -245,5 +246,5 @@ fn message(line: u32, sku: &str, message: String) -> ImportLine {
 
 fn entry(line: u32, variant: &Product, changes: Vec<FieldChange>) -> ImportLine {
     let (sku, name) = (Some(variant.sku.clone()), Some(variant.name.clone()));
-    ImportLine { line, sku, name, price: Some(variant.price), changes, message: None }
+    ImportLine { line, sku, name, price: Some(variant.price), changes, ..ImportLine::default() }
 }

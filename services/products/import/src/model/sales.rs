@@ -131,7 +131,8 @@ impl Sales {
             sale.map(|(period, amount)| format!("{amount:.digits$} {currency} {}", period.days(shop)))
                 .unwrap_or_default()
         };
-        let change = FieldChange { field: "sale".to_owned(), from: text(last.as_ref()), to: text(added) };
+        let change =
+            FieldChange { field: "sale".to_owned(), from: text(last.as_ref()), to: text(added), location_name: None };
         let is_changed = removed.or(added).is_some();
         self.records.push((id, now));
         is_changed.then_some(change)

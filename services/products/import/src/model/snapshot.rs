@@ -6,10 +6,13 @@ use catalogue_files::{Source, StockLevel};
 use events::{Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
+use products_client::locations::Location;
+use products_client::stockroom::Stock;
 
 use super::baseline::Baseline;
 use super::categories::Tree;
 use super::images::Stored;
+use super::locations::Shares;
 use super::sales::Sales;
 
 /// The input of the planner, besides the file.
@@ -49,7 +52,11 @@ pub struct Snapshot {
     /// The variants that were imported under each product key of the batch, deleted ones first.
     pub former_variants: HashMap<String, Vec<FormerVariant>>,
     /// Rows of inventory files that wait for the batch's handles or SKUs.
-    pub waiting_stock: Vec<StockLevel>,
+    pub waiting_stock: Vec<(StockLevel, Shares)>,
+    /// The figures of the variants in `products`, if the batch has quantities.
+    pub stock: HashMap<ProductId, Stock>,
+    /// The shop's locations, if the batch has quantities.
+    pub locations: Vec<Location>,
     /// For inventory files: the variants in `products` that have no inventory history.
     pub never_stocked: HashSet<ProductId>,
 }
@@ -125,6 +132,8 @@ pub enum KnownId {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LastImport {
     pub stock: Option<i32>,
+    /// The units by location in the last inventory file.
+    pub shares: Shares,
     /// Whether it is tracked only because a file said "not in stock" without a quantity. "In stock" reverses that.
     pub marked_out_of_stock: bool,
     pub handle: Option<String>,

@@ -3,6 +3,28 @@
 use catalogue_files::Format;
 use products_client::imports::ImportOptions;
 
+/// The notice for a quantity that has no effect on sales.
+pub const UNTRACKED: &str = "The stock of this variant is not tracked, so it does not limit sales.";
+/// Why a bundle's stock is left out.
+pub const BUNDLE: &str = "A bundle has no stock or stock policy of its own, so the row does not change them.";
+/// Why a count is refused shortly after an upgrade.
+pub const NOT_READY: &str = "The shop is still adding up its open orders. Import the file again in a few minutes.";
+
+/// The notice for a count that leaves a negative available stock.
+pub fn shortage(available: i32) -> String {
+    format!("Open orders are short by {} after this count.", -available)
+}
+
+/// The warning for replacing the available stock while sold units are on the shelf.
+pub fn replaced(committed: i32) -> Option<String> {
+    (committed > 0).then(|| {
+        format!(
+            "This sets the available stock, on top of {committed} sold and not yet shipped. If you counted the shelf, \
+             use the column on_hand, or they are sold twice."
+        )
+    })
+}
+
 /// The meaning of a file's stock column for existing variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StockMode {
@@ -37,7 +59,7 @@ pub struct Figures {
     pub last: Option<i32>,
     /// In this file.
     pub file: Option<i32>,
-    /// This file's stock-take.
+    /// This file's `stock_counted`.
     pub counted: Option<i32>,
 }
 

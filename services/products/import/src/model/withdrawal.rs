@@ -94,5 +94,5 @@ pub fn plan(ids: &HashSet<ProductId>, snapshot: &Snapshot, rules: &Rules, report
 
 /// The change of a variant that was on sale.
 pub fn status(to: &str) -> FieldChange {
-    FieldChange { field: "status".to_owned(), from: "active".to_owned(), to: to.to_owned() }
+    FieldChange { field: "status".to_owned(), from: "active".to_owned(), to: to.to_owned(), location_name: None }
 }

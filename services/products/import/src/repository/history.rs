@@ -1,7 +1,7 @@
 //! SQL for the records of earlier imports: baselines, categories, waiting stock and old URLs.
 
 use catalogue_files::{self as file, StockLevel};
-use database::{Command, Connection, Transaction};
+use database::{Command, Connection, Row, Transaction};
 use events::{CategoryId, ProductId};
 use json::Json;
 use serde_json::json;
@@ -13,6 +13,7 @@ use crate::model::categories::Tree;
 use crate::model::images::Stored;
 use crate::model::inventory;
 use crate::model::links::{Holder, Holders};
+use crate::model::locations::Shares;
 use crate::model::plan::Plan;
 use crate::model::snapshot::{FormerVariant, Snapshot};
 
@@ -37,10 +38,11 @@ database::statements! {
             EXISTS (SELECT FROM old_urls WHERE category_id = c.id AND starts_with(path, '/collections/') OFFSET 0) AS is_collection
         FROM imported_categories i, LATERAL (SELECT * FROM categories WHERE id = i.category_id OFFSET 0) c
         WHERE i.name = ANY($1) ORDER BY is_living, c.id";
-    WAITING_STOCK = "SELECT handle, sku, option_values, quantity FROM waiting_stock WHERE handle = ANY($1)
-        UNION SELECT handle, sku, option_values, quantity FROM waiting_stock WHERE sku = ANY($2) ORDER BY 1, 2, 3";
+    WAITING_STOCK = "SELECT handle, sku, option_values, quantity, location_shares FROM waiting_stock WHERE handle = ANY($1)
+        UNION SELECT handle, sku, option_values, quantity, location_shares FROM waiting_stock WHERE sku = ANY($2) ORDER BY 1, 2, 3";
     STORE_WAITING_STOCK = "INSERT INTO waiting_stock SELECT * FROM jsonb_populate_recordset(NULL::waiting_stock, $1)
-        ON CONFLICT (key) DO UPDATE SET sku = excluded.sku, quantity = excluded.quantity";
+        ON CONFLICT (key) DO UPDATE SET sku = excluded.sku, quantity = excluded.quantity,
+            location_shares = excluded.location_shares";
     DELETE_WAITING_STOCK = "DELETE FROM waiting_stock WHERE key = ANY($1)";
     NEVER_STOCKED = "SELECT wanted FROM unnest($1::uuid[]) AS wanted
         WHERE NOT EXISTS (SELECT FROM inventory_history WHERE product_id = wanted OFFSET 0)";
@@ -71,14 +73,21 @@ pub async fn load_keys(db: &Connection, products: &[file::Product], snapshot: &m
     let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
     let skus: Vec<&String> = products.iter().flat_map(|product| &product.variants).map(|row| &row.sku).collect();
     for row in db.query(WAITING_STOCK, &[&handles, &skus]).await? {
-        snapshot.waiting_stock.push(StockLevel {
+        let level = StockLevel {
             handle: row.get("handle"),
             options: row.get("option_values"),
             sku: row.get("sku"),
             available: row.get::<_, i32>("quantity").unsigned_abs(),
-        });
+            by_location: Vec::new(),
+        };
+        snapshot.waiting_stock.push((level, shares(&row)));
     }
     Ok(())
+}
+
+/// Reads the column `location_shares`.
+pub fn shares(row: &Row) -> Shares {
+    row.get::<_, Option<Json<Shares>>>("location_shares").map(|Json(shares)| shares).unwrap_or_default()
 }
 
 /// The variants that were imported under these slugs.
@@ -155,9 +164,10 @@ pub async fn write(tx: &Transaction, plan: &Plan) -> Result<(), Error> {
         tx.execute(DELETE_WAITING_STOCK, &[applied_stock]).await?;
     }
     if !waiting_stock.is_empty() {
-        let row = |level: &StockLevel| {
-            let (key, StockLevel { handle, options, sku, available }) = (inventory::key(level), level);
-            json!({"key": key, "handle": handle, "sku": sku, "option_values": options, "quantity": available})
+        let row = |(level, shares): &(StockLevel, Shares)| {
+            let (key, StockLevel { handle, options, sku, available, .. }) = (inventory::key(level), level);
+            json!({"key": key, "handle": handle, "sku": sku, "option_values": options, "quantity": available,
+                "location_shares": shares})
         };
         let rows: serde_json::Value = waiting_stock.iter().map(row).collect();
         tx.execute(STORE_WAITING_STOCK, &[&rows]).await?;

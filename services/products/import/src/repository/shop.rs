@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use database::{Connection, Row};
-use events::{CategoryId, ProductGroupId, ProductId};
+use events::{CategoryId, OrderId, ProductGroupId, ProductId};
 use products::importing;
 use service::Error;
 
@@ -17,6 +17,16 @@ database::statements! {
                 FROM unnest(g.related_ids) AS picked), NULL) AS related
         FROM product_groups g WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
+    IDS_BY_CODE = "SELECT id, sku FROM products WHERE sku = ANY($1) AND deleted_at IS NULL
+        UNION SELECT id, sku FROM products
+        WHERE ltrim(barcode, '0') = ANY($2) AND barcode IS NOT NULL AND num_nulls(deleted_at) = 1";
+    SHORT_ORDERS = "SELECT order_id FROM (
+            SELECT order_id, sum(units) OVER (ORDER BY order_id DESC) - units AS of_newer_orders
+            FROM (SELECT order_id, quantity - settled AS units FROM inventory_reservations
+                  WHERE product_id = $1 AND quantity > settled AND released_at IS NULL
+                  UNION ALL SELECT order_id, unshipped FROM untracked_sales WHERE product_id = $1
+                  ORDER BY order_id DESC LIMIT 20) newest) summed
+        WHERE of_newer_orders < $2::int ORDER BY order_id";
     READ_ANCESTORS = "WITH RECURSIVE family AS (
             SELECT id, parent_id, name FROM categories WHERE id = ANY($1)
             UNION SELECT c.id, c.parent_id, c.name FROM categories c JOIN family ON c.id = family.parent_id)
@@ -37,6 +47,21 @@ database::statements! {
 /// The variants of these groups.
 pub async fn variant_ids(db: &Connection, group_ids: &[ProductGroupId]) -> Result<Vec<ProductId>, Error> {
     Ok(db.query(VARIANT_IDS, &[&group_ids]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// The variants that have these SKUs, or these barcodes apart from leading zeros, by SKU.
+pub async fn ids_by_code(
+    db: &Connection,
+    skus: &[&str],
+    barcodes: &[&str],
+) -> Result<HashMap<String, ProductId>, Error> {
+    let barcodes: Vec<&str> = barcodes.iter().map(|barcode| barcode.trim_start_matches('0')).collect();
+    Ok(db.query(IDS_BY_CODE, &[&skus, &barcodes]).await?.iter().map(|row| (row.get("sku"), row.get("id"))).collect())
+}
+
+/// Up to 20 orders that would lack units if this many were missing. Older orders are served first.
+pub async fn short_orders(db: &Connection, id: ProductId, missing: i32) -> Result<Vec<OrderId>, Error> {
+    Ok(db.query(SHORT_ORDERS, &[&id, &missing]).await?.iter().map(|row| row.get(0)).collect())
 }
 
 /// These groups, each with those of the variants that belong to it.

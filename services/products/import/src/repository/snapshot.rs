@@ -34,7 +34,7 @@ database::statements! {
     KNOWN_IDS = "SELECT id, sku, deleted_at IS NOT NULL AS is_deleted FROM products WHERE id = ANY($1)";
     LOCK_IMPORTED = "SELECT id FROM products WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE";
     LAST_IMPORTS = "SELECT product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id,
-            marked_out_of_stock
+            marked_out_of_stock, location_shares
         FROM imported_variants WHERE product_id = ANY($1)";
     GROUPS_BY_SOURCE = "SELECT DISTINCT source_product_id, source_product_sku,
             (SELECT group_id FROM products p WHERE p.id = i.product_id AND num_nulls(p.deleted_at) = 1) AS group_id
@@ -73,6 +73,15 @@ pub async fn load(tx: &Transaction, products: &[file::Product], pass: Pass) -> R
     Ok(snapshot)
 }
 
+/// Adds the shop's locations, and the figures of the snapshot's variants.
+pub async fn load_stock(tx: &Transaction, snapshot: &mut Snapshot) -> Result<(), Error> {
+    let ids = history::variant_ids(snapshot);
+    let room = importing::stockroom::read(tx, &ids).await?;
+    snapshot.stock = ids.into_iter().filter_map(|id| Some((id, room.stock(id)?))).collect();
+    snapshot.locations = room.locations().to_vec();
+    Ok(())
+}
+
 /// Reads the categories that have these names, or were imported with them.
 pub async fn load_categories(tx: &Transaction, names: BTreeSet<&String>, pass: Pass) -> Result<Tree, Error> {
     let mut tree = Tree::default();
@@ -101,7 +110,9 @@ fn source(row: &Row) -> Option<file::Source> {
 async fn load_keys(tx: &Transaction, products: &[file::Product], snapshot: &mut Snapshot) -> Result<(), Error> {
     let rows = || products.iter().flat_map(|product| &product.variants);
     let handles: Vec<&String> = products.iter().flat_map(|product| &product.handle).collect();
-    let keys: Vec<String> = products.iter().flat_map(matching::skus).map(|sku| similarity_key(&sku)).collect();
+    let components = rows().flat_map(|row| row.components.value()).flatten().map(|one| one.sku.clone());
+    let keys: Vec<String> =
+        products.iter().flat_map(matching::skus).chain(components).map(|sku| similarity_key(&sku)).collect();
     let sources: Vec<&String> = products.iter().flat_map(|product| &product.source).map(|source| &source.id).collect();
     let ids: Vec<ProductId> = rows().filter_map(|row| row.id.as_ref()?.parse().ok()).collect();
     for row in tx.query(GROUPS_BY_SLUG, &[&handles]).await? {
@@ -183,6 +194,7 @@ async fn load_groups(
     for row in tx.query(LAST_IMPORTS, &[&variant_ids]).await? {
         let last = LastImport {
             stock: row.get("stock"),
+            shares: history::shares(&row),
             marked_out_of_stock: row.get("marked_out_of_stock"),
             handle: row.get("handle"),
             source_id: row.get("source_id"),

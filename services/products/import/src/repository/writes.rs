@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use database::{Command, Transaction};
+use json::Json;
 use products::importing;
 use products_client::{Product, UPLOADS};
 use service::Error;
@@ -30,12 +31,15 @@ database::statements! {
             field_hashes = hash_fields(wanted.shown), change_position = NULL
         FROM unnest($1::uuid[], $2::jsonb[], $3::jsonb[]) AS wanted (id, shown, hidden) WHERE p.id = wanted.id";
     STORE_LAST_IMPORTS = "INSERT INTO imported_variants
-            (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id, marked_out_of_stock)
-        SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bool[])
+            (product_id, stock, handle, source_id, source_product_id, source_product_sku, source_variant_id, marked_out_of_stock,
+             location_shares)
+        SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bool[],
+            $9::jsonb[])
         ON CONFLICT (product_id) DO UPDATE
         SET stock = excluded.stock, handle = excluded.handle, source_id = excluded.source_id,
             source_product_id = excluded.source_product_id, source_product_sku = excluded.source_product_sku,
-            source_variant_id = excluded.source_variant_id, marked_out_of_stock = excluded.marked_out_of_stock";
+            source_variant_id = excluded.source_variant_id, marked_out_of_stock = excluded.marked_out_of_stock,
+            location_shares = excluded.location_shares";
 }
 
 /// The reason and actor of an import's entries in the inventory history.
@@ -152,7 +156,8 @@ async fn store_last_imports(tx: &Transaction, plan: &Plan) -> Result<(), Error> 
         .column(all, |(_, last)| last.source_product.as_ref().map(|source| source.id.as_str()))
         .column(all, |(_, last)| last.source_product.as_ref().and_then(|source| source.sku.as_deref()))
         .column(all, |(_, last)| last.source_variant_id.as_deref())
-        .column(all, |(_, last)| last.marked_out_of_stock);
+        .column(all, |(_, last)| last.marked_out_of_stock)
+        .column(all, |(_, last)| (!last.shares.is_empty()).then_some(Json(&last.shares)));
     tx.run(&command).await?;
     Ok(())
 }

@@ -238,6 +238,7 @@ fn variant_cells(record: &Value, parent: Option<&Value>) -> Vec<(&'static str, S
         ("Shipping class", cell("shipping_class")),
         ("In stock?", cell("stock_status")),
         ("Stock", stock.unwrap_or_default()),
+        ("Low stock amount", cell("low_stock_amount")),
         ("Backorders allowed?", cell("backorders")),
         ("Images", own(images.collect::<Vec<_>>().join(", "), parent.map(|parent| &parent["images"][0]["src"]))),
     ]

@@ -165,6 +165,7 @@ fn records(file: File, kind: Kind, notices: Vec<String>, convert: Convert, fetch
         issues: issues(0, notices),
         count,
         unmoderated_reviews: 0,
+        locations: Vec::new(),
         read_entry: Box::new(read_entry),
     }))
 }

@@ -15,7 +15,8 @@ impl Importer {
 fn inventory(small: u32) -> String {
     format!(
         "Handle,Title,Option1 Name,Option1 Value,SKU,Location,Available (not editable)\n\
-         hat,Hat,Size,S,S,Shop,{small}\nhat,Hat,Size,M,,Shop,4\nmug,Mug,Title,Default Title,MUG,Shop,6\n"
+         hat,Hat,Size,S,S,Shop,{small}\nhat,Hat,Size,M,,Shop,1\nhat,Hat,Size,M,,Depot,3\n\
+         mug,Mug,Title,Default Title,MUG,Shop,1\nmug,Mug,Title,Default Title,MUG,Depot,5\n"
     )
 }
 
@@ -36,6 +37,10 @@ async fn inventory_applies_before_or_after_the_products_and_then_as_differences(
             assert_eq!(importer.shop.stock_of(importer.variant(sku).await.id).await, stock(units, 0, 0), "{sku}");
         }
         assert_eq!(importer.count("waiting_stock").await, 0);
+        assert_eq!([importer.levels("M").await, importer.levels("MUG").await], [(4, vec![1, 3]), (6, vec![1, 5])]);
+        importer.import("sku,location,on_hand\nM,depot,2\nM,,2\n").await.has([0, 2, 0, 0]);
+        importer.keeping_edits(&inventory(10)).await.has([0, 0, 3, 0]).says("\"Shop\" go to the default location");
+        assert_eq!(importer.levels("M").await, (4, vec![2, 2]));
 
         let id = importer.variant("S").await.id;
         importer.shop.adjust(id, -3).await.unwrap();

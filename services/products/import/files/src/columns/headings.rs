@@ -78,6 +78,7 @@ pub(super) const WOOCOMMERCE: &[(&str, Column)] = &[
     ("Shipping class", ShippingClass),
     ("In stock?", InStock),
     ("Stock", Stock),
+    ("Low stock amount", LowStock),
     ("Backorders allowed?", Backorders),
     ("Sold individually?", SoldIndividually),
     ("Weight (kg)", Weight(Kilogram)),
@@ -209,6 +210,9 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("quantity_step", QuantityStep),
     ("related", Related),
     ("inputs", Inputs),
+    ("low_stock_threshold", LowStock),
+    ("components", Components),
+    ("on_hand", OnHand),
     ("stock_counted", StockCounted),
 ];
 
@@ -222,6 +226,7 @@ pub(super) const PROST_ALIASES: &[(&str, Column)] = &[
     ("quantity", Stock),
     ("qty", Stock),
     ("stock quantity", Stock),
+    ("low stock amount", LowStock),
     ("categories", Categories),
     ("image", Images),
     ("image url", Images),

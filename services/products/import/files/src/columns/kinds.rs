@@ -14,6 +14,7 @@ const INVENTORY: &[(&str, Column)] = &[
     ("Handle", Handle),
     ("URL handle", Handle),
     ("Title", Name),
+    ("Name", Name),
     ("Option1 Name", OptionName(1)),
     ("Option1 Value", OptionValue(1)),
     ("SKU", Sku),
@@ -24,6 +25,7 @@ const INVENTORY: &[(&str, Column)] = &[
     ("On hand (current)", OnHand),
     ("On hand", OnHand),
     ("On hand (new)", OnHandNew),
+    ("expected_on_hand", ExpectedOnHand),
     ("Committed (not editable)", Committed),
     ("Committed", Committed),
     ("Unavailable (not editable)", Unavailable),
@@ -36,7 +38,9 @@ const INVENTORY: &[(&str, Column)] = &[
     ("Variant Packed Length", Unread),
     ("Variant Packed Width", Unread),
     ("Variant Packed Height", Unread),
-    ("Barcode", Unread),
+    ("Barcode", Barcode),
+    ("GTIN", Barcode),
+    ("EAN", Barcode),
     ("Cost per item", Unread),
     ("Total", Unread),
 ];
@@ -212,6 +216,21 @@ impl Kind {
     }
 }
 
+/// Whether the headings are those of a stock count, rather than of Shopify's inventory or of products with `on_hand`.
+pub(super) fn is_count(keys: &[&Key], written: &[String], vocabulary: &Vocabulary) -> bool {
+    let columns: Vec<_> = keys.iter().filter_map(|key| vocabulary.kinds[&Kind::Inventory].get(key)).collect();
+    let has = |wanted: &[Column]| columns.iter().any(|(column, _)| wanted.contains(column));
+    let of_products: Vec<Column> = keys.iter().filter_map(|key| vocabulary.product_column(key)).collect();
+    let has_only_stock = of_products.iter().all(|column| matches!(column, Sku | Barcode | Name | OnHand))
+        || (has(&[Location]) && !of_products.contains(&Price));
+    // Shopify's "On hand" includes units that its own orders have taken.
+    let is_shopify = has(&[Handle, OptionValue(1), OnHandNew, Available, Committed, Unavailable])
+        && !written.iter().any(|heading| heading.eq_ignore_ascii_case("on_hand"));
+    keys.iter().any(|key| key.pattern == "onhand")
+        && has(&[Sku, Barcode])
+        && (has(&[ExpectedOnHand]) || (has_only_stock && !is_shopify))
+}
+
 /// `None` for a product file, or an unknown one.
 pub(super) fn detect(keys: &[&Key], first_row: Record<'_>, vocabulary: &Vocabulary) -> Option<Kind> {
     let is_written = |pattern: &str| keys.iter().any(|key| key.pattern == pattern);
@@ -225,7 +244,7 @@ pub(super) fn detect(keys: &[&Key], first_row: Record<'_>, vocabulary: &Vocabula
             Kind::Orders => count(&[FinancialStatus, CreatedAt, ItemName, ItemQuantity]) >= 2,
             Kind::Inventory => {
                 let identifies =
-                    |column: &Column| matches!(column, Handle | Name | Sku | OptionName(_) | OptionValue(_));
+                    |column: &Column| matches!(column, Handle | Name | Sku | OptionName(_) | OptionValue(_) | OnHand);
                 let has_states = count(&[Available, OnHand, OnHandNew]) > 0 && count(&[Handle, Location]) > 0;
                 let is_export = is_written("handle") && is_written("sku");
                 let has_customs = is_written("hscode") && is_written("coo");

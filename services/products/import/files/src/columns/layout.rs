@@ -67,8 +67,12 @@ impl Layout {
         let headings = apply_map(&written, options).map_err(|message| error(ErrorCode::InvalidMapping, message))?;
         let type_position = woocommerce_type_position(&headings, first_row, vocabulary);
         let keys: Vec<&Key> = headings.iter().filter_map(Heading::key).collect();
-        let kind = kinds::detect(&keys, first_row, vocabulary);
-        let format = kind.map_or_else(|| detect_format(&headings, type_position, vocabulary), Kind::format);
+        let (kind, format) = if kinds::is_count(&keys, &written, vocabulary) {
+            (Some(Kind::Inventory), Format::Prost)
+        } else {
+            let kind = kinds::detect(&keys, first_row, vocabulary);
+            (kind, kind.map_or_else(|| detect_format(&headings, type_position, vocabulary), Kind::format))
+        };
         let dictionary = kind.map_or(vocabulary.of(format), |kind| &vocabulary.kinds[&kind]);
         let meaning = |(heading, text): (&Heading, &String)| match heading {
             Heading::Mapped(key, target) => {
@@ -246,6 +250,7 @@ fn is_essential(column: Column) -> bool {
     use Column::{Currency, Handle, Name, Price, SalePrice, Sku, Stock, StockCounted};
     matches!(column, Sku | Handle | Name | Price | SalePrice | Currency | Stock | StockCounted)
         || matches!(column, Column::Email | Column::Consent | Column::Total | Column::Available | Column::Value)
+        || matches!(column, Column::OnHand | Column::ExpectedOnHand | Column::Location)
 }
 
 /// Whether enough columns are known to create or update products.

@@ -7,7 +7,7 @@ use crate::columns::Column;
 use crate::issue::quoted;
 use crate::sheet::{Row, Sheet};
 use crate::values::time::Written;
-use crate::{ErrorCode, IssueCode, Kind, ReadError};
+use crate::{ErrorCode, Format, IssueCode, Kind, ReadError};
 
 /// Number of records on a page of Shopify's lists.
 const PAGE: usize = 50;
@@ -18,7 +18,8 @@ pub(super) fn check(kind: Kind, sheet: &Sheet, count: usize) -> Result<(), ReadE
     for (column, consequence) in assumptions(kind).iter().filter(|(column, _)| !sheet.has(*column)) {
         notice(&format!("The file has no column \"{}\", so {consequence}.", kind.heading(*column)));
     }
-    if count == PAGE && !matches!(kind, Kind::Passwords | Kind::Translations) {
+    let is_own = sheet.layout.format == Format::Prost;
+    if count == PAGE && !is_own && !matches!(kind, Kind::Passwords | Kind::Translations) {
         notice("The file has 50 records, as one page in Shopify has. Check that you exported all pages.");
     }
     if kind == Kind::Customers && sheet.rows().any(customers::has_damaged_id) {
@@ -30,7 +31,7 @@ pub(super) fn check(kind: Kind, sheet: &Sheet, count: usize) -> Result<(), ReadE
         notice(&format!("The stock is the sum of these columns: {}.", locations.join(", ")));
     }
     let rows_of = |key: String| sheet.rows().filter(|&row| inventory::key(row) == key).count();
-    if sheet.has(Column::Location) && rows_of(inventory::key(last)) < rows_of(inventory::key(sheet.row(0))) {
+    if !is_own && sheet.has(Column::Location) && rows_of(inventory::key(last)) < rows_of(inventory::key(sheet.row(0))) {
         notice("The last variant has fewer locations than the first. Check that the file is complete.");
     }
     let times = [Column::CreatedAt, Column::Start, Column::End].into_iter().filter_map(|column| last.peek(column));

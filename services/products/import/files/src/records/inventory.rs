@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use catalogue_values::limits;
+use products_client::locations::MAX_LOCATIONS;
 use tables::Record;
 
 use super::{Fault, StockLevel, at, repeated};
@@ -40,6 +41,25 @@ pub(super) fn locations(sheet: &Sheet) -> impl Iterator<Item = Column> {
     (0..).map(Column::StockAt).take_while(|&column| sheet.has(column))
 }
 
+/// A location's name as the shop can store it.
+fn location_name(written: &str) -> String {
+    let name = text::composed(written).replace(|it: char| it.is_control() || it == '\u{a0}', " ");
+    text::cut(&name, 100).unwrap_or(&name).trim().to_owned()
+}
+
+/// The names of as many locations as a shop can have. The units of further ones count only towards the total.
+pub(super) fn location_names(sheet: &Sheet) -> Vec<String> {
+    let headings = locations(sheet).map(|column| sheet.layout.label(sheet.layout.positions[&column]));
+    let cells = sheet.rows().filter_map(|row| row.get(Column::Location)).map(str::to_owned);
+    let mut names: Vec<String> = Vec::new();
+    for name in headings.chain(cells).map(|written| location_name(&written)) {
+        if names.len() < MAX_LOCATIONS && !name.is_empty() && !names.iter().any(|it| it.eq_ignore_ascii_case(&name)) {
+            names.push(name);
+        }
+    }
+    names
+}
+
 fn options(row: Row<'_>) -> impl Iterator<Item = &str> {
     let values = (1..=3).filter_map(move |number| row.get(Column::OptionValue(number)));
     values.filter(|value| !value.replace('\u{a0}', " ").eq_ignore_ascii_case("Default Title"))
@@ -57,24 +77,28 @@ pub(super) fn key(row: Row<'_>) -> String {
     text::composed(&parts.join(" / ")).replace('\u{a0}', " ")
 }
 
-pub(super) fn read(rows: &[Row<'_>]) -> Result<StockLevel, Fault> {
+pub(super) fn read(rows: &[Row<'_>], names: &[String]) -> Result<StockLevel, Fault> {
     let first = rows[0];
-    let mut by_location = HashMap::new();
-    let mut units: i128 = 0;
+    let (mut seen, mut all) = (HashMap::new(), Vec::new());
     for &row in rows {
-        match by_location.insert(row.get(Column::Location), row).map(|earlier| repeated(row, earlier)) {
-            None => units += available(row).map_err(at(row))?,
+        match seen.insert(row.get(Column::Location), row).map(|earlier| repeated(row, earlier)) {
+            None => all.extend(available(row).map_err(at(row))?),
             Some(repeat) if repeat.severity == Severity::Skipped => row.notice(repeat.code, repeat.message),
             Some(conflict) => return Err((row.line(), conflict)),
         }
     }
+    let units: i128 = all.iter().map(|(_, units)| units).sum();
     if units < 0 {
         first.notice(IssueCode::NegativeStock, format!("{units} units are available, so the stock is 0."));
     }
-    level(first, units.max(0)).map_err(at(first))
+    let units_at = |name: &String| {
+        let units: i128 = all.iter().filter(|(at, _)| at.eq_ignore_ascii_case(name)).map(|(_, units)| units).sum();
+        u32::try_from(units.max(0)).unwrap_or(u32::MAX).min(limits::STOCK)
+    };
+    level(first, units.max(0), names.iter().map(units_at).collect()).map_err(at(first))
 }
 
-fn level(row: Row<'_>, units: i128) -> Result<StockLevel, Rejection> {
+fn level(row: Row<'_>, units: i128, by_location: Vec<u32>) -> Result<StockLevel, Rejection> {
     let available = u32::try_from(units).ok().filter(|&units| units <= limits::STOCK).ok_or_else(|| {
         Rejection::refused(IssueCode::InvalidValue, format!("{units} is above the highest stock, {}.", limits::STOCK))
     })?;
@@ -87,11 +111,11 @@ fn level(row: Row<'_>, units: i128) -> Result<StockLevel, Rejection> {
     }
     let values = options(row).filter_map(|value| text::line(row, value, limits::TEXT_CHARS));
     let options = row.sheet.has(Column::OptionValue(1)).then(|| values.collect());
-    Ok(StockLevel { handle, options, sku, available })
+    Ok(StockLevel { handle, options, sku, available, by_location })
 }
 
-/// The units in a row that can be sold. Those on hand include the ones that orders and reserves have taken.
-fn available(row: Row<'_>) -> Result<i128, Rejection> {
+/// The units in a row that can be sold, by location. Those on hand include the ones that orders and reserves have taken.
+fn available(row: Row<'_>) -> Result<Vec<(String, i128)>, Rejection> {
     let units = |column| match row.get(column) {
         Some(text) if is_not_stocked(text) => Ok(Some(0)),
         _ => quantity::whole_number(row, column).map(|units| units.map(i128::from)),
@@ -99,12 +123,15 @@ fn available(row: Row<'_>) -> Result<i128, Rejection> {
     let no_quantity =
         || Rejection::refused(IssueCode::MissingValue, "The row has no quantity. Write 0 if it is sold out.");
     if row.sheet.has(Column::StockAt(0)) {
-        return locations(row.sheet).map(|column| units(column)?.ok_or_else(|| missing(row, column))).sum();
+        let of =
+            |column| Ok((location_name(&row.heading(column)), units(column)?.ok_or_else(|| missing(row, column))?));
+        return locations(row.sheet).map(of).collect();
     }
     let taken = units(Column::Committed)?.unwrap_or(0) + units(Column::Unavailable)?.unwrap_or(0);
-    match (units(Column::Available)?, units(Column::OnHand)?, units(Column::OnHandNew)?) {
-        (Some(available), Some(current), Some(new)) => Ok(available + new - current),
-        (Some(available), _, None) => Ok(available),
-        (_, current, new) => new.or(current).map(|on_hand| on_hand - taken).ok_or_else(no_quantity),
-    }
+    let available = match (units(Column::Available)?, units(Column::OnHand)?, units(Column::OnHandNew)?) {
+        (Some(available), Some(current), Some(new)) => available + new - current,
+        (Some(available), _, None) => available,
+        (_, current, new) => new.or(current).ok_or_else(no_quantity)? - taken,
+    };
+    Ok(vec![(location_name(row.get(Column::Location).unwrap_or_default()), available)])
 }

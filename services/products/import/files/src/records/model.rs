@@ -91,6 +91,8 @@ pub struct RecordFile {
     pub count: usize,
     /// Number of reviews that are [unmoderated](Review::is_unmoderated).
     pub unmoderated_reviews: usize,
+    /// The locations of Shopify's inventory, in the order of the file.
+    pub locations: Vec<String>,
     /// Reads the entry at an index below `count`. The result is the same each time.
     pub read_entry: Box<dyn Fn(usize) -> Entry + Send + Sync>,
 }
@@ -140,6 +142,8 @@ pub struct Entry {
 pub enum Record {
     /// A variant's stock.
     Stock(StockLevel),
+    /// A row of a stock count.
+    Count(StockCount),
     /// A redirect.
     Redirect(Redirect),
     /// A customer.
@@ -196,6 +200,23 @@ pub struct StockLevel {
     pub sku: Option<String>,
     /// The units that can be sold, at all locations.
     pub available: u32,
+    /// Those at each of [`RecordFile::locations`]. A negative quantity is 0 here, and lowers only `available`.
+    pub by_location: Vec<u32>,
+}
+
+/// The counted units of a variant at one location. It has a SKU or a barcode.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StockCount {
+    /// The variant's SKU.
+    pub sku: Option<String>,
+    /// Its barcode, if the row has no SKU.
+    pub barcode: Option<String>,
+    /// The location's name; `None` for the default one.
+    pub location: Option<String>,
+    /// The units on the shelf. Negative only if it equals `expected_on_hand`.
+    pub on_hand: i32,
+    /// The units that the shop had on hand when the file was exported.
+    pub expected_on_hand: Option<i32>,
 }
 
 /// A redirect. Each side is a path or an absolute URL, as written.

@@ -4,7 +4,7 @@ use catalogue_values::number::DecimalSeparator;
 use events::{FieldType, MetadataChange};
 
 use super::time::Written;
-use super::{labels, parse_flag, text};
+use super::{labels, parse_flag};
 use crate::Format;
 use crate::columns::Column;
 use crate::columns::fields::FieldColumn;
@@ -26,7 +26,7 @@ pub(crate) fn read(row: Row<'_>, FieldColumn { position, field, .. }: &FieldColu
         FieldType::Text if row.sheet.layout.format == Format::Shopify && field.key.starts_with("shopify.") => {
             labels::of_list(cell, &field.key)
         }
-        _ => cell.strip_prefix('\'').filter(|code| text::is_number_like(code)).unwrap_or(cell).to_owned(),
+        _ => cell.strip_prefix('\'').filter(|code| crate::is_number_like(code)).unwrap_or(cell).to_owned(),
     });
     MetadataChange { key: field.key.clone(), value }
 }

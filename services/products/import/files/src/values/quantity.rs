@@ -1,15 +1,15 @@
-//! Stock, weight and net content.
+//! Stock, the contents of bundles, weight and net content.
 
 use catalogue_values::limits;
 use catalogue_values::number::{DecimalSeparator, Number};
 use rust_decimal::Decimal;
 use rust_decimal::prelude::ToPrimitive;
 
-use super::{describe, ignore, invalid, is_any, number};
+use super::{describe, ignore, invalid, is_any, json_cell, number};
 use crate::columns::{Column, WeightUnit};
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::{Field, IssueCode, NetContent, Unit};
+use crate::{Component, Field, IssueCode, NetContent, Unit};
 
 /// Starting stock. A negative one becomes 0.
 pub(crate) fn stock(row: Row<'_>) -> Result<Option<u32>, Rejection> {
@@ -20,10 +20,32 @@ pub(crate) fn stock(row: Row<'_>) -> Result<Option<u32>, Rejection> {
     Ok(Some(u32::try_from(units).unwrap_or(0)))
 }
 
-/// The result of a stock-take.
-pub(crate) fn stock_counted(row: Row<'_>) -> Result<Option<u32>, Rejection> {
-    let units = whole_number(row, Column::StockCounted)?.map(u32::try_from).transpose();
-    units.map_err(|_| invalid(row, Column::StockCounted, "is negative. A count must be 0 or more."))
+/// A quantity that replaces the shop's.
+pub(crate) fn counted(row: Row<'_>, column: Column) -> Result<Option<u32>, Rejection> {
+    let units = whole_number(row, column)?.map(u32::try_from).transpose();
+    units.map_err(|_| invalid(row, column, "is negative. A count must be 0 or more."))
+}
+
+pub(crate) fn low_stock_threshold(row: Row<'_>) -> Field<u32> {
+    let is_valid = |units: &Decimal| units.is_integer() && *units <= Decimal::from(1_000_000);
+    measure(row, Column::LowStock, |number| Some(number.value).filter(is_valid)?.to_u32())
+}
+
+/// The contents of a bundle.
+pub(crate) fn components(row: Row<'_>) -> Result<Field<Vec<Component>>, Rejection> {
+    // Merchants' own lists can have a column of this name with plain text, which is reported as unused.
+    if !row.sheet.has(Column::Components) || row.peek(Column::Components).is_some_and(|it| !it.starts_with(['[', '{']))
+    {
+        return Ok(Field::Absent);
+    }
+    let all: Vec<Component> = json_cell(row, Column::Components, r#"[{"sku": "TEA", "quantity": 2}]"#)?;
+    let is_valid = |one: &Component| {
+        (1..=999).contains(&one.quantity) && all.iter().filter(|other| other.sku == one.sku).count() == 1
+    };
+    if all.len() > 30 || !all.iter().all(is_valid) {
+        return Err(invalid(row, Column::Components, "needs up to 30 different SKUs, each with 1 to 999 units."));
+    }
+    Ok(if all.is_empty() { Field::Empty } else { Field::Value(all) })
 }
 
 pub(crate) fn whole_number(row: Row<'_>, column: Column) -> Result<Option<i64>, Rejection> {
@@ -79,10 +101,10 @@ fn measure<T>(row: Row<'_>, column: Column, convert: impl FnOnce(Number) -> Opti
     if !row.sheet.has(column) {
         return Field::Absent;
     }
-    // Three decimal places are normal here, except for grams. Spreadsheets pair a decimal comma with semicolons.
+    // Three decimal places are normal here, except for grams and units. Spreadsheets pair a decimal comma with semicolons.
     let usual = if row.sheet.table.separator == Some(b';') { DecimalSeparator::Comma } else { DecimalSeparator::Point };
-    let is_grams = matches!(column, Column::Weight(WeightUnit::Gram) | Column::ProductWeight);
-    match number::read(row, column, |written| (written == usual && !is_grams).then_some(usual)) {
+    let is_whole = matches!(column, Column::Weight(WeightUnit::Gram) | Column::ProductWeight | Column::LowStock);
+    match number::read(row, column, |written| (written == usual && !is_whole).then_some(usual)) {
         Ok(None) => Field::Empty,
         Ok(Some(number)) => convert(number).map_or_else(
             || {

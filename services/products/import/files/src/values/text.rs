@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use catalogue_values::number::is_number_like;
 use catalogue_values::{html, limits, slug};
 use unicode_normalization::UnicodeNormalization;
 
@@ -162,14 +163,6 @@ pub(crate) fn intact(row: Row<'_>, column: Column) -> Option<String> {
         return None;
     }
     line(row, code, limits::TEXT_CHARS)
-}
-
-/// Whether a spreadsheet would change a SKU or barcode by reading it as a number, as it does `007`, `1.10` and
-/// more than 15 digits. Such a code is exported with an apostrophe, and so is one that only looks escaped.
-pub fn is_number_like(code: &str) -> bool {
-    let code = code.trim_start_matches('\'');
-    let is_kept = code.len() <= 15 && code.parse::<u64>().is_ok_and(|number| number.to_string() == code);
-    code.starts_with(|c: char| c.is_ascii_digit()) && code.replace(',', ".").parse::<f64>().is_ok() && !is_kept
 }
 
 /// Removes the apostrophe that Shopify's and Prost's exports put before codes.

@@ -1,7 +1,7 @@
 //! Writing a catalogue and reading it again gives the same catalogue.
 
 use catalogue_files::{
-    Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, write_headings, write_product,
+    Component, Field, NetContent, OptionValue, Product, StockPolicy, Unit, Variant, write_headings, write_product,
 };
 use catalogue_values::number::DecimalSeparator;
 use catalogue_values::{html, limits};
@@ -80,6 +80,8 @@ prop_compose! {
             stock_policy: Some(policy),
             draft: Some(draft),
             weight_grams: grams,
+            low_stock_threshold: reduction.map(|units| units as u32).into(),
+            components: barcode.value().map(|sku| vec![Component { sku: sku.clone(), quantity: 2 }]).into(),
             shipping_class: tax_class.clone(),
             tax_class,
             requires_shipping: Some(is_shipped),

@@ -269,3 +269,12 @@ fn sold_individually_is_a_maximum_of_one() {
     let maxima: Vec<_> = catalogue.products.iter().map(|product| product.quantity[1].apply(None)).collect();
     assert_eq!(maxima, [Some(1), None]);
 }
+
+#[test]
+fn a_variation_without_a_low_stock_amount_has_its_parents() {
+    let file = "Type,SKU,Name,Parent,Regular price,Low stock amount,Attribute 1 name,Attribute 1 value(s)\n\
+                variable,P,Cap,,,4,Size,\"S, M\"\nvariation,S,,P,5,,Size,S\nvariation,M,,P,5,0,Size,M\n";
+    let catalogue = read(file);
+    let amounts = variants(&catalogue).into_iter().map(|variant| variant.low_stock_threshold.apply(None));
+    assert_eq!(Vec::from_iter(amounts), [Some(4), Some(0)]);
+}

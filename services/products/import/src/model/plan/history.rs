@@ -6,6 +6,7 @@ use catalogue_files::{self as file, Format};
 use products_client::Product;
 
 use super::product::{self, PlannedProduct};
+use super::row::PlannedRow;
 use super::{Plan, Rules};
 use crate::model::baseline::{self, Baseline, Values};
 use crate::model::edits::{self, Fate};
@@ -44,7 +45,7 @@ pub fn plan(
     let mut product = source.clone();
     let waiting = inventory::waiting_for(source, snapshot);
     for ((row, old), waiting) in product.variants.iter_mut().zip(&matches).zip(&waiting) {
-        row.stock = waiting.filter(|_| old.is_none()).map(|level| level.available).or(row.stock);
+        row.stock = waiting.filter(|_| old.is_none()).map(|(level, _)| level.available).or(row.stock);
     }
     let kept = shop.filter(|_| rules.keeps_edits).map(|shop| edits::keep(&mut product, &matches, shop, snapshot));
     let mut planned = product::plan(&product, target, snapshot, rules)?;
@@ -55,7 +56,13 @@ pub fn plan(
         }
     }
     let applied = waiting.iter().zip(&planned.rows).filter_map(|(level, row)| level.filter(|_| row.is_ok()));
-    plan.applied_stock.extend(applied.map(inventory::key));
+    plan.applied_stock.extend(applied.map(|(level, _)| inventory::key(level)));
+    for (waiting, row) in waiting.iter().zip(&mut planned.rows) {
+        if let (Some((_, shares)), Ok(row @ PlannedRow { update: None, .. })) = (waiting, row) {
+            inventory::open_with(&mut row.variant, shares, snapshot, plan);
+            row.last_import.iter_mut().for_each(|last| last.shares.clone_from(shares));
+        }
+    }
     let is_whole = !matches!(target, Target::Variant(..));
     // A draft had no page.
     if is_whole && let Some(row) = planned.rows.iter().flatten().find(|row| !row.variant.draft) {

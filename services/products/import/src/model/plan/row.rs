@@ -6,6 +6,7 @@ use events::{Metadata, MetadataError, Money, ProductId, ProductInput};
 use products::model::entry::check_surcharges;
 use products::model::fields::inherited;
 use products::model::variants::MAX_NAME_CHARS;
+use products_client::stockroom::Stock;
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};
 
@@ -14,7 +15,7 @@ use crate::model::changes::Changes;
 use crate::model::matching::{self, Origin};
 use crate::model::snapshot::{LastImport, similarity_key};
 use crate::model::stock::{self, Figures, StockMode};
-use crate::model::{fields, merge};
+use crate::model::{export, fields, merge};
 
 /// An accepted row.
 #[derive(Debug)]
@@ -29,6 +30,8 @@ pub struct PlannedRow {
     pub private_metadata: Option<Metadata>,
     /// Absent unless the cost changes.
     pub cost: Field<Money>,
+    /// The contents of a bundle, if they change.
+    pub components: Option<Vec<file::Component>>,
     pub notices: Vec<String>,
 }
 
@@ -40,6 +43,10 @@ pub struct Update {
     pub changes_options: bool,
     pub stock_before: i32,
     pub stock_after: i32,
+    /// Whether `stock_after` is the file's figure, regardless of sales.
+    pub replaces_stock: bool,
+    /// The units on hand at the default location, if the row counts them.
+    pub on_hand: Option<i32>,
     /// The stock that the next import is compared with.
     pub recorded_stock: Option<i32>,
 }
@@ -48,6 +55,11 @@ pub struct Update {
 pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -> Result<PlannedRow, String> {
     let origin = matching::origin(row, old, context.snapshot)?;
     let mut notices = Vec::new();
+    let without_stock = as_bundle(row, old, &mut notices);
+    let row = without_stock.as_ref().unwrap_or(row);
+    if row.on_hand.is_some() && row.stock_counted.is_some() {
+        return Err("The row has both on_hand and stock_counted. Empty one of them.".to_owned());
+    }
     let mut variant = match old {
         Some(old) => old.clone(),
         None => new_variant(context, row)?,
@@ -95,10 +107,17 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     let mut changes = Changes::default();
     changes.compare_metadata("private_metadata", &old_private, &private);
     let cost = cost(context, row, &variant, &mut changes)?;
+    let components = components(context, row, &variant, &mut changes)?;
 
     let update = old.map(|old| update(context, row, origin, &last, old, &variant, changes)).transpose()?;
+    if let Some((update, before)) = update.as_ref().zip(context.snapshot.stock.get(&variant.id)) {
+        notices.extend(stock::replaced(before.committed).filter(|_| update.replaces_stock));
+        let available = update.on_hand.map(|units| before.available + units - default_on_hand(before));
+        notices.extend(available.filter(|units| *units < 0).map(stock::shortage));
+    }
     let now = LastImport {
         stock: update.as_ref().map_or(row.stock.map(u32::cast_signed), |update| update.recorded_stock),
+        shares: last.shares.clone(),
         marked_out_of_stock: match row.in_stock {
             Some(false) => last.marked_out_of_stock || old.is_none_or(|old| old.stock_policy == StockPolicy::Untracked),
             Some(true) => false,
@@ -115,8 +134,54 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
         last_import: (now != last).then_some(now),
         private_metadata: changes_metadata.then_some(private),
         cost,
+        components,
         notices,
     })
+}
+
+/// The row without its stock and stock policy, if the variant is a bundle or becomes one.
+fn as_bundle(row: &file::Variant, old: Option<&Product>, notices: &mut Vec<String>) -> Option<file::Variant> {
+    if row.components.value().is_none() && old.is_none_or(|old| old.components.is_empty()) {
+        return None;
+    }
+    let has_policy = row.stock_policy.is_some() && !row.assumed.tracking;
+    if has_policy || row.stock.or(row.stock_counted).or(row.on_hand).is_some() {
+        notices.push(stock::BUNDLE.to_owned());
+    }
+    Some(file::Variant {
+        stock: None,
+        stock_counted: None,
+        on_hand: None,
+        stock_policy: None,
+        in_stock: None,
+        ..row.clone()
+    })
+}
+
+/// The contents of a bundle, if the row changes them.
+fn components(
+    context: &Context<'_>,
+    row: &file::Variant,
+    variant: &Product,
+    changes: &mut Changes,
+) -> Result<Option<Vec<file::Component>>, String> {
+    let old = export::components(variant);
+    let new = row.components.clone().apply(Some(old.clone())).unwrap_or_default();
+    if new == old {
+        return Ok(None);
+    }
+    let is_known = |sku: &String| context.snapshot.skus.contains_key(sku) || context.rules.skus.contains(sku);
+    if let Some(unknown) = new.iter().find(|one| one.sku == variant.sku || !is_known(&one.sku)) {
+        return Err(format!("The component \"{}\" is not another variant of the shop or the file.", unknown.sku));
+    }
+    changes.compare("components", &old, &new, |all| {
+        Vec::from_iter(all.iter().map(|one| format!("{} × {}", one.quantity, one.sku))).join(", ")
+    });
+    Ok(Some(new))
+}
+
+fn default_on_hand(stock: &Stock) -> i32 {
+    stock.levels.first().map_or(0, |level| level.on_hand)
 }
 
 /// The cost in the variant's currency, if the row changes it.
@@ -140,7 +205,7 @@ fn new_variant(context: &Context<'_>, row: &file::Variant) -> Result<Product, St
     let price = row.price.ok_or("This SKU is not in the shop, and a new variant needs a price.")?;
     let mut variant = Product::new(ProductId::new(), "", "", price);
     variant.group_id = context.group.id;
-    variant.stock_quantity = row.stock_counted.or(row.stock).unwrap_or(0).cast_signed();
+    variant.stock_quantity = row.on_hand.or(row.stock_counted).or(row.stock).unwrap_or(0).cast_signed();
     if let Some(siblings @ [first, ..]) = context.shop.map(|shop| shop.variants.as_slice()) {
         variant.description.clone_from(&first.description);
         variant.brand.clone_from(&first.brand);
@@ -223,12 +288,24 @@ fn update(
     // An inventory file may have had a newer quantity since the same product file.
     let is_repeated = matches!(mode, StockMode::Difference | StockMode::BothShops)
         && context.snapshot.baselines.get(&old.id).is_some_and(|baseline| baseline.stock == row.stock);
-    let figures = Figures { current: stock_before, last: last.stock, file: file.filter(|_| !is_repeated), counted };
+    let figures = Figures {
+        current: stock_before,
+        last: last.stock,
+        file: file.filter(|_| !is_repeated && row.on_hand.is_none()),
+        counted,
+    };
     let stock_after = stock::after_import(mode, figures)?;
-    if stock_after < 0 && new.stock_policy == StockPolicy::Tracked {
+    if stock_after < 0 && (old.stock_policy, new.stock_policy) == (StockPolicy::Backorder, StockPolicy::Tracked) {
         return Err(format!("{} units are backordered. Add stock before you turn backorders off.", -stock_after));
     }
     changes.compare("stock", &stock_before, &stock_after, i32::to_string);
+    let on_hand = row.on_hand.map(u32::cast_signed);
+    if let Some((units, before)) = on_hand.zip(context.snapshot.stock.get(&old.id)) {
+        if !before.complete {
+            return Err(stock::NOT_READY.to_owned());
+        }
+        changes.compare("on_hand", &default_on_hand(before), &units, i32::to_string);
+    }
 
     if origin == Origin::OtherShop && row.id != last.source_id && !changes.0.is_empty() {
         return Err(
@@ -241,6 +318,8 @@ fn update(
         changes_options: old.options != new.options,
         stock_before,
         stock_after,
+        replaces_stock: stock_after != stock_before && (counted.is_some() || mode == StockMode::Reset),
+        on_hand,
         recorded_stock: stock::recorded(mode, figures, stock_after),
     })
 }

@@ -1,6 +1,6 @@
-//! Shopify's inventory.
+//! Shopify's inventory, and stock counts.
 
-use catalogue_files::StockLevel;
+use catalogue_files::{StockCount, StockLevel};
 
 use super::*;
 
@@ -15,6 +15,11 @@ fn levels(file: &str) -> Vec<StockLevel> {
 fn every_layout_gives_the_available_units_of_all_locations() {
     let expected = levels(&export("inventory"));
     assert_eq!([expected[0].available, expected[1].available], [1204, 5]);
+    assert_eq!([&expected[0].by_location[..], &expected[1].by_location[..]], [[4, 1200], [5, 0]]);
+    assert_eq!(open(export("inventory")).locations, ["Shop", "Depot"]);
+    let totals = |levels: &[StockLevel]| {
+        Vec::from_iter(levels.iter().map(|level| StockLevel { by_location: Vec::new(), ..level.clone() }))
+    };
     for (headings, small, large) in [
         ("HS Code,COO,Shop,Depot,Remarks,Variant Packed Length", "650500,DE,4,\"1,200\",ok,9", ",,5,not stocked,,"),
         ("Shop,Depot", "-1,1205", "5,0"),
@@ -24,7 +29,10 @@ fn every_layout_gives_the_available_units_of_all_locations() {
     ] {
         let file =
             format!("Handle,Option1 Value,Option3 Value,SKU,{headings}\ncap,S,,CAP-S,{small}\ncap,L,,CAP-L,{large}\n");
-        assert_eq!(levels(&file), expected, "{headings}");
+        assert_eq!(totals(&levels(&file)), totals(&expected), "{headings}");
+        if headings.starts_with("HS Code") {
+            assert_eq!((open(&file).locations, levels(&file)), (vec!["Shop".into(), "Depot".into()], expected.clone()));
+        }
     }
 }
 
@@ -36,6 +44,43 @@ fn a_variant_with_an_unclear_location_gets_no_partial_sum() {
     assert_eq!(issues(file, Refused), [(3, IssueCode::InvalidValue), (5, IssueCode::DuplicateRecord)]);
     assert_eq!(
         levels(file),
-        [StockLevel { handle: Some("mug".into()), options: Some(vec![]), sku: None, available: 0 }]
+        [StockLevel {
+            handle: Some("mug".into()),
+            options: Some(vec![]),
+            sku: None,
+            available: 0,
+            by_location: vec![0, 0]
+        }]
     );
+}
+
+#[test]
+fn a_count_names_its_variant_by_sku_or_else_by_barcode() {
+    let file = "sku,barcode,name,location,on_hand,expected_on_hand,committed,available,incoming,cost,value,currency\n\
+                '007,1,Saddle,Shop,13,12,4,8,0,5.00,60.00,EUR\n,'0042,Bell,,-1,-1,,,,,,\nB,,,Shop,,3,,,,,,\n\
+                C,,,Shop,-2,3,,,,,,\n,4.01E+12,,,1,,,,,,,\n'007,,,Shop,1,,,,,,,\n";
+    let count = |sku: Option<&str>, barcode: Option<&str>, location: Option<&str>, on_hand, expected| {
+        let [sku, barcode, location] = [sku, barcode, location].map(|text| text.map(str::to_owned));
+        Record::Count(StockCount { sku, barcode, location, on_hand, expected_on_hand: Some(expected) })
+    };
+    assert_eq!(
+        records(file),
+        [count(Some("007"), None, Some("Shop"), 13, 12), count(None, Some("0042"), None, -1, -1)]
+    );
+    assert_eq!(issues(file, Skipped), [(4, IssueCode::MissingValue)]);
+    assert_eq!(issues(file, Refused).into_iter().map(|(line, _)| line).collect::<Vec<_>>(), [5, 6, 7]);
+}
+
+#[test]
+fn the_headings_tell_a_count_from_products_and_from_shopifys_inventory() {
+    for (file, is_count) in [
+        ("sku,on_hand\nA,1\n", true),
+        ("EAN;On hand\n1;1\n", true),
+        ("sku,location,on_hand,available,cost\nA,Shop,1,1,1\n", true),
+        ("SKU,Location,Committed,On hand\nA,Shop,1,3\n", false),
+        ("Handle,SKU,On hand\na,A,3\n", false),
+    ] {
+        assert_eq!(matches!(records(file)[0], Record::Count(_)), is_count, "{file}");
+    }
+    assert_eq!(read("sku,price,on_hand\nA,5,3\n").products[0].variants[0].on_hand, Some(3));
 }

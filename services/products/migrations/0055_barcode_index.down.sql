@@ -1,0 +1,1 @@
+DROP INDEX products_by_barcode;
