@@ -15,7 +15,7 @@ import ImportSettings from './ImportSettings.vue'
 import ImportStatus from './ImportStatus.vue'
 import ImportSummary from './ImportSummary.vue'
 import type { Settings } from './documents'
-import { KIND_PAGES, isRunning, withSettings } from './jobs'
+import { KIND_PAGES, isCount, isRunning, withSettings } from './jobs'
 import { useImportActions, useImportJob } from './useImportJob'
 
 /** One import: its settings and preview, then its progress and report. `home` is the page that takes the next file. */
@@ -35,8 +35,10 @@ const result = computed(() =>
 )
 const due = computed(() => (result.value ? result.value.created + result.value.changed : 0))
 
+const texts = computed(() => `consoleImports.records.${isCount(job.value?.summary) ? 'COUNT' : kind.value}`)
+
 const startText = computed(() => {
-  if (due.value > 0) return t(`consoleImports.records.${kind.value}.start`, { n: number(due.value) }, due.value)
+  if (due.value > 0) return t(`${texts.value}.start`, { n: number(due.value) }, due.value)
   return t(result.value?.images ? 'consoleImports.settings.downloadImages' : 'consoleImports.finish')
 })
 
@@ -58,7 +60,7 @@ async function discard() {
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
       <h2 class="font-semibold text-highlighted [overflow-wrap:anywhere]">{{ job.fileName }}</h2>
       <p v-if="job.summary" class="text-sm text-muted">
-        {{ $t(`consoleImports.records.${kind}.name`) }} · {{ job.summary.format }} · {{ job.summary.encoding }}
+        {{ $t(`${texts}.name`) }} · {{ job.summary.format }} · {{ job.summary.encoding }}
       </p>
       <p role="status" class="text-sm"><ImportStatus :status="job.status" /></p>
     </div>
@@ -70,7 +72,7 @@ async function discard() {
       <p lang="en" class="mt-1 text-sm text-muted [overflow-wrap:anywhere]">{{ job.failure.message }}</p>
     </div>
     <template v-if="isEditable && can('CATALOGUE_WRITE')">
-      <ImportSettings :settings="job" :kind="kind" @change="change" />
+      <ImportSettings :settings="job" :kind="isCount(job.summary) ? 'COUNT' : kind" @change="change" />
       <UCheckbox
         v-if="job.publishReviews || job.summary?.unmoderatedReviews"
         :model-value="job.publishReviews"

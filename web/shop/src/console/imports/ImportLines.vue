@@ -8,23 +8,27 @@ import DataTable from '../parts/lists/DataTable.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageTurner from '../parts/lists/PageTurner.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import ShortOrder from './ShortOrder.vue'
 import { ImportLinesQuery } from './documents'
 import type { LineKind, Summary } from './documents'
+import { isCount } from './jobs'
 
 /** The lines of a preview or report, one tab per kind. Those that need attention come first. */
 const props = defineProps<{ id: string; summary: Summary }>()
 const { t } = useI18n()
 const { money, number } = useFormat()
-const { filters, paging, withChanges } = useFilters('from', 'import', 'lines')
+const { filters, paging, withChanges } = useFilters('from', 'for', 'import', 'lines')
 
 const tabs = computed(() => {
   const { refused, imagesFailed, notices, skipped, changed, created } = props.summary
   const counts: [LineKind, number][] = [
     ['REFUSED', refused],
     ['IMAGE_FAILED', imagesFailed],
+    // The differences of a count are its result.
+    ['CHANGED', isCount(props.summary) ? changed : 0],
     ['NOTICE', notices],
     ['SKIPPED', skipped],
-    ['CHANGED', changed],
+    ['CHANGED', isCount(props.summary) ? 0 : changed],
     ['CREATED', created],
   ]
   const tab = ([value, count]: [LineKind, number]) => ({
@@ -45,6 +49,7 @@ const { data, error, fetching, executeQuery } = useQuery({
 })
 const page = computed(() => data.value?.productImportLines)
 const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
+const signed = (units: number) => `${units > 0 ? '+' : '−'}${number(Math.abs(units))}`
 const columns = computed(() => [
   ...(rows.value.some((row) => row.line > 0)
     ? [{ id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' }]
@@ -80,11 +85,18 @@ const columns = computed(() => [
         <div class="min-w-56 whitespace-normal [overflow-wrap:anywhere]">
           <p v-if="row.message" lang="en" :class="{ 'text-error': kind === 'REFUSED' }">{{ row.message }}</p>
           <p v-else-if="row.price && row.changes.length === 0" class="figures">{{ money(row.price) }}</p>
-          <p v-for="change in row.changes" :key="change.field">
+          <p v-for="(change, index) in row.changes" :key="index">
             <span v-if="change.field !== 'setting'" class="text-muted">
-              {{ $t(`consoleImports.fields.${change.field}`) }}:
+              {{ change.locationName ?? $t(`consoleImports.fields.${change.field}`) }}:
             </span>
             {{ kind === 'CREATED' ? change.to : `${change.from || '–'} → ${change.to || '–'}` }}
+            <span v-if="change.field === 'on_hand'" class="figures font-medium text-highlighted">
+              ({{ signed(Number(change.to) - Number(change.from)) }})
+            </span>
+          </p>
+          <p v-if="row.shortOrderIds.length > 0" class="flex flex-wrap gap-x-3 text-warning">
+            {{ $t('consoleStock.short.title') }}:
+            <ShortOrder v-for="orderId in row.shortOrderIds" :id="orderId" :key="orderId" />
           </p>
         </div>
       </template>

@@ -6,12 +6,12 @@ import { useCurrencies } from '../products/useProducts'
 import type { Kind, Settings } from './documents'
 
 /** The facts that a file does not state about itself. */
-const props = defineProps<{ settings: Settings; kind: Kind }>()
+const props = defineProps<{ settings: Settings; kind: Kind | 'COUNT' }>()
 const emit = defineEmits<{ change: [changes: Partial<Settings>] }>()
 const { t } = useI18n()
 const { currencies } = useCurrencies()
 
-const SWITCHES: Partial<Record<Kind, ('downloadImages' | 'keepEdits' | 'resetStock')[]>> = {
+const SWITCHES: Partial<Record<Kind | 'COUNT', ('downloadImages' | 'keepEdits' | 'resetStock')[]>> = {
   PRODUCTS: ['downloadImages', 'keepEdits', 'resetStock'],
   INVENTORY: ['resetStock'],
   CONTENT: ['downloadImages'],

@@ -103,12 +103,23 @@ export const ImportLinesQuery = graphql(`
         name
         message
         price { ...MoneyFields }
+        shortOrderIds
         changes {
           field
+          locationName
           from
           to
         }
       }
+    }
+  }
+`)
+
+export const OrderNumberQuery = graphql(`
+  query ImportOrderNumber($id: ID!) {
+    order(id: $id) {
+      id
+      number
     }
   }
 `)
