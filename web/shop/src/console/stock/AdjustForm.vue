@@ -51,6 +51,7 @@ async function submit() {
     amount.value = null
     reason.value = ''
   }
+  if (action.value.userErrors.value.some(({ code }) => code === 'STOCK_CHANGED')) amount.value = null
   // A rejection may mean that the stock shown is outdated. A request without a response is retried unchanged.
   if (!action.value.fault.value) emit('attempted')
 }

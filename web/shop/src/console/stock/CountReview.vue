@@ -72,7 +72,9 @@ watch(
           :label="$t('console.list.remove', { name: entry.variant.name })"
           @click="count.remove(entry)"
         />
-        <p v-if="counted === null" class="basis-full text-error">{{ $t('consoleStock.count.invalid') }}</p>
+        <p v-if="counted === null && !entry.error" class="basis-full text-error">
+          {{ $t('consoleStock.count.invalid') }}
+        </p>
         <p v-else-if="available < 0" class="basis-full text-warning">
           {{ $t('consoleStock.count.belowCommitted', { committed: entry.variant.stock?.committed, n: -available }) }}
         </p>

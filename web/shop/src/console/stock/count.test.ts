@@ -68,12 +68,14 @@ it('keeps a line whose stock has changed, asks again with the new figure, and na
   enter(saddle, 'main', '12')
   enter(bell, 'main', '3')
   expect(await save('')).toBe(false)
-  expect(entries.value).toMatchObject([{ variant: { id: 'saddle' }, seen: 11, text: '12', error: { code: 'STOCK_CHANGED' } }])
+  expect(entries.value).toMatchObject([{ variant: { id: 'saddle' }, seen: 11, text: '', error: { code: 'STOCK_CHANGED' } }])
   expect(errors.value).toEqual([])
   expect([...shortages.values()]).toMatchObject([{ name: 'bell', orders }])
 
+  expect(await save('')).toBe(false)
+  enter(saddle, 'main', '10')
   expect(await save('')).toBe(true)
-  expect(inputs[1]?.items).toMatchObject([{ productId: 'saddle', onHand: 12, expectedOnHand: 11 }])
+  expect(inputs[1]?.items).toMatchObject([{ productId: 'saddle', onHand: 10, expectedOnHand: 11 }])
   expect(inputs[1]?.idempotencyKey).not.toBe(inputs[0]?.idempotencyKey)
 })
 

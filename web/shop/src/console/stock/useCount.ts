@@ -2,7 +2,7 @@ import { computed, reactive, ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
 import { useReading } from '../parts/data/useReading'
-import { countedOf, levelAt, whyUncounted, withCode } from './count'
+import { countedOf, levelAt, spellings, whyUncounted, withCode } from './count'
 import type { Entry, Variant } from './count'
 import { CountStockMutation, StockBySkuQuery, StockListQuery } from './documents'
 import type { ShortOrderFields } from './documents'
@@ -34,22 +34,39 @@ export function useCount() {
     const skus = [...new Set(entries.value.map(({ variant }) => variant.sku))]
     for (let start = 0; start < skus.length; start += BATCH) {
       const result = await read(StockBySkuQuery, { skus: skus.slice(start, start + BATCH) }).catch(() => null)
-      for (const entry of entries.value) entry.variant = result?.productsBySku.find((now) => now?.id === entry.variant.id) ?? entry.variant
+      for (const entry of entries.value)
+        entry.variant = result?.productsBySku.find((now) => now?.id === entry.variant.id) ?? entry.variant
     }
   }
 
   async function saveBatch(batch: Entry[], reason: string) {
-    const items = batch.map((entry) => ({ productId: entry.variant.id, locationId: entry.locationId, onHand: countedOf(entry) ?? 0, expectedOnHand: entry.seen }))
+    const items = batch.map((entry) => ({
+      productId: entry.variant.id,
+      locationId: entry.locationId,
+      onHand: countedOf(entry) ?? 0,
+      expectedOnHand: entry.seen,
+    }))
     await run({ items, reason: reason.trim() || null })
     const results = payload.value?.results ?? []
     hasResults.value = results.length > 0
     for (const [index, entry] of batch.entries()) {
       const result = results[index]
       if (!result) return false
-      const { stock, userErrors: [error] } = result
-      if (stock?.shortOrders.length && !error) shortages.set(entry.variant.id, { name: entry.variant.name, orders: stock.shortOrders })
+      const {
+        stock,
+        userErrors: [error],
+      } = result
+      if (stock?.shortOrders.length && !error)
+        shortages.set(entry.variant.id, { name: entry.variant.name, orders: stock.shortOrders })
       else shortages.delete(entry.variant.id)
-      if (error) Object.assign(entry, { error, variant: { ...entry.variant, stock }, seen: levelAt({ stock }, entry.locationId).onHand })
+      // The outdated figure must not be saved with one more click, nor be added to by further scans.
+      if (error?.code === 'STOCK_CHANGED') entry.text = ''
+      if (error)
+        Object.assign(entry, {
+          error,
+          variant: { ...entry.variant, stock },
+          seen: levelAt({ stock }, entry.locationId).onHand,
+        })
       else remove(entry)
     }
     return userErrors.value.length === 0
@@ -69,7 +86,19 @@ export function useCount() {
 
   /** Errors of single entries are shown at those entries. */
   const errors = computed(() => (hasResults.value ? [] : userErrors.value))
-  return { entries, entryOf, enter, remove, discard: () => byKey.clear(), refresh, save, shortages, pending, errors, fault }
+  return {
+    entries,
+    entryOf,
+    enter,
+    remove,
+    discard: () => byKey.clear(),
+    refresh,
+    save,
+    shortages,
+    pending,
+    errors,
+    fault,
+  }
 }
 
 /** Returns a function that adds one unit of the variant with a barcode or SKU to the count, or says why it cannot. */
@@ -78,12 +107,16 @@ export function useScan(count: Count) {
   const known = new Map<string, Variant>()
 
   async function find(code: string) {
+    // The quotes keep a hyphen or the word "or" from being read as an operator.
+    const phrases = spellings(code).map((text) => `"${text.replaceAll('"', ' ')}"`)
     const [bySku, byText] = await Promise.all([
       read(StockBySkuQuery, { skus: [code] }),
-      // The quotes keep a hyphen or the word "or" from being read as an operator.
-      read(StockListQuery, { first: 50, filter: { q: `"${code.replaceAll('"', ' ')}"`, includeDrafts: true } }),
+      read(StockListQuery, { first: 50, filter: { q: phrases.join(' or '), includeDrafts: true } }),
     ])
-    return withCode([...bySku.productsBySku.flatMap((variant) => variant ?? []), ...byText.products.edges.map(({ node }) => node)], code)
+    return withCode(
+      [...bySku.productsBySku.flatMap((variant) => variant ?? []), ...byText.products.edges.map(({ node }) => node)],
+      code,
+    )
   }
 
   return async (code: string, locationId: string) => {

@@ -12,7 +12,7 @@ it('sends only changed cells, and new stock with the stock that was shown', () =
 })
 
 it('does not restore sold stock when a refused price is saved again', () => {
-  const row = rebased(typed({ price: '9' }), { ...onSale, version: 2, stock: { committed: 1, available: 3, levels: [{ locationId: 'main', onHand: 4 }] } })
+  const row = rebased(typed({ price: '9', stock: '7' }), { ...onSale, version: 2, stock: { committed: 1, available: 3, levels: [{ locationId: 'main', onHand: 4 }] } })
   expect(toSkuUpdate(row)).toEqual({ sku: 'A', expectedVersion: 2, price: { amount: '9', currencyCode: 'EUR' } })
 })
 
