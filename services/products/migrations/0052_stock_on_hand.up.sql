@@ -158,9 +158,11 @@ RETURN coalesce((rules #>> '{quantity,min}')::integer, 1);
 
 CREATE FUNCTION can_be_bought(id uuid, is_bundle boolean, stock integer, policy text, rules jsonb) RETURNS boolean
     LANGUAGE sql STABLE PARALLEL SAFE
-RETURN stock > 0 AND NOT is_bundle AND stock >= least_quantity(rules) OR policy <> 'tracked' AND NOT is_bundle
-    OR is_bundle AND ((bundle_of(id) ->> 'limit')::integer < least_quantity(rules)) IS NOT TRUE;
-COMMENT ON FUNCTION can_be_bought IS 'The only rule for whether a variant is in stock';
+RETURN (stock > 0 OR policy <> 'tracked' OR is_bundle) AND (rules IS NULL AND NOT is_bundle OR CASE
+    WHEN is_bundle THEN ((bundle_of(id) ->> 'limit')::integer < least_quantity(rules)) IS NOT TRUE
+    ELSE policy <> 'tracked' OR stock >= least_quantity(rules) END);
+COMMENT ON FUNCTION can_be_bought IS
+    'The only rule for whether a variant is in stock. The conditions before CASE let the planner use its statistics';
 
 CREATE FUNCTION counted_stock(id uuid, is_bundle boolean, stock integer, policy text) RETURNS integer
     LANGUAGE sql STABLE PARALLEL SAFE

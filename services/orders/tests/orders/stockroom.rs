@@ -115,7 +115,7 @@ fn counts(units: &OrderUnits, it: &Checkout) -> ([u32; 3], Option<[u32; 2]>) {
 }
 
 #[tokio::test]
-async fn unfinished_orders_are_reported_at_the_start_and_later_only_changes() {
+async fn unfinished_orders_are_reported_on_request_and_later_only_changes() {
     let (shop, products) = (Shop::open().await, Arc::<Products>::default());
     let (open, old) = (shop.order_in(OrderStatus::Confirmed).await, shop.order_in(OrderStatus::Confirmed).await);
     let broken = shop.order_in(OrderStatus::Confirmed).await;
@@ -123,7 +123,7 @@ async fn unfinished_orders_are_reported_at_the_start_and_later_only_changes() {
     assert_eq!(queued(&shop).await, 0, "a purchase queues nothing");
     let stockroom = products.stockroom(&shop, None).await;
     stockroom.send_due().await.unwrap();
-    assert_eq!(products.reported(), [(vec![open.id(), old.id(), broken.id()], false), (vec![], true)]);
+    assert_eq!(products.reported(), [(vec![], false)], "a start only asks whether all orders are needed");
 
     // An earlier release ships without counting units.
     let ship = "UPDATE orders.orders SET status = 'SHIPPED' WHERE id = ANY ($1)";
@@ -132,7 +132,10 @@ async fn unfinished_orders_are_reported_at_the_start_and_later_only_changes() {
     products.needs_all.store(true, SeqCst);
     stockroom.send_due().await.unwrap();
     assert_eq!(counts(&products.reports.lock().unwrap()[0].orders[0], &old), ([2, 0, 0], None));
-    assert_eq!(products.reported(), [(vec![old.id()], false), (vec![open.id()], false), (vec![], true)]);
+    assert_eq!(
+        products.reported(),
+        [(vec![old.id()], false), (vec![], false), (vec![open.id()], false), (vec![], true)]
+    );
     assert_eq!(queued(&shop).await, 1);
 
     *products.broken.lock().unwrap() = None;

@@ -15,9 +15,9 @@ use super::{Stockroom, repository};
 use crate::editor::Editor;
 
 database::statements! {
-    LIST_INCOMING = "SELECT i.* FROM incoming_stock i
+    LIST_INCOMING = "SELECT id, product_id, location_id, quantity, expected_on FROM incoming_stock
         WHERE ($1::uuid IS NULL OR product_id = $1) AND (expected_on, id) > ($2, $3) ORDER BY expected_on, id LIMIT $4";
-    FIND_INCOMING = "SELECT i.* FROM incoming_stock i WHERE id = ANY($1)";
+    FIND_INCOMING = "SELECT id, product_id, location_id, quantity, expected_on FROM incoming_stock WHERE id = ANY($1)";
     SAVE_INCOMING = "WITH entry AS (
             SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::int[], $5::date[])
                 AS entry (id, product_id, location_id, quantity, expected_on)),

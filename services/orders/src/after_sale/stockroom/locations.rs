@@ -47,7 +47,11 @@ impl Orders {
         let pickup = |order: &Order| order.shipping_method.as_ref().filter(|it| it.pickup).map(|it| it.id);
         let mut methods = Vec::new();
         if named.is_none() && found.values().any(|order| pickup(order).is_some()) {
-            methods = stockroom.cart.shipping_methods(&stockroom.caller()?).await?;
+            match stockroom.cart.shipping_methods(&stockroom.caller()?).await {
+                Ok(found) => methods = found,
+                // A customer at the counter must not wait for the cart service. The total stock stays right.
+                Err(error) => tracing::warn!(?error, "failed to read a pickup's location; shipping without one"),
+            }
         }
         let mut parcels: BTreeMap<LocationId, Vec<PlannedParcel>> = BTreeMap::new();
         for order in ids.iter().filter_map(|id| found.get(id)) {
