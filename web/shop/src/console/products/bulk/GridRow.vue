@@ -21,7 +21,7 @@ const changed = computed(() => changedColumns(props.row))
 const problem = computed(() => props.showsProblems && changed.value.length > 0 && rowProblem(props.row))
 const message = computed(() => {
   if (problem.value) return translate([problem.value])[0]?.message
-  return props.row.error && changed.value.length > 0
+  return props.row.error && (changed.value.length > 0 || props.row.error.code === 'STOCK_CHANGED')
     ? `${t('consoleProducts.grid.notSaved')} ${textOf(props.row.error)}`
     : undefined
 })
