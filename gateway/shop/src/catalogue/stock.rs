@@ -2,7 +2,7 @@
 
 use events::OrderId;
 use gateway_core::errors::or_null;
-use graphql::{ComplexObject, Context, SimpleObject};
+use graphql::{ComplexObject, Context, ID, SimpleObject};
 use products_client::stockroom;
 use service::Permission;
 
@@ -16,6 +16,15 @@ pub struct Stock(#[graphql(flatten)] pub stockroom::Stock);
 
 #[ComplexObject]
 impl Stock {
+    /// The stock at each location, the default one first. Empty for a bundle.
+    fn levels(
+        &self,
+        #[graphql(desc = "Returns only this location, or nothing if it is unknown.")] location_id: Option<ID>,
+    ) -> Vec<stockroom::StockLevel> {
+        let wanted = location_id.map(|id| id.parse().ok());
+        self.0.levels.iter().filter(|level| wanted.is_none_or(|id| id == Some(level.location_id))).copied().collect()
+    }
+
     /// The orders that lack units while the available stock is negative. Older orders are served first. At most 20.
     fn short_orders(&self) -> Vec<ShortOrder> {
         self.0.short_orders.iter().copied().map(ShortOrder).collect()

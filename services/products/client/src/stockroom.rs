@@ -29,6 +29,7 @@ pub struct Stock {
     /// Units that are expected at any location. They are not on hand.
     pub incoming: i32,
     /// The stock at each location, the default one first. Empty for a bundle.
+    #[graphql(skip)]
     pub levels: Vec<StockLevel>,
     /// The orders that lack units while the available stock is negative. Older orders are served first. At most 20.
     #[graphql(skip)]

@@ -12,9 +12,9 @@ use crate::bench::fixture::admin_token;
 use crate::bench::shop::Shop;
 use crate::error::Result;
 
-/// The console's stock page.
-pub const PAGE: &str = "query S($after: String) { products(first: 50, after: $after, filter: {includeDrafts: true}) {
-    edges { node { id name sku inStock stock { onHand committed available incoming levels { locationId onHand incoming } } } }
+/// The console's stock page, which shows one location at a time.
+pub const PAGE: &str = "query S($after: String, $at: ID) { products(first: 50, after: $after, filter: {includeDrafts: true}) {
+    edges { node { id name sku inStock stock { onHand committed available incoming levels(locationId: $at) { locationId onHand incoming } } } }
     pageInfo { endCursor hasNextPage } } }";
 /// A list of the variants that can be bought.
 pub const FILTERED: &str = "query S($after: String) { products(first: 50, after: $after, filter: {inStock: true}) {
@@ -43,20 +43,25 @@ pub async fn run(shop: &Shop, query: &'static str, variants: u32, length: Durati
 async fn read_after(sql: &str, shop: &Shop, query: &'static str, length: Duration) -> Result<Outcome> {
     shop.execute(sql).await?;
     shop.execute("VACUUM ANALYZE catalog.products, catalog.locations, catalog.stock_levels").await?;
-    let connection = Connection::open(&shop.gateway, Some(&admin_token(shop)?)).await.map_err(setup_failed)?;
-    Ok(loops::closed(shop, vec![Reader { connection, query, after: Value::Null }], length).await)
+    let mut connection = Connection::open(&shop.gateway, Some(&admin_token(shop)?)).await.map_err(setup_failed)?;
+    let at =
+        connection.ask("{ locations { id } }", &json!({})).await.map_err(setup_failed)?["locations"][0]["id"].take();
+    Ok(loops::closed(shop, vec![Reader { connection, query, at, after: Value::Null }], length).await)
 }
 
 /// Reads one page after another. At the default size there are more pages than any cache keeps.
 struct Reader {
     connection: Connection,
     query: &'static str,
+    /// The id of the default location.
+    at: Value,
     after: Value,
 }
 
 impl ClosedLoopClient for Reader {
     async fn turn(&mut self) -> Result<(), Failure> {
-        let mut page = self.connection.ask(self.query, &json!({"after": self.after})).await?["products"].take();
+        let mut page =
+            self.connection.ask(self.query, &json!({"after": self.after, "at": self.at})).await?["products"].take();
         let is_last = page["pageInfo"]["hasNextPage"] != true;
         self.after = if is_last { Value::Null } else { page["pageInfo"]["endCursor"].take() };
         let is_right = |edge: &Value| {

@@ -29,21 +29,10 @@ export interface Row {
 /** The order's unshipped lines, or the received lines of the return that is exchanged. */
 export function rowsOf(items: readonly ConsoleItem[], request?: ConsoleReturn): Row[] {
   return items.flatMap((item) => {
-    const before = request
-      ? request.items.find(({ itemId }) => itemId === item.id)?.receivedQuantity
-      : item.unshippedQuantity
+    const before = request ? request.items.find(({ itemId }) => itemId === item.id)?.receivedQuantity : item.unshippedQuantity
     if (!before) return []
     const max = item.product && !item.giftCard ? Math.max(before, MAX_QUANTITY) : before
-    return {
-      key: item.id,
-      name: lineName(item, items),
-      item,
-      before,
-      max,
-      typed: String(before),
-      price: '',
-      metadata: [...item.metadata],
-    }
+    return { key: item.id, name: lineName(item, items), item, before, max, typed: String(before), price: '', metadata: [...item.metadata] }
   })
 }
 
@@ -52,35 +41,19 @@ export const quantityOf = (row: Row) => readInteger(row.typed, 0, row.max)
 
 /** The units of a variant that an edit takes out of the order. New lines can use their stock. */
 export const removedUnits = (rows: readonly Row[], productId?: string) =>
-  rows.reduce(
-    (sum, row) =>
-      sum + (row.item?.product?.id === productId ? Math.max(0, row.before - (quantityOf(row) ?? row.before)) : 0),
-    0,
-  )
+  rows.reduce((sum, row) => sum + (row.item?.product?.id === productId ? Math.max(0, row.before - (quantityOf(row) ?? row.before)) : 0), 0)
 
 let nextKey = 0
 
 /** A line to add. If it replaces one, it starts with that line's metadata. */
 export function newRow(product: DraftProduct, quantity: number, old?: Row): Row {
   const metadata = old?.metadata.map(({ key, value }) => ({ key, value })) ?? []
-  return {
-    key: `new ${nextKey++}`,
-    name: product.name,
-    product,
-    before: 0,
-    max: MAX_QUANTITY,
-    typed: String(quantity),
-    price: '',
-    metadata,
-    replaces: old?.key,
-  }
+  return { key: `new ${nextKey++}`, name: product.name, product, before: 0, max: MAX_QUANTITY, typed: String(quantity), price: '', metadata, replaces: old?.key }
 }
 
 /** Adds one unit. It puts a removed unit back if there is one, or else joins a new line that has no price or metadata. */
 export function withUnit(rows: readonly Row[], product: DraftProduct): Row[] {
-  const plain = rows.filter(
-    (row) => (row.product ?? row.item?.product)?.id === product.id && !row.price && row.metadata.length === 0,
-  )
+  const plain = rows.filter((row) => (row.product ?? row.item?.product)?.id === product.id && !row.price && row.metadata.length === 0)
   const target = plain.find((row) => (quantityOf(row) ?? 0) < row.before) ?? plain.find((row) => row.product)
   if (!target) return [...rows, newRow(product, 1)]
   return rows.map((row) => (row === target ? { ...row, typed: String((quantityOf(row) ?? 0) + 1) } : row))

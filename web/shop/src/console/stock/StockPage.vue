@@ -36,6 +36,7 @@ const { nodes, next, error, fetching, retry } = useStockList(() => ({
   after: paging.after,
   filter: { ...filterOf({ ...filters.value, category: '', status: '' }), grouped: false },
   sort: filters.value.q ? null : 'NAME',
+  locationId: hasSeveral.value ? location.value?.id : null,
 }))
 const tabs = computed(() =>
   ['', 'low', 'out'].map((stock) => ({

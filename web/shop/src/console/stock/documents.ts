@@ -6,10 +6,11 @@ export const LocationsQuery = graphql(`
   }
 `)
 
+/** Without `$locationId`, it has all locations. */
 const StockFields = graphql(`
   fragment StockFields on Stock @_unmask {
     onHand committed available incoming complete
-    levels { locationId onHand incoming }
+    levels(locationId: $locationId) { locationId onHand incoming }
   }
 `)
 
@@ -22,7 +23,7 @@ export const StockRowFields = graphql(`
 `, [StockFields])
 
 export const StockListQuery = graphql(`
-  query StockList($first: Int!, $after: String, $filter: ProductFilter, $sort: ProductSort) {
+  query StockList($first: Int!, $after: String, $filter: ProductFilter, $sort: ProductSort, $locationId: ID) {
     products(first: $first, after: $after, filter: $filter, sort: $sort) {
       edges { node { ...StockRowFields } }
       pageInfo { ...PageInfoFields }
@@ -31,7 +32,7 @@ export const StockListQuery = graphql(`
 `, [StockRowFields])
 
 export const StockBySkuQuery = graphql(`
-  query StockBySku($skus: [String!]!) {
+  query StockBySku($skus: [String!]!, $locationId: ID) {
     productsBySku(skus: $skus) { ...StockRowFields }
   }
 `, [StockRowFields])
@@ -42,7 +43,7 @@ export const ShortOrderFields = graphql(`
 
 /** It reads every stock field that other parts of the product's page show, so that they follow a count. */
 export const VariantStockQuery = graphql(`
-  query VariantStock($id: ID!) {
+  query VariantStock($id: ID!, $locationId: ID) {
     product(id: $id) {
       ...StockRowFields
       backorderedQuantity expectedOn
@@ -83,7 +84,7 @@ export const StockExportQuery = graphql(`
 `)
 
 export const CountStockMutation = graphql(`
-  mutation CountStock($input: CountStockInput!) {
+  mutation CountStock($input: CountStockInput!, $locationId: ID) {
     countStock(input: $input) {
       results {
         stock { ...StockFields shortOrders { ...ShortOrderFields } }

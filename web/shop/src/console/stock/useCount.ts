@@ -34,39 +34,24 @@ export function useCount() {
     const skus = [...new Set(entries.value.map(({ variant }) => variant.sku))]
     for (let start = 0; start < skus.length; start += BATCH) {
       const result = await read(StockBySkuQuery, { skus: skus.slice(start, start + BATCH) }).catch(() => null)
-      for (const entry of entries.value)
-        entry.variant = result?.productsBySku.find((now) => now?.id === entry.variant.id) ?? entry.variant
+      for (const entry of entries.value) entry.variant = result?.productsBySku.find((now) => now?.id === entry.variant.id) ?? entry.variant
     }
   }
 
   async function saveBatch(batch: Entry[], reason: string) {
-    const items = batch.map((entry) => ({
-      productId: entry.variant.id,
-      locationId: entry.locationId,
-      onHand: countedOf(entry) ?? 0,
-      expectedOnHand: entry.seen,
-    }))
+    const items = batch.map((entry) => ({ productId: entry.variant.id, locationId: entry.locationId, onHand: countedOf(entry) ?? 0, expectedOnHand: entry.seen }))
     await run({ items, reason: reason.trim() || null })
     const results = payload.value?.results ?? []
     hasResults.value = results.length > 0
     for (const [index, entry] of batch.entries()) {
       const result = results[index]
       if (!result) return false
-      const {
-        stock,
-        userErrors: [error],
-      } = result
-      if (stock?.shortOrders.length && !error)
-        shortages.set(entry.variant.id, { name: entry.variant.name, orders: stock.shortOrders })
+      const { stock, userErrors: [error] } = result
+      if (stock?.shortOrders.length && !error) shortages.set(entry.variant.id, { name: entry.variant.name, orders: stock.shortOrders })
       else shortages.delete(entry.variant.id)
       // The outdated figure must not be saved with one more click, nor be added to by further scans.
       if (error?.code === 'STOCK_CHANGED') entry.text = ''
-      if (error)
-        Object.assign(entry, {
-          error,
-          variant: { ...entry.variant, stock },
-          seen: levelAt({ stock }, entry.locationId).onHand,
-        })
+      if (error) Object.assign(entry, { error, variant: { ...entry.variant, stock }, seen: levelAt({ stock }, entry.locationId).onHand })
       else remove(entry)
     }
     return userErrors.value.length === 0
@@ -86,19 +71,7 @@ export function useCount() {
 
   /** Errors of single entries are shown at those entries. */
   const errors = computed(() => (hasResults.value ? [] : userErrors.value))
-  return {
-    entries,
-    entryOf,
-    enter,
-    remove,
-    discard: () => byKey.clear(),
-    refresh,
-    save,
-    shortages,
-    pending,
-    errors,
-    fault,
-  }
+  return { entries, entryOf, enter, remove, discard: () => byKey.clear(), refresh, save, shortages, pending, errors, fault }
 }
 
 /** Returns a function that adds one unit of the variant with a barcode or SKU to the count, or says why it cannot. */
@@ -113,10 +86,7 @@ export function useScan(count: Count) {
       read(StockBySkuQuery, { skus: [code] }),
       read(StockListQuery, { first: 50, filter: { q: phrases.join(' or '), includeDrafts: true } }),
     ])
-    return withCode(
-      [...bySku.productsBySku.flatMap((variant) => variant ?? []), ...byText.products.edges.map(({ node }) => node)],
-      code,
-    )
+    return withCode([...bySku.productsBySku.flatMap((variant) => variant ?? []), ...byText.products.edges.map(({ node }) => node)], code)
   }
 
   return async (code: string, locationId: string) => {

@@ -27,35 +27,26 @@ export const cellsOf = (variant: Variant): Row['cells'] => ({
 
 export const rowOf = (variant: Variant): Row => ({ variant, cells: cellsOf(variant) })
 
-export const isEditable = (variant: Variant, column: Column) =>
-  column !== 'stock' || (variant.stockPolicy !== 'UNTRACKED' && onHandOf(variant) !== undefined)
+export const isEditable = (variant: Variant, column: Column) => column !== 'stock' || (variant.stockPolicy !== 'UNTRACKED' && onHandOf(variant) !== undefined)
 
 export const changedColumns = ({ variant, cells }: Row) =>
-  COLUMNS.filter(
-    (column) => isEditable(variant, column) && decimalOf(cells[column]) !== decimalOf(cellsOf(variant)[column]),
-  )
+  COLUMNS.filter((column) => isEditable(variant, column) && decimalOf(cells[column]) !== decimalOf(cellsOf(variant)[column]))
 
 /** The row's changes on top of the variant's current values. A count is dropped if the stock on hand has changed since. */
 export function rebased(row: Row, current: Variant): Row {
   const kept = changedColumns(row).filter((column) => column !== 'stock' || onHandOf(current) === onHandOf(row.variant))
-  return {
-    variant: current,
-    cells: { ...cellsOf(current), ...Object.fromEntries(kept.map((column) => [column, row.cells[column]])) },
-  }
+  return { variant: current, cells: { ...cellsOf(current), ...Object.fromEntries(kept.map((column) => [column, row.cells[column]])) } }
 }
 
 export function rowProblem(row: Row): Problem | false {
   const { price, compareAtPrice, stock } = row.cells
   const { currencyCode } = row.variant.price
   const isHigher = (minorIn(currencyCode, compareAtPrice) ?? 0n) > (minorIn(currencyCode, price) ?? 0n)
-  const compareAtProblem =
-    amountProblem('compareAtPrice', compareAtPrice, currencyCode) ||
-    (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
+  const compareAtProblem = amountProblem('compareAtPrice', compareAtPrice, currencyCode) || (!isHigher && { name: 'compareAtPrice', problem: 'notHigher' })
   return (
     amountProblem('price', price, currencyCode) ||
     (compareAtPrice.trim() !== '' && compareAtProblem) ||
-    (changedColumns(row).includes('stock') &&
-      !/^\d+$/.test(stock.trim()) && { name: 'stock', problem: 'wholeNumber' }) ||
+    (changedColumns(row).includes('stock') && !/^\d+$/.test(stock.trim()) && { name: 'stock', problem: 'wholeNumber' }) ||
     (Number(stock) > MAX_STOCK && { name: 'stock', problem: 'tooHigh', value: MAX_STOCK })
   )
 }
