@@ -36,6 +36,7 @@ use crate::{Products, ProductsConfig, bundles};
 /// The stock on hand.
 pub mod stockroom {
     pub use crate::locations::create as create_location;
+    pub use crate::locations::repository::save as save_location;
     pub use crate::stockroom::Stockroom;
     pub use crate::stockroom::repository::{lock, read};
 }

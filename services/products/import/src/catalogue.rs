@@ -110,7 +110,9 @@ impl Run {
             Box::pin(async move {
                 run.context.hold(tx).await?;
                 let mut snapshot = snapshot::load(tx, &batch, run.context.pass).await?;
-                let has_units = |row: &file::Variant| row.stock.or(row.stock_counted).or(row.on_hand).is_some();
+                let has_units = |row: &file::Variant| {
+                    row.stock.or(row.stock_counted).or(row.on_hand).is_some() || row.components.value().is_some()
+                };
                 if !snapshot.waiting_stock.is_empty() || batch.iter().flat_map(|one| &one.variants).any(has_units) {
                     snapshot::load_stock(tx, &mut snapshot).await?;
                 }

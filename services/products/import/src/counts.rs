@@ -16,6 +16,7 @@ use super::repository::snapshot::Pass;
 pub async fn apply(
     tx: &Transaction,
     rows: &[StockCount],
+    listed: &counts::Listed,
     context: &Context,
 ) -> Result<Vec<(Outcome, ImportLine)>, Error> {
     if rows.is_empty() {
@@ -29,7 +30,8 @@ pub async fn apply(
         Pass::Preview => stockroom::read(tx, &ids).await?,
         Pass::Import => stockroom::lock(tx, &ids).await?,
     };
-    let mut results = counts::plan(rows, &importing::find_variants(tx, &ids).await?, &mut room, &context.author.reason);
+    let mut results =
+        counts::plan(rows, listed, &importing::find_variants(tx, &ids).await?, &mut room, &context.author.reason);
     // After all rows, because another location may make up for the missing units.
     for (outcome, line) in results.iter_mut().filter(|(outcome, _)| outcome.effect == Effect::Changed) {
         let after = line.sku.as_ref().and_then(|sku| room.stock(*by_sku.get(sku)?));

@@ -28,7 +28,7 @@ pub async fn map_locations(context: &Context, names: &[String]) -> Result<Mappin
     Ok(locations::map(names, stockroom::read(&db, &[]).await?.locations()))
 }
 
-/// Returns the location for each name in the file. Unless this is a preview, it creates the missing ones.
+/// Returns the location for each name in the file. Unless this is a preview, it creates or renames the missing ones.
 pub async fn create_locations(context: &Arc<Context>, mapping: Mapping) -> Result<Vec<Location>, Stop> {
     let Mapping { mut locations, missing, .. } = mapping;
     if missing.is_empty() || context.pass == Pass::Preview {
@@ -40,6 +40,10 @@ pub async fn create_locations(context: &Arc<Context>, mapping: Mapping) -> Resul
             job.hold(tx).await?;
             for position in missing {
                 let placeholder = locations[position].clone();
+                if placeholder.is_default {
+                    stockroom::save_location(tx, &placeholder).await?;
+                    continue;
+                }
                 let created = stockroom::create_location(tx, &placeholder.name, placeholder.sells_online).await?;
                 locations.iter_mut().filter(|one| one.id == placeholder.id).for_each(|one| *one = created.clone());
             }

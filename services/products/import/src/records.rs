@@ -12,6 +12,7 @@ use service::Error;
 use service::imports::{Batch, Effect, Outcome, Source};
 
 use super::batch::{Context, Progress, Stop, is_transient};
+use super::model::counts::{Listed, listed};
 use super::model::records::{self, Batches, Row, records_of};
 use super::model::report::Report;
 use super::repository::fetched;
@@ -30,6 +31,7 @@ struct Run<'a> {
     site: Option<String>,
     /// The shop's location for each one of an inventory file.
     locations: Arc<[Location]>,
+    listed: Arc<Listed>,
 }
 
 /// Previews or imports the records, from the job's position to the end.
@@ -44,7 +46,9 @@ pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Res
     let source = if file.format == Format::WooCommerce { Source::WooCommerce } else { Source::Shopify };
     let batch = Batch { import_id: job.import.id.0, source, dry_run: context.pass == Pass::Preview };
     let locations = inventory::create_locations(&context, mapping).await?.into();
-    let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch, locations };
+    let (listed, file) =
+        erased::spawn_blocking(move || (Arc::new(listed(&file)), file)).await.map_err(Error::internal)?;
+    let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch, locations, listed };
     let mut batches = Batches::new(file);
     loop {
         let position = progress.position;
@@ -81,7 +85,7 @@ impl Run<'_> {
         };
         let incoming =
             if kind == Kind::Reviews { self.imports.with_authors(self.batch, &rows).await? } else { Vec::new() };
-        let (site, locations) = (self.site.clone(), Arc::clone(&self.locations));
+        let (site, locations, listed) = (self.site.clone(), Arc::clone(&self.locations), Arc::clone(&self.listed));
         let counts: Vec<_> = records_of!(rows, Count).collect();
         let stock: Vec<_> = records_of!(rows, Stock).collect();
         let urls: Vec<_> = records_of!(rows, Redirect).collect();
@@ -92,7 +96,7 @@ impl Run<'_> {
                 let outcomes = match kind {
                     Kind::Inventory => {
                         let mut all = inventory::apply(tx, &stock, &locations, &context).await?;
-                        all.extend(counts::apply(tx, &counts, &context).await?);
+                        all.extend(counts::apply(tx, &counts, &listed, &context).await?);
                         let outcomes;
                         (outcomes, details) = all.into_iter().unzip();
                         outcomes

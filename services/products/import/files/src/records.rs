@@ -116,8 +116,7 @@ fn numbered(name: String, row: Row<'_>, namesakes: &Namesakes) -> String {
 }
 
 fn groups(kind: Kind, sheet: &Sheet, namesakes: &Namesakes) -> Vec<Group> {
-    let spans_rows =
-        matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations) && sheet.layout.format != Format::Prost;
+    let spans_rows = matches!(kind, Kind::Inventory | Kind::Orders | Kind::Translations);
     let mut groups = Vec::new();
     let mut by_key = HashMap::new();
     for (index, row) in sheet.rows().enumerate() {
@@ -180,9 +179,7 @@ impl Reader {
         }
         let row = rows[0];
         Ok(match self.kind {
-            Kind::Inventory if self.sheet.layout.format == Format::Prost => {
-                Record::Count(counts::read(row).map_err(at(row))?)
-            }
+            Kind::Inventory if self.sheet.layout.format == Format::Prost => Record::Count(counts::read(rows)?),
             Kind::Inventory => Record::Stock(inventory::read(rows, &self.locations)?),
             Kind::Translations => Record::Translations(Box::new(translations::read(rows)?)),
             Kind::Redirects => Record::Redirect(redirects::read(row).map_err(at(row))?),

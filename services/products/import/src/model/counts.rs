@@ -1,8 +1,8 @@
 //! Plans the rows of a stock count.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
-use catalogue_files::StockCount;
+use catalogue_files::{Format, Record, RecordFile, StockCount};
 use products::importing::stockroom::Stockroom;
 use products_client::imports::{FieldChange, ImportLine};
 use products_client::stockroom::CountedUnits;
@@ -11,29 +11,51 @@ use service::imports::{Effect, Outcome};
 
 use super::{locations, stock};
 
+/// The locations at which a whole file counts each SKU, and each barcode without its leading zeros.
+pub type Listed = HashMap<(Option<String>, Option<String>), Vec<Option<String>>>;
+
+/// Empty unless the file is a count.
+pub fn listed(file: &RecordFile) -> Listed {
+    let mut all = Listed::new();
+    for index in (0..file.count()).filter(|_| file.format == Format::Prost) {
+        if let Some(Record::Count(row)) = file.entry(index).record {
+            all.entry((row.sku, row.barcode.as_deref().map(digits))).or_default().push(row.location);
+        }
+    }
+    all
+}
+
+/// Scanners and spreadsheets add and remove the leading zeros of barcodes.
+fn digits(barcode: &str) -> String {
+    barcode.trim_start_matches('0').to_owned()
+}
+
 /// Counts the rows in `room`, and returns the result of each. `variants` are those that have their SKUs or barcodes.
 pub fn plan(
     rows: &[StockCount],
+    listed: &Listed,
     variants: &[Product],
     room: &mut Stockroom,
     reason: &str,
 ) -> Vec<(Outcome, ImportLine)> {
-    let mut counted = HashSet::new();
     let mut count = |row: &StockCount, line: &mut ImportLine| -> Result<Outcome, String> {
         let variant = find(row, variants)?;
         *line = named(variant);
         let all = room.locations().to_vec();
-        let location = match &row.location {
+        let place = |name: &Option<String>| match name {
             Some(name) => locations::named(&all, name),
             None => all.iter().find(|location| location.is_default),
         };
         let unknown = || format!("The shop has no location \"{}\".", row.location.as_deref().unwrap_or_default());
-        let location = location.ok_or_else(unknown)?;
+        let location = place(&row.location).ok_or_else(unknown)?;
         if !variant.components.is_empty() {
             return Err(format!("\"{}\" is a bundle. Count its components instead.", variant.name));
         }
-        if !counted.insert((variant.id, location.id)) {
-            return Err("An earlier row has the count of this variant. Add them up in one row.".to_owned());
+        let codes = [(Some(variant.sku.clone()), None), (None, variant.barcode.as_deref().map(digits))];
+        if codes.iter().filter_map(|code| listed.get(code)).flatten().filter(|it| place(it) == Some(location)).count()
+            > 1
+        {
+            return Err("Another row counts this variant here too. Give both the same code and location.".to_owned());
         }
         if row.expected_on_hand == Some(row.on_hand) {
             return Ok(Outcome::new(Effect::Unchanged));
@@ -80,7 +102,6 @@ pub fn change(from: i32, to: i32, location_name: Option<&String>) -> FieldChange
     FieldChange { field: "on_hand".to_owned(), from, to, location_name }
 }
 
-/// Scanners and spreadsheets add and remove the leading zeros of barcodes.
 fn find<'a>(row: &StockCount, variants: &'a [Product]) -> Result<&'a Product, String> {
     if let Some(sku) = &row.sku {
         let found = variants.iter().find(|variant| variant.sku == *sku);

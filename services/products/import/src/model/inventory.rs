@@ -1,6 +1,6 @@
 //! Plans the rows of an inventory file. The stock of a variant that the shop lacks waits for the product file.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use catalogue_files::{self as file, StockLevel};
 use catalogue_values::slug;
@@ -104,12 +104,21 @@ pub fn plan(
     mode: StockMode,
 ) -> (Plan, Vec<(Outcome, ImportLine)>) {
     let (mut plan, mut results) = (Plan::default(), Vec::new());
-    let waiting: HashSet<_> =
-        snapshot.waiting_stock.iter().map(|(level, shares)| (key(level), level.available, shares.clone())).collect();
+    let waiting: HashMap<_, _> =
+        snapshot.waiting_stock.iter().map(|(level, shares)| (key(level), (level.available, shares))).collect();
     let (mut keys, mut variants) = (HashSet::new(), HashSet::new());
     for level in levels {
         let (shares, mut line) = (locations::shares(in_file, &level.by_location), ImportLine::default());
-        let outcome = match find(level, snapshot) {
+        let fate = find(level, snapshot);
+        let last = match &fate {
+            Fate::Exists(variant) => snapshot.last_imports.get(&variant.id).map(|last| &last.shares),
+            Fate::Deleted | Fate::NotImported => waiting.get(&key(level)).map(|(_, shares)| *shares),
+        };
+        if let Some(refusal) = locations::incomplete(in_file, &snapshot.locations, last) {
+            results.push((refusal, line));
+            continue;
+        }
+        let outcome = match fate {
             Fate::Deleted => Outcome::skipped("The variant was deleted in Prost."),
             Fate::Exists(variant) if !variant.components.is_empty() => Outcome::skipped(stock::BUNDLE),
             Fate::Exists(variant) if variants.insert(variant.id) => {
@@ -119,7 +128,7 @@ pub fn plan(
                     .unwrap_or_else(Outcome::refused)
             }
             Fate::NotImported if keys.insert(key(level)) => {
-                let is_known = waiting.contains(&(key(level), level.available, shares.clone()));
+                let is_known = waiting.get(&key(level)) == Some(&(level.available, &shares));
                 plan.waiting_stock.extend((!is_known).then(|| (level.clone(), shares)));
                 Outcome::new(if is_known { Effect::Unchanged } else { Effect::Created }).with_message(
                     "The variant is not in the shop yet. It gets this stock when its product is imported.",

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use events::LocationId;
 use products_client::locations::{Location, MAX_LOCATIONS};
 use products_client::stockroom::Stock;
+use service::imports::Outcome;
 
 use super::stock::{self, Figures, StockMode};
 
@@ -16,7 +17,7 @@ pub type Shares = BTreeMap<LocationId, i32>;
 pub struct Mapping {
     /// One for each in the file.
     pub locations: Vec<Location>,
-    /// The positions of those that the shop lacks. Their ids are placeholders.
+    /// The positions of those to create, whose ids are placeholders, and of the default one if it gets a new name.
     pub missing: Vec<usize>,
     pub notices: Vec<String>,
 }
@@ -26,31 +27,49 @@ pub fn named<'a>(all: &'a [Location], name: &str) -> Option<&'a Location> {
     all.iter().find(|location| location.name.to_lowercase() == name.to_lowercase())
 }
 
-/// Matches by name. The first name without a match is the default location, unless the file names that one too.
+/// Matches by name. The default location takes the first name without a match, as long as it has its initial one.
 pub fn map(names: &[String], shop: &[Location]) -> Mapping {
     let (mut mapping, mut all) = (Mapping::default(), shop.to_vec());
-    let Some(default) = shop.iter().find(|location| location.is_default) else { return mapping };
-    let mut is_default_taken = names.iter().any(|name| named(shop, name) == Some(default));
+    let Some(default) = shop.iter().position(|location| location.is_default) else { return mapping };
+    let new =
+        |name: &String| Location { id: LocationId::new(), name: name.clone(), sells_online: true, is_default: false };
+    if !names.iter().any(|name| named(shop, name) == Some(&shop[default])) {
+        let first = names.iter().position(|name| named(shop, name).is_none() && shop[default].name == "Main location");
+        // Every row will be refused, so nothing is created.
+        let Some(first) = first else { return Mapping { locations: names.iter().map(new).collect(), ..mapping } };
+        all[default].name.clone_from(&names[first]);
+        mapping.notices.push(format!("The import renames the default location to \"{}\".", names[first]));
+        mapping.missing.push(first);
+    }
     for (position, name) in names.iter().enumerate() {
         if let Some(known) = named(&all, name) {
             mapping.locations.push(known.clone());
-        } else if !std::mem::replace(&mut is_default_taken, true) || all.len() >= MAX_LOCATIONS {
-            let notice = format!("The units of \"{name}\" go to the default location, \"{}\".", default.name);
-            mapping.notices.extend((names.len() > 1 || shop.len() > 1).then_some(notice));
-            mapping.locations.push(default.clone());
+        } else if all.len() >= MAX_LOCATIONS {
+            mapping.notices.push(format!("The units of \"{name}\" go to the default location."));
+            mapping.locations.push(all[default].clone());
         } else {
-            let new = Location { id: LocationId::new(), name: name.clone(), sells_online: true, is_default: false };
+            let new = new(name);
             mapping.notices.push(format!("The import creates the location \"{name}\". Its units are sold online."));
             mapping.missing.push(position);
             mapping.locations.push(new.clone());
             all.push(new);
         }
     }
-    if let Some(absent) = shop.iter().find(|one| one.sells_online && !mapping.locations.contains(one)) {
+    if let Some(absent) = all.iter().find(|one| one.sells_online && !mapping.locations.contains(one)) {
         let name = &absent.name;
         mapping.notices.push(format!("The file lacks the location \"{name}\", but its sum counts as the whole stock."));
     }
     mapping
+}
+
+/// Why a row is refused if its file lacks the default location, or one that the last file gave units.
+pub fn incomplete(in_file: &[Location], shop: &[Location], last: Option<&Shares>) -> Option<Outcome> {
+    let is_needed = |one: &&Location| one.is_default || last.and_then(|last| last.get(&one.id)) > Some(&0);
+    let is_absent = |one: &&Location| !in_file.is_empty() && in_file.iter().all(|it| it.id != one.id);
+    let name = &shop.iter().filter(is_needed).find(is_absent)?.name;
+    Some(Outcome::refused(format!(
+        "The file lacks the location \"{name}\". Export all locations in one file, or rename it as in the file."
+    )))
 }
 
 /// Pairs a row's units with the shop's locations.
@@ -111,13 +130,13 @@ mod tests {
     }
 
     #[test]
-    fn the_first_unknown_name_is_the_default_location_unless_the_file_names_it() {
+    fn only_a_default_location_with_its_initial_name_takes_an_unknown_one() {
         for (file, in_shop, expected, missing, notices) in [
-            (&["Store"][..], &["Main"][..], &["Main"][..], &[][..], 0),
-            (&["Store", "Depot"], &["Main"], &["Main", "Depot"], &[1], 2),
-            (&["depot", "Store"], &["Main", "Depot"], &["Depot", "Main"], &[], 1),
-            (&["Store", "MAIN"], &["Main"], &["Store", "Main"], &[0], 1),
-            (&["Depot"], &["Main", "Depot"], &["Depot"], &[], 1),
+            (&["Store"][..], &["Main location"][..], &["Store"][..], &[0][..], 1),
+            (&["Store", "Depot"], &["Main location"], &["Store", "Depot"], &[0, 1], 2),
+            (&["depot", "Store"], &["Main location", "Depot"], &["Depot", "Store"], &[1], 1),
+            (&["Annex", "STORE", "Depot"], &["Store", "Depot"], &["Annex", "Store", "Depot"], &[0], 1),
+            (&["Depot"], &["Store"], &["Depot"], &[], 0),
         ] {
             let mapping = map(&Vec::from_iter(file.iter().map(|name| (*name).to_owned())), &shop(in_shop));
             let names = Vec::from_iter(mapping.locations.iter().map(|location| location.name.as_str()));

@@ -153,6 +153,9 @@ async fn load_products(
     whole.extend(snapshot.former_variants.values().flatten().map(|variant| variant.group_id));
     let mut single = Vec::new();
     for product in products {
+        // Locking components later, out of order, could deadlock with a checkout.
+        let components = product.variants.iter().flat_map(|row| row.components.value()).flatten();
+        single.extend(components.filter_map(|one| snapshot.skus.get(&one.sku).copied()));
         let owners = matching::skus(product).into_iter().filter_map(|sku| snapshot.skus.get(&sku).copied());
         // A price list may name one variant each of many large products, so their siblings are not read.
         if is_single_row(product) { single.extend(owners) } else { whole.extend(owners.map(|owner| owner.group_id)) }

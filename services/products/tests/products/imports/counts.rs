@@ -30,6 +30,7 @@ pub async fn a_count_keeps_sold_units_sold(importer: &Importer) {
     assert_eq!([importer.levels("C-1").await, importer.levels("X").await], [(4, vec![7]), (1, vec![1])]);
     let unknown = importer.import("sku,barcode,location,on_hand\nZ,,,1\n,8,,1\n,9,,1\nX,,Attic,1\n").await;
     unknown.has([0, 0, 0, 4]).says("SKU \"Z\"").says("barcode \"8\"").says("belongs to both").says("\"Attic\"");
+    importer.import("sku,barcode,on_hand\nC-1,,5\n,42,1\n").await.has([0, 0, 0, 2]).says("Another row counts");
 
     let short = "barcode,on_hand\n42,1\n";
     let id = importer.upload(short).await;
@@ -49,9 +50,8 @@ pub async fn a_count_keeps_sold_units_sold(importer: &Importer) {
 
 /// Both shops have `A-0`, with 2 units.
 pub async fn a_bundle_moves_with_its_contents_and_without_stock(source: &Importer, target: &Importer) {
-    let contents = r#""[{""sku"":""NEW"",""quantity"":2},{""sku"":""A-0"",""quantity"":1}]""#;
-    let file =
-        format!("sku,name,price,stock,low_stock_threshold,components\nBOX,Box,9,50,,{contents}\nNEW,Tea,3,3,7,\n");
+    let parts = r#""[{""sku"":""NEW"",""quantity"":2},{""sku"":""A-0"",""quantity"":1}]""#;
+    let file = format!("sku,name,price,stock,low_stock_threshold,components\nBOX,Box,9,50,,{parts}\nNEW,Tea,3,3,7,\n");
     source.import(&file).await.has([2, 0, 0, 0]).says("A bundle has no stock");
     source.import("sku,stock_policy,on_hand\nBOX,untracked,5\n").await.has([0, 0, 1, 0]).says("A bundle has no stock");
     source.import("sku,on_hand\nBOX,5\n").await.has([0, 0, 0, 1]).says("\"Box\" is a bundle");
@@ -66,4 +66,7 @@ pub async fn a_bundle_moves_with_its_contents_and_without_stock(source: &Importe
     let contents = Vec::from_iter(bundle.components.iter().map(|one| (one.sku.as_str(), one.quantity)));
     assert_eq!((contents, bundle.stock_quantity), (vec![("NEW", 2), ("A-0", 1)], 1));
     assert_eq!(target.variant("NEW").await.low_stock_threshold, Some(7));
+
+    source.import("sku,name,price,stock\nSET,Set,9,5\n").await;
+    source.import(&format!("sku,components\nSET,{parts}\n")).await.has([0, 1, 0, 0]).says("stock of 5 is removed");
 }

@@ -39,7 +39,12 @@ async fn inventory_applies_before_or_after_the_products_and_then_as_differences(
         assert_eq!(importer.count("waiting_stock").await, 0);
         assert_eq!([importer.levels("M").await, importer.levels("MUG").await], [(4, vec![1, 3]), (6, vec![1, 5])]);
         importer.import("sku,location,on_hand\nM,depot,2\nM,,2\n").await.has([0, 2, 0, 0]);
-        importer.keeping_edits(&inventory(10)).await.has([0, 0, 3, 0]).says("\"Shop\" go to the default location");
+        importer.keeping_edits(&inventory(10)).await.has([0, 0, 3, 0]);
+        for (only, lacks) in [("Depot", "\"Shop\""), ("Annex", "\"Shop\""), ("Shop", "\"Depot\"")] {
+            let file = format!("Handle,Option1 Value,Location,Available\nhat,M,{only},6\n");
+            importer.import(&file).await.has([0, 0, 0, 1]).says(lacks);
+        }
+        assert_eq!(importer.count("locations").await, 2);
         assert_eq!(importer.levels("M").await, (4, vec![2, 2]));
 
         let id = importer.variant("S").await.id;

@@ -217,18 +217,16 @@ impl Kind {
 }
 
 /// Whether the headings are those of a stock count, rather than of Shopify's inventory or of products with `on_hand`.
-pub(super) fn is_count(keys: &[&Key], written: &[String], vocabulary: &Vocabulary) -> bool {
+pub(super) fn is_count(keys: &[&Key], has_own_heading: bool, vocabulary: &Vocabulary) -> bool {
     let columns: Vec<_> = keys.iter().filter_map(|key| vocabulary.kinds[&Kind::Inventory].get(key)).collect();
     let has = |wanted: &[Column]| columns.iter().any(|(column, _)| wanted.contains(column));
     let of_products: Vec<Column> = keys.iter().filter_map(|key| vocabulary.product_column(key)).collect();
     let has_only_stock = of_products.iter().all(|column| matches!(column, Sku | Barcode | Name | OnHand))
         || (has(&[Location]) && !of_products.contains(&Price));
-    // Shopify's "On hand" includes units that its own orders have taken.
-    let is_shopify = has(&[Handle, OptionValue(1), OnHandNew, Available, Committed, Unavailable])
-        && !written.iter().any(|heading| heading.eq_ignore_ascii_case("on_hand"));
+    // Beside other columns, "On hand" is Shopify's, or belongs to a list of products.
     keys.iter().any(|key| key.pattern == "onhand")
         && has(&[Sku, Barcode])
-        && (has(&[ExpectedOnHand]) || (has_only_stock && !is_shopify))
+        && (has(&[ExpectedOnHand]) || (has_only_stock && (has_own_heading || keys.len() == 2)))
 }
 
 /// `None` for a product file, or an unknown one.

@@ -67,7 +67,12 @@ impl Layout {
         let headings = apply_map(&written, options).map_err(|message| error(ErrorCode::InvalidMapping, message))?;
         let type_position = woocommerce_type_position(&headings, first_row, vocabulary);
         let keys: Vec<&Key> = headings.iter().filter_map(Heading::key).collect();
-        let (kind, format) = if kinds::is_count(&keys, &written, vocabulary) {
+        let is_on_hand = |text: &str| text.trim().eq_ignore_ascii_case("on_hand");
+        let has_on_hand = headings.iter().zip(&written).any(|(heading, text)| match heading {
+            Heading::Mapped(_, target) => is_on_hand(target),
+            other => other.key().is_some() && is_on_hand(text),
+        });
+        let (kind, format) = if kinds::is_count(&keys, has_on_hand, vocabulary) {
             (Some(Kind::Inventory), Format::Prost)
         } else {
             let kind = kinds::detect(&keys, first_row, vocabulary);
@@ -81,6 +86,8 @@ impl Layout {
             Heading::Written(_) if format == Format::Medusa && medusa::price_heading(text).is_some() => {
                 Ok(medusa::price_column(text, options.currency).map(|column| (column, 1)))
             }
+            // The "On hand" of a merchant's own list would count at every import, and put shipped units on sale.
+            Heading::Written(key) if kind.is_none() && key.pattern == "onhand" && !is_on_hand(text) => Ok(None),
             Heading::Written(key) => Ok(dictionary.get(key)),
             Heading::Ignored => Ok(None),
         };

@@ -1,6 +1,6 @@
 //! A stock count: a row for each variant and location, as in Prost's stock export.
 
-use super::StockCount;
+use super::{Fault, StockCount, at};
 use crate::IssueCode;
 use crate::columns::Column;
 use crate::issue::Rejection;
@@ -13,13 +13,31 @@ fn code_column(row: Row<'_>) -> Column {
 
 pub(super) fn key(row: Row<'_>) -> String {
     let code = text::code(row, code_column(row));
+    let prefix = if code_column(row) == Column::Barcode && !code.is_empty() { "Barcode " } else { "" };
     match row.get(Column::Location).filter(|_| !code.is_empty()) {
-        Some(location) => format!("{code} ({location})"),
-        None => code.to_owned(),
+        Some(location) => format!("{prefix}{code} ({location})"),
+        None => format!("{prefix}{code}"),
     }
 }
 
-pub(super) fn read(row: Row<'_>) -> Result<StockCount, Rejection> {
+/// Adds up the rows of a variant at a location, such as those of two shelves.
+pub(super) fn read(rows: &[Row<'_>]) -> Result<StockCount, Fault> {
+    let mut sum = read_row(rows[0]).map_err(at(rows[0]))?;
+    for &row in &rows[1..] {
+        let more = read_row(row).map_err(at(row))?;
+        if sum.expected_on_hand.or(more.expected_on_hand).is_some() {
+            let message = format!("Line {} counts this variant too. Add them up in one row.", rows[0].line());
+            return Err((row.line(), Rejection::refused(IssueCode::DuplicateRecord, message)));
+        }
+        sum.on_hand = sum.on_hand.saturating_add(more.on_hand);
+    }
+    if rows.len() > 1 {
+        rows[0].notice(IssueCode::DuplicateRecord, format!("{} rows add up to {}.", rows.len(), sum.on_hand));
+    }
+    Ok(sum)
+}
+
+fn read_row(row: Row<'_>) -> Result<StockCount, Rejection> {
     let units = |column| match quantity::whole_number(row, column)?.map(i32::try_from).transpose() {
         Ok(units) => Ok(units),
         Err(_) => Err(invalid(row, column, "is out of range.")),

@@ -113,6 +113,10 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     if let Some((update, before)) = update.as_ref().zip(context.snapshot.stock.get(&variant.id)) {
         notices.extend(stock::replaced(before.committed).filter(|_| update.replaces_stock));
         let available = update.on_hand.map(|units| before.available + units - default_on_hand(before));
+        let dropped = before.levels.iter().fold(-before.committed, |sum, level| sum.saturating_add(level.on_hand));
+        if components.is_some() && old.is_some_and(|old| old.components.is_empty()) && dropped > 0 {
+            notices.push(format!("The variant becomes a bundle, so its own stock of {dropped} is removed."));
+        }
         notices.extend(available.filter(|units| *units < 0).map(stock::shortage));
     }
     let now = LastImport {

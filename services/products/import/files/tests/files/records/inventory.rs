@@ -58,7 +58,7 @@ fn a_variant_with_an_unclear_location_gets_no_partial_sum() {
 fn a_count_names_its_variant_by_sku_or_else_by_barcode() {
     let file = "sku,barcode,name,location,on_hand,expected_on_hand,committed,available,incoming,cost,value,currency\n\
                 '007,1,Saddle,Shop,13,12,4,8,0,5.00,60.00,EUR\n,'0042,Bell,,-1,-1,,,,,,\nB,,,Shop,,3,,,,,,\n\
-                C,,,Shop,-2,3,,,,,,\n,4.01E+12,,,1,,,,,,,\n'007,,,Shop,1,,,,,,,\n";
+                C,,,Shop,-2,3,,,,,,\n,4.01E+12,,,1,,,,,,,\nD,,,,1,1,,,,,,\nD,,,,1,,,,,,,\n";
     let count = |sku: Option<&str>, barcode: Option<&str>, location: Option<&str>, on_hand, expected| {
         let [sku, barcode, location] = [sku, barcode, location].map(|text| text.map(str::to_owned));
         Record::Count(StockCount { sku, barcode, location, on_hand, expected_on_hand: Some(expected) })
@@ -68,7 +68,11 @@ fn a_count_names_its_variant_by_sku_or_else_by_barcode() {
         [count(Some("007"), None, Some("Shop"), 13, 12), count(None, Some("0042"), None, -1, -1)]
     );
     assert_eq!(issues(file, Skipped), [(4, IssueCode::MissingValue)]);
-    assert_eq!(issues(file, Refused).into_iter().map(|(line, _)| line).collect::<Vec<_>>(), [5, 6, 7]);
+    assert_eq!(issues(file, Refused).into_iter().map(|(line, _)| line).collect::<Vec<_>>(), [5, 6, 8]);
+
+    let scans = records("sku,barcode,on_hand\n,7,1\n7,,5\n,7,1\n,7,2\nA,,1\nA,,many\n");
+    let units = scans.iter().map(|record| if let Record::Count(count) = record { count.on_hand } else { -1 });
+    assert_eq!(Vec::from_iter(units), [4, 5], "rows add up, unless one cannot be read");
 }
 
 #[test]
@@ -78,9 +82,15 @@ fn the_headings_tell_a_count_from_products_and_from_shopifys_inventory() {
         ("EAN;On hand\n1;1\n", true),
         ("sku,location,on_hand,available,cost\nA,Shop,1,1,1\n", true),
         ("SKU,Location,Committed,On hand\nA,Shop,1,3\n", false),
+        ("SKU,Location,On hand\nA,Shop,3\n", false),
         ("Handle,SKU,On hand\na,A,3\n", false),
     ] {
         assert_eq!(matches!(records(file)[0], Record::Count(_)), is_count, "{file}");
     }
     assert_eq!(read("sku,price,on_hand\nA,5,3\n").products[0].variants[0].on_hand, Some(3));
+    for list in ["sku,name,price,stock,On hand\nA,Cap,5,2,3\n", "SKU,Name,On hand\nA,Cap,3\n"] {
+        let list = read(list);
+        assert_eq!(list.products[0].variants[0].on_hand, None);
+        assert_eq!(list.unused_columns, ["On hand"]);
+    }
 }
