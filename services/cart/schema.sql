@@ -474,6 +474,8 @@ CREATE TABLE shipping_methods (
     pickup_place jsonb,
     -- Prices per item and per shipping class
     surcharges jsonb,
+    -- The location whose stock a pickup takes. The products service may have deleted it
+    location_id uuid,
     CONSTRAINT shipping_methods_pkey PRIMARY KEY (id),
     CONSTRAINT shipping_methods_destination_id_fkey FOREIGN KEY (destination_id) REFERENCES destinations(id) ON DELETE CASCADE,
     CONSTRAINT shipping_methods_default CHECK ( CASE WHEN id = destination_id THEN price IS NULL AND free_from IS NULL ELSE price IS NOT NULL AND name IS NOT NULL END),
@@ -625,7 +627,7 @@ BEGIN
       AND NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = events_default.event_id);
 END $function$;
 
--- Last defined in migration 0036_shipping_prices
+-- Last defined in migration 0038_pickup_location
 CREATE FUNCTION split_zones()
  RETURNS void
  LANGUAGE plpgsql
@@ -668,11 +670,11 @@ BEGIN
         UPDATE destinations SET left_zone_id = zone_id, zone_id = NULL, zone_name = NULL WHERE id = leaver.id;
         -- Methods are sorted by id, so a copy's id keeps the beginning.
         INSERT INTO shipping_methods (id, destination_id, name, pickup, description, currency, price, free_from,
-                                      min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges)
+                                      min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id)
         SELECT CASE WHEN id = destination_id THEN leaver.id
                     ELSE (left(id::text, 24) || right(gen_random_uuid()::text, 12))::uuid END,
                leaver.id, name, pickup, description, currency, price, free_from,
-               min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges
+               min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id
         FROM shipping_methods WHERE destination_id = leaver.zone_id;
         UPDATE destination_revisions SET revision = gen_random_uuid();
     END LOOP;

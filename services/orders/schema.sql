@@ -230,6 +230,8 @@ CREATE TABLE fulfillments (
     amount_to_collect numeric(19,4),
     -- money received for the order when the parcel shipped; null if an earlier release shipped it
     paid_before numeric(19,4),
+    -- the location that the goods left; null if none was named
+    location_id uuid,
     CONSTRAINT fulfillments_pkey PRIMARY KEY (id),
     CONSTRAINT fulfillments_order_id_number_key UNIQUE (order_id, number),
     CONSTRAINT fulfillments_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
@@ -534,6 +536,8 @@ CREATE TABLE order_items (
     compare_at_price numeric(19,4),
     -- whether the variant had files when it was ordered
     download boolean NOT NULL DEFAULT false,
+    -- the contents of one unit of a bundle, as sold; null for other products
+    components jsonb,
     CONSTRAINT order_items_pkey PRIMARY KEY (id),
     CONSTRAINT order_items_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
     CONSTRAINT order_items_amounts_check CHECK (discount >= 0::numeric AND (gross IS NULL) = (tax IS NULL) AND tax >= 0::numeric AND tax <= gross) NOT VALID,
@@ -544,10 +548,18 @@ CREATE TABLE order_items (
     CONSTRAINT order_items_written_off_check CHECK (written_off >= 0 AND written_off <= cancelled) NOT VALID
 );
 CREATE INDEX order_items_order ON order_items (order_id);
+-- Last defined in migration 0067_stock_reports
+CREATE TRIGGER edits_queue_stock_reports AFTER INSERT ON order_items
+    FOR EACH ROW WHEN (new.edit_id IS NOT NULL)
+    EXECUTE FUNCTION queue_stock_report('order_id');
 -- Last defined in migration 0061_search_words
 CREATE TRIGGER edits_update_words AFTER INSERT ON order_items
     FOR EACH ROW WHEN (new.edit_id IS NOT NULL)
     EXECUTE FUNCTION update_order_words();
+-- Last defined in migration 0067_stock_reports
+CREATE TRIGGER units_queue_stock_reports AFTER UPDATE OF shipped, cancelled, restocked, written_off ON order_items
+    FOR EACH ROW WHEN (old.shipped <> new.shipped OR old.cancelled <> new.cancelled OR old.restocked <> new.restocked OR old.written_off <> new.written_off)
+    EXECUTE FUNCTION queue_stock_report('order_id');
 
 -- What people find an order by. Written only by triggers on orders
 CREATE TABLE order_keys (
@@ -782,6 +794,10 @@ CREATE TRIGGER orders_update_words AFTER UPDATE OF shipping_address, billing_add
 CREATE TRIGGER return_texts_are_erased AFTER UPDATE OF shipping_address ON orders
     FOR EACH ROW WHEN (new.shipping_address IS NULL)
     EXECUTE FUNCTION erase_return_texts();
+-- Last defined in migration 0067_stock_reports
+CREATE TRIGGER shipments_queue_stock_reports AFTER UPDATE OF status ON orders
+    FOR EACH ROW WHEN ((old.status = ANY (ARRAY['SHIPPED'::text, 'DELIVERED'::text])) <> (new.status = ANY (ARRAY['SHIPPED'::text, 'DELIVERED'::text])))
+    EXECUTE FUNCTION queue_stock_report('id');
 
 -- Unsent events; a leased row has its next_attempt_at in the future
 CREATE TABLE outbox (
@@ -867,6 +883,17 @@ CREATE INDEX reminders_mailbox ON reminders (mailbox);
 CREATE UNIQUE INDEX reminders_once ON reminders (subject_id) WHERE kind <> 'back_in_stock'::text;
 CREATE INDEX reminders_user ON reminders (user_id);
 CREATE INDEX reminders_waiting ON reminders (kind, ready_at) WHERE mail_id IS NULL AND stopped IS NULL;
+
+-- units that had shipped, and were restocked at a location that staff named
+CREATE TABLE restock_locations (
+    order_id uuid NOT NULL,
+    product_id uuid NOT NULL,
+    location_id uuid NOT NULL,
+    quantity integer NOT NULL,
+    CONSTRAINT restock_locations_pkey PRIMARY KEY (order_id, product_id, location_id),
+    CONSTRAINT restock_locations_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
+    CONSTRAINT restock_locations_quantity_check CHECK (quantity > 0)
+);
 
 CREATE TABLE return_items (
     return_id uuid NOT NULL,
@@ -997,6 +1024,18 @@ CREATE TABLE schema_migrations (
     duration_ms bigint NOT NULL,
     CONSTRAINT schema_migrations_pkey PRIMARY KEY (version)
 );
+
+-- orders whose units must be reported to the products service
+CREATE TABLE stock_reports (
+    order_id uuid NOT NULL,
+    -- replaced by each change, so that a report in progress does not delete the row
+    token uuid NOT NULL DEFAULT gen_random_uuid(),
+    due_at timestamp with time zone NOT NULL DEFAULT now(),
+    attempts integer NOT NULL DEFAULT 0,
+    CONSTRAINT stock_reports_pkey PRIMARY KEY (order_id),
+    CONSTRAINT stock_reports_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE
+);
+CREATE INDEX stock_reports_due ON stock_reports (due_at);
 
 -- hashes of the addresses that have unsubscribed from reminders
 CREATE TABLE suppressions (
@@ -1504,6 +1543,18 @@ BEGIN
     INSERT INTO delivery_reports (order_id)
         SELECT id FROM orders WHERE id = (to_jsonb(NEW) ->> TG_ARGV[0])::uuid AND shipping_address IS NOT NULL
             AND (edited OR payment_method IN ('paypal', 'bank_transfer', 'cash_on_delivery'))
+        ON CONFLICT (order_id) DO UPDATE SET token = excluded.token, due_at = now(), attempts = 0;
+    RETURN NULL;
+END $function$;
+
+-- Last defined in migration 0067_stock_reports
+CREATE FUNCTION queue_stock_report()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+BEGIN
+    INSERT INTO stock_reports (order_id) VALUES ((to_jsonb(NEW) ->> TG_ARGV[0])::uuid)
         ON CONFLICT (order_id) DO UPDATE SET token = excluded.token, due_at = now(), attempts = 0;
     RETURN NULL;
 END $function$;
