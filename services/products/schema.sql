@@ -339,6 +339,7 @@ CREATE TABLE incoming_stock (
     CONSTRAINT incoming_stock_quantity_check CHECK (quantity > 0)
 );
 CREATE INDEX incoming_stock_by_date ON incoming_stock (expected_on, id);
+CREATE INDEX incoming_stock_by_location ON incoming_stock (location_id);
 CREATE INDEX incoming_stock_of_product ON incoming_stock (product_id);
 
 -- The columns are named as in products, so that a list can read either table
@@ -986,7 +987,6 @@ CREATE TABLE stock_movements (
     is_hidden boolean NOT NULL,
     created_at timestamp with time zone NOT NULL DEFAULT now(),
     CONSTRAINT stock_movements_pkey PRIMARY KEY (id),
-    CONSTRAINT stock_movements_location_id_fkey FOREIGN KEY (location_id) REFERENCES locations(id),
     CONSTRAINT stock_movements_product_id_fkey FOREIGN KEY (product_id) REFERENCES products(id)
 );
 CREATE INDEX stock_movements_of_order ON stock_movements (order_id) WHERE order_id IS NOT NULL;

@@ -12,7 +12,7 @@ pub struct OrderUnits {
     /// Id of the order.
     pub order_id: OrderId,
     /// The order's version.
-    #[schema(minimum = 1, examples(5))]
+    #[schema(examples(5))]
     pub version: i64,
     /// One entry per product. A bundle counts as itself.
     #[schema(max_items = 1000)]
@@ -25,19 +25,14 @@ pub struct ProductUnits {
     /// Id of the product.
     pub product_id: ProductId,
     /// Units bought, including those that edits added.
-    #[schema(maximum = 1_000_000)]
     pub ordered: u32,
     /// Units in parcels that are not cancelled.
-    #[schema(maximum = 1_000_000)]
     pub shipped: u32,
     /// Units that will not be shipped.
-    #[schema(maximum = 1_000_000)]
     pub cancelled: u32,
     /// Cancelled or shipped units that went back into stock.
-    #[schema(maximum = 1_000_000)]
     pub restocked: u32,
     /// Cancelled units that did not.
-    #[schema(maximum = 1_000_000)]
     pub written_off: u32,
     /// The units for which staff named a location. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -51,10 +46,8 @@ pub struct LocationUnits {
     /// Id of the location.
     pub location_id: LocationId,
     /// Units in its parcels that are not cancelled.
-    #[schema(maximum = 1_000_000)]
     pub shipped: u32,
     /// Units that had shipped, and were restocked there.
-    #[schema(maximum = 1_000_000)]
     pub restocked: u32,
 }
 

@@ -26,7 +26,7 @@ CREATE INDEX stock_levels_by_location ON stock_levels (location_id, product_id);
 CREATE TABLE stock_movements (
     id                uuid        PRIMARY KEY,
     product_id        uuid        NOT NULL REFERENCES products (id),
-    location_id       uuid        NOT NULL REFERENCES locations (id),
+    location_id       uuid        NOT NULL,
     change            integer     NOT NULL,
     kind              text        NOT NULL,
     reason            text,
@@ -51,6 +51,7 @@ CREATE TABLE incoming_stock (
     expected_on date    NOT NULL
 );
 CREATE INDEX incoming_stock_of_product ON incoming_stock (product_id);
+CREATE INDEX incoming_stock_by_location ON incoming_stock (location_id);
 CREATE INDEX incoming_stock_by_date ON incoming_stock (expected_on, id);
 
 ALTER TABLE inventory_reservations ADD COLUMN settled integer;
@@ -83,7 +84,7 @@ CREATE TRIGGER releases_forget_untracked_sales AFTER UPDATE OF status ON order_h
 
 CREATE TABLE stock_backfill (pending boolean PRIMARY KEY CHECK (pending));
 COMMENT ON TABLE stock_backfill IS 'Has a row until the open orders from before 0.5.0 have been reported';
-INSERT INTO stock_backfill SELECT true FROM order_holds ORDER BY order_id LIMIT 1;
+INSERT INTO stock_backfill SELECT true WHERE EXISTS (SELECT FROM order_holds);
 
 CREATE FUNCTION committed_units(product uuid) RETURNS integer LANGUAGE plpgsql STABLE PARALLEL SAFE
     SET search_path FROM CURRENT SET enable_seqscan = off AS $$

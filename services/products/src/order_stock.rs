@@ -12,6 +12,7 @@ use std::time::Duration;
 use database::Transaction;
 use events::{OrderId, OrderUnits, ProductId, RestockRequested, SoldBundle, StockLine};
 use messaging::HandlerError;
+use products_client::MAX_IDS;
 use products_client::order_stock::{
     GiveBackStock, OrderStockApi, ParcelCheck, ShortParcel, TakeStock, UnitsReceipt, UnitsReport,
 };
@@ -48,6 +49,15 @@ impl OrderStockApi for Products {
 
     async fn report_units(&self, _: &Caller, input: UnitsReport) -> Result<UnitsReceipt, Error> {
         validate(&input)?;
+        let is_too_long =
+            |it: &OrderUnits| it.lines.len() > MAX_IDS || it.lines.iter().any(|it| it.locations.len() > MAX_IDS);
+        if input.orders.iter().any(is_too_long) {
+            return Err(Error::invalid(
+                "orders",
+                "too_many",
+                "an order has at most 1,000 lines, each with 1,000 locations",
+            ));
+        }
         if !input.orders.is_empty() || input.is_last_of_all {
             let editor = self.editor_for_orders();
             self.database.write(move |tx| Box::pin(report(tx, editor, input))).await?;
@@ -109,7 +119,11 @@ async fn report(tx: &Transaction, editor: Editor, input: UnitsReport) -> Result<
     let write = (!changes.is_empty()).then(|| stock::write(&changes));
     let commands = Vec::from_iter(write.into_iter().chain(stock::restock(&restock)).chain(stock::correct(&changes)));
     tx.all(&commands).await?;
-    editor.announce_stock(tx, &Vec::from_iter(changes.moves.iter().map(|(id, _)| *id))).await?;
+    if !changes.moves.is_empty() {
+        // The reply to the order's own request announces a restock, but would not see a correction that is made here.
+        editor.invalidate_with_bundles(tx, &Vec::from_iter(changes.moves.iter().map(|(id, _)| *id))).await?;
+        editor.announce_stock(tx, &Vec::from_iter(changes.corrections.iter().map(|it| it.product_id))).await?;
+    }
     units::follow(tx, &editor, &reports).await?;
     if input.is_last_of_all {
         stockroom::repository::end_backfill(tx).await?;

@@ -308,7 +308,7 @@ async function showDestinations(page) {
     to('US', '30.00', null, '8.25', false),
     to(null, '45.00', null, '0', true),
   ]
-  const unset = ['name', 'description', 'pickupPlace', 'surcharges', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
+  const unset = ['name', 'description', 'pickupPlace', 'locationId', 'surcharges', 'minDays', 'maxDays', 'minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal']
   const shippingMethods = destinations.map(({ countryCode, shipping, freeFrom }) => ({
     __typename: 'ShippingMethod',
     id: `default-${countryCode}`,

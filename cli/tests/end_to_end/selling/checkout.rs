@@ -192,12 +192,20 @@ async fn two_hundred_buyers_of_fifty_units_get_fifty_also_through_a_bundle(shop:
     let (product, bow) =
         (admin.create_product("The last crate", "30.00", 50).await, admin.create_product("Bow", "1.00", 500).await);
     let bundle = admin.create_bundle("Gift crate", "31.00", &[(&product, 1), (&bow, 2)]).await;
+    // Either kind of buyer can win the whole race, so one of each buys first.
+    let mut orders = Vec::new();
+    for wanted in [&bundle, &product] {
+        let shopper = admin.signed_in(Role::User);
+        let id = shopper.checkout(&shopper.cart_with(wanted, 1).await, "pm_card_visa").await;
+        shopper.order_in(&id, &["CONFIRMED"], SOON).await;
+        orders.push(id);
+    }
     let mut buyers = tokio::task::JoinSet::new();
-    for wanted in [&bundle, &product, &product].into_iter().cycle().take(200) {
+    for wanted in [&bundle, &product, &product].into_iter().cycle().take(198) {
         let (shopper, wanted) = (admin.signed_in(Role::User), wanted.clone());
         buyers.spawn(async move { shopper.checkout(&shopper.cart_with(&wanted, 1).await, "pm_card_visa").await });
     }
-    let orders = buyers.join_all().await;
+    orders.extend(buyers.join_all().await);
     // Polling each of these orders would take longer than the race.
     let owner = shop.database.owner().await;
     let outcomes = "SELECT ARRAY[count(*) FILTER (WHERE status = 'CONFIRMED'),

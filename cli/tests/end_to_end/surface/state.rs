@@ -23,6 +23,8 @@ const UNFINISHED: &str = "SELECT
   + (SELECT count(*) FROM orders.invoices_due)
   + (SELECT count(*) FROM orders.delivery_reports)
   + (SELECT count(*) FROM orders.stock_reports)
+  + (SELECT count(*) FROM catalog.stock_backfill)
+  + (SELECT count(*) FROM catalog.changed_bundles)
   + (SELECT count(*) FROM orders.sale_checks WHERE attempts < 3)
   + (SELECT count(*) FROM (
          SELECT failed_at FROM catalog.outbox UNION ALL SELECT failed_at FROM cart.outbox

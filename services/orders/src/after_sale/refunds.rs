@@ -79,11 +79,13 @@ impl Refunds {
             Box::pin(self.orders.block_gift_cards(request.order_id)).await?;
         }
         let operator = caller.operator()?.because(request.options.reason.clone());
-        let config = self.orders.config.clone();
-        idempotency::write(&self.orders.database, operation, move |tx| {
+        let (config, order_id) = (self.orders.config.clone(), request.order_id);
+        let refunded = idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move { carry_out(tx, &config, &operator, &view, request).await })
         })
-        .await
+        .await?;
+        self.orders.report_units(&[order_id]).await;
+        Ok(refunded)
     }
 }
 

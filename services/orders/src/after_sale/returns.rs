@@ -74,15 +74,18 @@ impl Returns {
         let payment = self.payment(caller, id, &step).await?;
         let location = if let ReturnStep::Receive(input) = &step { input.location_id } else { None };
         let located = self.orders.check_location(location).await;
+        let restocks = matches!(&step, ReturnStep::Receive(input) if input.restock);
         let (caller, config) = (caller.clone(), self.orders.config.clone());
-        idempotency::write(&self.orders.database, operation, move |tx| {
+        let changed: Return = idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move {
                 // Only here, so that a retry gets its stored response.
                 located?;
                 advance(tx, &config, &caller, id, &step, payment.as_ref()).await
             })
         })
-        .await
+        .await?;
+        self.orders.report_units(restocks.then_some(changed.order_id).as_slice()).await;
+        Ok(changed)
     }
 }
 

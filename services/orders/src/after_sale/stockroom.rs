@@ -24,7 +24,7 @@ use crate::{Orders, SERVICE};
 
 /// Maximum number of orders in a report.
 const BATCH: u8 = 100;
-/// How long a shipment's response waits for its report.
+/// How long the response to a shipment or restock waits for its report.
 const PROMPT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The link to the stock that the products service keeps.
@@ -67,10 +67,12 @@ fn is_absent(error: &Error) -> bool {
 impl Orders {
     /// Reports orders that have just changed, so that a count right afterwards is exact. After a failure they stay queued.
     pub(crate) async fn report_units(&self, ids: &[OrderId]) {
-        let Some(stockroom) = &self.stockroom else { return };
-        let sent = tokio::time::timeout(PROMPT_TIMEOUT, Box::pin(stockroom.send(ids))).await;
+        let Some(stockroom) = self.stockroom.as_ref().filter(|_| !ids.is_empty()) else { return };
+        // A replayed request has changed nothing, and must write nothing.
+        let send = async { stockroom.send(&repository::queued(&self.database, ids).await?).await };
+        let sent = tokio::time::timeout(PROMPT_TIMEOUT, Box::pin(send)).await;
         if let Err(error) = sent.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))) {
-            tracing::debug!(?error, "the units of a shipment are reported later");
+            tracing::debug!(?error, "the units of an order are reported later");
         }
     }
 }

@@ -195,7 +195,8 @@ async fn parcels_and_restocks_name_their_locations() {
     let at = |location| ReceiveReturn { restock: true, location_id: Some(location), ..Default::default() };
     assert_eq!(refusal(returns.receive_return(admin, id, at(LocationId::new())).await), "location_not_found");
     returns.receive_return(admin, id, at(STORE)).await.unwrap();
-    assert_eq!((restocked().await, queued(&shop).await), (([2, 1, 3], Some([2, 2])), 1));
+    assert_eq!((restocked().await, queued(&shop).await), (([2, 1, 3], Some([2, 2])), 0));
+    assert_eq!(counts(&products.last(), &it), ([2, 1, 3], Some([2, 2])), "reported before the response");
 }
 
 #[tokio::test]

@@ -162,7 +162,9 @@ fn vary(body: &mut Value) -> bool {
         }
         Value::Object(_) => vary(value),
         Value::Array(list) if name == "changes" && list.len() > 1 => list.pop().is_some(),
-        Value::Array(list) if ["orders", "metadata"].contains(&name.as_str()) => list.iter_mut().any(vary),
+        Value::Array(list) if ["orders", "metadata", "components", "items"].contains(&name.as_str()) => {
+            list.iter_mut().any(vary)
+        }
         Value::Array(list) if name == "sources" || list.iter().any(|one| one["link"].is_object()) => {
             list.pop().is_some()
         }

@@ -31,6 +31,7 @@ database::statements! {
                           'CANCELLING']) AS s (name)
             CROSS JOIN LATERAL (SELECT id FROM orders WHERE status = s.name AND id > $1 ORDER BY id LIMIT $2) AS o
         ORDER BY o.id LIMIT $2";
+    QUEUED_ORDERS = "SELECT order_id FROM stock_reports WHERE order_id = ANY ($1)";
     /// The lease is also the delay until the next attempt: 2 s, doubling up to 30 s.
     LEASE_STOCK_REPORTS = "WITH due AS (
             SELECT order_id FROM stock_reports WHERE due_at <= now() ORDER BY due_at LIMIT $1 FOR UPDATE SKIP LOCKED)
@@ -63,6 +64,11 @@ pub async fn units(db: &Connection, ids: &[OrderId]) -> Result<(Vec<OrderUnits>,
 /// Lists the orders that may have unshipped units in stock, by id.
 pub(super) async fn unfinished(db: &Connection, after: OrderId, limit: i64) -> Result<Vec<OrderId>, Error> {
     Ok(db.query(UNFINISHED_ORDERS, &[&after, &limit]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// Returns those of these orders that wait for a report.
+pub(super) async fn queued(database: &Database, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
+    Ok(database.read().await?.query(QUEUED_ORDERS, &[&ids]).await?.iter().map(|row| row.get("order_id")).collect())
 }
 
 pub(super) async fn lease(database: &Database, limit: i64) -> Result<Vec<OrderId>, Error> {

@@ -17,7 +17,8 @@ database::statements! {
                 FROM unnest(g.related_ids) AS picked), NULL) AS related
         FROM product_groups g WHERE id = ANY($1) AND num_nulls(deleted_at) = 1";
     VARIANT_IDS = "SELECT id FROM products WHERE group_id = ANY($1) AND deleted_at IS NULL";
-    IDS_BY_CODE = "SELECT id, sku FROM products WHERE sku = ANY($1) AND deleted_at IS NULL
+    IDS_BY_CODE = "SELECT p.id, p.sku FROM unnest($1::text[]) AS wanted (sku),
+            LATERAL (SELECT id, sku FROM products WHERE sku = wanted.sku AND deleted_at IS NULL OFFSET 0) p
         UNION SELECT id, sku FROM products
         WHERE ltrim(barcode, '0') = ANY($2) AND barcode IS NOT NULL AND num_nulls(deleted_at) = 1";
     SHORT_ORDERS = "SELECT order_id FROM (

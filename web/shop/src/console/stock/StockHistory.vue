@@ -31,8 +31,12 @@ const actorOf = (stored: string) => (stored.includes(':') ? stored : `user:${sto
         {{ signed(move.change) }}
       </span>
       <div class="wrap-anywhere">
-        {{ $t(`consoleStock.history.${move.kind}`) }}
-        <template v-if="move.reason && move.reason.toUpperCase() !== move.kind">· {{ move.reason }}</template>
+        <template v-if="move.kind === 'TRANSFERRED'">
+          {{ $t(`consoleStock.history.${move.change < 0 ? 'to' : 'from'}`, { location: move.reason }) }}
+        </template>
+        <template v-else>
+          {{ [$t(`consoleStock.history.${move.kind}`), move.reason].filter(Boolean).join(' · ') }}
+        </template>
         <p class="flex flex-wrap gap-x-3 text-muted">
           <span v-if="hasSeveral">{{ move.locationName }}</span>
           <ConsoleLink
