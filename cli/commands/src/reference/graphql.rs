@@ -35,7 +35,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Gift cards", "giftcard"),
     (
         "Products and categories",
-        "product categor stock picture fileupload reviews createreview publishreview rejectreview toreview suggestions missed",
+        "product categor stock location bundle onhand picture fileupload reviews createreview publishreview rejectreview toreview suggestions missed",
     ),
     ("Draft orders", "draft"),
     ("Payments, refunds and returns", "payment paid balance refund return withdrawal"),
