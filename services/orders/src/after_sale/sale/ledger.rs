@@ -110,7 +110,7 @@ pub struct RefundOptions {
     pub shipping: bool,
     /// Whether to put the units back into stock.
     pub restock: bool,
-    /// Where restocked units that had shipped go.
+    /// The location at which shipped units are restocked.
     pub location_id: Option<LocationId>,
     /// Whether the refund of a bank transfer stays pending until staff record it.
     pub record_later: bool,
