@@ -18,6 +18,7 @@ const otherList = computed(() => (TABS.some((tab) => tab === listOf(filters.valu
 const otherLists = computed(() => {
   const offered = [
     '',
+    'SHIPPED',
     'FAILED_CHECKOUTS',
     can('REFUNDS_READ') ? 'REFUND_DUE' : '',
     can('SYSTEM_READ') ? 'STUCK' : '',

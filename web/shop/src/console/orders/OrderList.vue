@@ -15,6 +15,7 @@ import { useOrders } from './useOrders'
 
 /** A page of the filtered orders. */
 const props = defineProps<{ filter: OrderFilter }>()
+const emit = defineEmits<{ shipped: [] }>()
 const { t } = useI18n()
 const { filters, paging } = useFilters(...FILTER_NAMES)
 
@@ -39,6 +40,7 @@ const emptyText = computed(() => {
 function afterShipping() {
   chosen.value = []
   void retry()
+  emit('shipped')
 }
 defineExpose({ afterShipping })
 </script>
@@ -47,7 +49,13 @@ defineExpose({ afterShipping })
   <div>
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <template v-else-if="orders.length > 0 || imported.orders.value.length === 0">
-      <OrderTable v-model:chosen="chosen" :orders="orders" :fetching="fetching" :empty-text="emptyText" />
+      <OrderTable
+        v-model:chosen="chosen"
+        :orders="orders"
+        :fetching="fetching"
+        :empty-text="emptyText"
+        :is-for-packing="filter.view === 'TO_SHIP'"
+      />
       <PageTurner :paging="paging" :next="next" />
     </template>
     <ImportedMatches :list="imported" class="mt-8" />

@@ -7,8 +7,10 @@ import { goodsOf } from '@/orders/current'
 import type { CurrentGoodsFields } from '@/orders/currentFields'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
+import { useDestinationNames } from '../destinations/useDestinationNames'
 import DataTable from '../parts/lists/DataTable.vue'
 import TagList from '../parts/values/TagList.vue'
+import { unitsToPack } from './bulk/packing'
 import type { OrderRowFields } from './documents'
 import OrderStatusTag from './OrderStatusTag.vue'
 import { flagsOf, hasBalance, shownStatus } from './outcomes'
@@ -17,13 +19,22 @@ import TestTag from './TestTag.vue'
 import { useFailures } from './useFailures'
 
 /** The list of one customer loads the items, and shows them in place of the name. */
-type OrderRow = ResultOf<typeof OrderRowFields> & { goods?: ResultOf<typeof CurrentGoodsFields> }
+type OrderRow = ResultOf<typeof OrderRowFields> & {
+  goods?: ResultOf<typeof CurrentGoodsFields>
+  items?: readonly { unshippedQuantity: number; requiresShipping?: boolean }[]
+}
 
-const props = defineProps<{ orders: readonly OrderRow[]; fetching: boolean; emptyText?: string }>()
+const props = defineProps<{
+  orders: readonly OrderRow[]
+  fetching: boolean
+  emptyText?: string
+  isForPacking?: boolean
+}>()
 /** The ids of the selected orders. Without this model, there are no checkboxes. */
 const chosen = defineModel<readonly string[]>('chosen')
 const { t } = useI18n()
 const { nameOf } = useFailures()
+const { nameOf: countryName } = useDestinationNames()
 const { dateTime, money } = useFormat()
 
 const shownIds = computed(() => props.orders.map(({ id }) => id))
@@ -40,7 +51,9 @@ const columns = computed(() => [
   { id: 'order', header: t('consoleOrders.order') },
   { id: 'date', header: t('consoleOrders.date'), class: 'cell-right' },
   { id: 'customer', header: t(props.orders[0]?.goods ? 'consoleOrders.items' : 'consoleOrders.customer') },
-  { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
+  props.isForPacking
+    ? { id: 'shipping', header: t('consoleOrders.packing.shipping'), class: 'cell-right' }
+    : { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
   { id: 'payment', header: t('consoleOrders.payments.title') },
   { id: 'fulfillment', header: t('consoleOrders.fulfillment'), class: 'cell-right' },
   { id: 'tags', header: t('console.tags.label'), class: 'cell-wide' },
@@ -96,6 +109,23 @@ const columns = computed(() => [
       <span v-else class="block max-w-44 truncate">
         {{ row.customerRecord?.name ?? row.shippingAddress?.fullName ?? row.customerRecord?.email ?? '–' }}
       </span>
+      <p
+        v-if="isForPacking && row.customerNote"
+        class="mt-0.5 line-clamp-4 max-w-64 min-w-32 border-l-2 border-primary pl-2 text-xs wrap-anywhere whitespace-normal"
+        :title="row.customerNote"
+      >
+        <span class="sr-only">{{ $t('consoleOrders.customerNote') }}:</span>
+        {{ row.customerNote }}
+      </p>
+    </template>
+    <template #shipping="{ row }">
+      <p class="min-w-28 wrap-anywhere whitespace-normal">{{ row.shippingMethod?.name }}</p>
+      <p class="text-xs whitespace-normal text-muted">
+        {{ $t('consoleOrders.packing.units', unitsToPack(row.items ?? [])) }}
+        <template v-if="row.shippingAddress && !row.shippingMethod?.pickup">
+          · {{ countryName(row.shippingAddress.countryCode) }}
+        </template>
+      </p>
     </template>
     <template #total="{ row }"><MoneyText :value="row.current.total" /></template>
     <template #payment="{ row }">

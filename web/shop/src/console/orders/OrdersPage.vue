@@ -16,12 +16,14 @@ import OrderFilters from './OrderFilters.vue'
 import OrderList from './OrderList.vue'
 import RefundsDueTable from './RefundsDueTable.vue'
 import StuckTable from './StuckTable.vue'
+import { useQueueCounts } from './useOrders'
 
 const { can } = useSession()
 const { t } = useI18n()
 const mayOpen = useMayOpen()
 const { filters, withChanges } = useFilters(...FILTER_NAMES)
 const { stuck, stuckText } = useHealth()
+const { countOf, refresh: recount } = useQueueCounts()
 
 const NEW_ORDER = { name: 'console-draft-new' }
 const current = computed(() => listOf(filters.value))
@@ -31,7 +33,12 @@ const isRefundDue = computed(() => current.value === 'REFUND_DUE' && can('REFUND
 const isFilterable = computed(() => !isStuck.value && !isRefundDue.value)
 const isSearchRefused = computed(() => filters.value.q.includes('@') && !can('CUSTOMERS_READ'))
 const tabs = computed(() =>
-  TABS.map((value) => ({ value, text: t(`consoleOrders.lists.${value}`), to: withChanges(switchTo(value)) })),
+  TABS.filter((value) => value !== 'SHIPPING_PROBLEMS' || countOf(value) || value === current.value).map((value) => ({
+    value,
+    text: t(`consoleOrders.lists.${value}`),
+    to: withChanges(switchTo(value)),
+    count: countOf(value),
+  })),
 )
 
 const isImporting = ref(false)
@@ -67,6 +74,6 @@ const list = useTemplateRef('list')
   <p v-else-if="isSearchRefused" role="status" class="border-t border-default py-10 text-muted">
     {{ $t('consoleOrders.noEmailSearch') }}
   </p>
-  <OrderList v-else ref="list" :filter="filter" />
+  <OrderList v-else ref="list" :filter="filter" @shipped="recount()" />
   <TrackingImportDialog v-if="isImporting" @done="list?.afterShipping()" @close="isImporting = false" />
 </template>

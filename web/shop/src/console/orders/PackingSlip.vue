@@ -102,7 +102,7 @@ const toCollect = computed(() => {
               </li>
             </ul>
             <span v-if="!item.requiresShipping" class="block text-xs font-semibold">
-              {{ $t('consoleOrders.slip.notShipped') }}
+              {{ $t('consoleOrders.slip.noShipping') }}
             </span>
           </td>
           <td class="py-2.5 font-mono text-xs [overflow-wrap:anywhere]">{{ item.sku ?? item.product?.sku ?? '–' }}</td>

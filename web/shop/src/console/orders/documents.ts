@@ -2,6 +2,7 @@ import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { OrderBreakdownFields } from '@/orders/currentFields'
 import { AfterSaleFields } from '../afterSale/documents'
+import { LabelFields } from '../labels/documents'
 import { ReturnFields } from '../returns/documents'
 
 export const OrderRowFields = graphql(`
@@ -17,7 +18,9 @@ export const OrderRowFields = graphql(`
     addressStamp
     failureCode
     requiresShipping
+    customerNote
     shippingMethod {
+      name
       pickup
     }
     paymentStatus
@@ -33,7 +36,18 @@ export const OrderRowFields = graphql(`
     }
     shippingAddress {
       fullName
+      countryCode
     }
+  }
+`)
+
+/** The lengths of the work queues, up to 100. The filters are those of `filterOf`. */
+export const OrderQueuesQuery = graphql(`
+  query OrderQueues($test: Boolean) {
+    TO_SHIP: orders(first: 100, view: TO_SHIP, test: $test) { edges { cursor } pageInfo { hasNextPage } }
+    SHIPPING_PROBLEMS: orders(first: 100, view: SHIPPING_PROBLEMS) { edges { cursor } pageInfo { hasNextPage } }
+    UNPAID: orders(first: 100, view: UNPAID) { edges { cursor } pageInfo { hasNextPage } }
+    BALANCE_DUE: orders(first: 100, balanceDue: true, test: $test) { edges { cursor } pageInfo { hasNextPage } }
   }
 `)
 
@@ -54,6 +68,7 @@ export const OrdersQuery = graphql(
               id
               editId
               unshippedQuantity
+              requiresShipping
             }
             edits {
               id
@@ -207,6 +222,7 @@ export const OrderQuery = graphql(
         ...OrderRowFields
         ...OrderBreakdownFields
         ...ConsoleAfterSaleFields
+        labels { ...LabelFields }
         returns {
           ...ConsoleReturnFields
         }
@@ -289,7 +305,6 @@ export const OrderQuery = graphql(
         shippingAddress {
           ...AddressFields
         }
-        customerNote
         newsletterConsentAt
         downloadConsentAt
         downloads {
@@ -324,7 +339,7 @@ export const OrderQuery = graphql(
       }
     }
   `,
-  [OrderRowFields, OrderBreakdownFields, SagaFields, PaymentFields, AddressFields, AfterSaleFields, ReturnFields],
+  [OrderRowFields, OrderBreakdownFields, SagaFields, PaymentFields, AddressFields, AfterSaleFields, ReturnFields, LabelFields],
 )
 
 export const CancelOrderMutation = graphql(

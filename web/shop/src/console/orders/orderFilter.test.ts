@@ -6,6 +6,7 @@ it.each([
   [{}, { view: 'ALL', test: null }],
   [{ q: 'Ohm' }, { view: null, status: null }],
   [{ view: 'TO_SHIP' }, { view: 'TO_SHIP', test: false }],
+  [{ view: 'SHIPPING_PROBLEMS' }, { view: 'SHIPPING_PROBLEMS', test: null }],
   [{ view: 'BALANCE_DUE' }, { view: null, status: null, balanceDue: true }],
   [{ status: 'CONFIRMED' }, { view: 'TO_SHIP', status: null }],
   [{ status: 'COMPENSATED' }, { view: null, status: 'COMPENSATED' }],

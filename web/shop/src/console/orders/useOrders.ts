@@ -5,11 +5,13 @@ import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useSession } from '@/account/useSession'
 import { usePagedList } from '@/graphql/usePagedList'
+import { useShop } from '@/shop/useShop'
 import { PackingSlipQuery } from '../afterSale/documents'
 import type { PackingSlipFields } from '../afterSale/documents'
 import { awaitsCreditNote } from '../afterSale/progress'
+import { isInProgress } from '../labels/labels'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { OrderQuery, OrdersQuery, StuckQuery } from './documents'
+import { OrderQuery, OrderQueuesQuery, OrdersQuery, StuckQuery } from './documents'
 import type { RefundPaymentMutation } from '../payments/documents'
 import type { PaymentFields } from './documents'
 import { hasBalance, isAtRest, isDecided, shownStatus } from './outcomes'
@@ -28,6 +30,7 @@ export type ConsoleSaga = NonNullable<ResultOf<typeof OrderQuery>['saga']>
 export type SagaEvent = NonNullable<ConsoleSaga['events']>[number]
 
 const LIST_EVERY_MS = 10_000
+const QUEUES_EVERY_MS = 30_000
 const MOVING_EVERY_MS = 2_000
 const RESTING_EVERY_MS = 20_000
 /** How long an order is polled quickly after a change. Nothing in it shows that an invoice is about to be issued. */
@@ -42,6 +45,18 @@ export function useOrders(variables: MaybeRefOrGetter<VariablesOf<typeof OrdersQ
   )
   const { nodes: orders, next } = usePagedList(() => data.value?.orders)
   return { orders, next, error, fetching, retry: refresh }
+}
+
+/** The number of orders in each work queue, such as `7` or `100+`, by list. An empty queue has none. */
+export function useQueueCounts() {
+  const { shop } = useShop()
+  const variables = computed(() => ({ test: shop.value.live ? false : null }))
+  const { data, refresh } = usePolledQuery({ query: OrderQueuesQuery, variables }, QUEUES_EVERY_MS)
+  function countOf(list: string) {
+    const queue = data.value?.[list as keyof ResultOf<typeof OrderQueuesQuery>]
+    return queue?.edges.length ? `${queue.edges.length}${queue.pageInfo.hasNextPage ? '+' : ''}` : undefined
+  }
+  return { countOf, refresh }
 }
 
 /** A page of stuck sagas, oldest first. */
@@ -60,8 +75,8 @@ export function useStuckSagas(variables: MaybeRefOrGetter<VariablesOf<typeof Stu
 }
 
 /**
- * An order with its saga. It is polled quickly while the saga, a payment, a refund or a delivery is pending, and shown
- * without its payments while they are unavailable.
+ * An order with its saga. It is polled quickly while the saga, a payment, a refund, a label or a delivery is pending,
+ * and shown without its payments while they are unavailable.
  */
 export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = {}) {
   const { can } = useSession()
@@ -75,7 +90,7 @@ export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = 
   const order = computed(() => data.value?.order)
   const afterChange = useTimeoutFn(() => undefined, AFTER_CHANGE_MS, { immediate: false })
   const isSettled = computed(() => {
-    if (afterChange.isPending.value) return false
+    if (afterChange.isPending.value || order.value?.labels?.some(isInProgress)) return false
     // Staff may take days to send the refund of a bank transfer.
     const isDue = order.value?.payments?.some(({ refundDue }) => refundDue) ?? false
     const areDecided = (refunds: readonly { status: string }[]) => isDue || refunds.every(isDecided)

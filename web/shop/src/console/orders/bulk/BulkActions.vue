@@ -2,10 +2,13 @@
 import { ref, shallowRef, watch } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useSession } from '@/account/useSession'
+import BuyLabelsDialog from '../../labels/BuyLabelsDialog.vue'
+import { useLabelApp } from '../../labels/useLabels'
 import { pagesOf, useLongRead } from '../../parts/data/useLongRead'
 import { useReading } from '../../parts/data/useReading'
 import type { OrderFilter } from '../orderFilter'
 import { ordersOf } from './batches'
+import DeliveriesDialog from './DeliveriesDialog.vue'
 import { MatchingOrdersQuery, OrdersToShipQuery } from './documents'
 import LabelsDialog from './LabelsDialog.vue'
 import type { OrderToShip } from './packing'
@@ -19,11 +22,12 @@ const emit = defineEmits<{ tagged: []; shipped: [] }>()
 const chosen = defineModel<readonly string[]>({ required: true })
 const { can } = useSession()
 const read = useReading()
+const labelApp = useLabelApp()
 const { collect, cancel, count, fault, pending } = useLongRead()
 watch(chosen, cancel)
 
 const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
-const dialog = ref<'ship' | 'labels' | 'tags' | null>(null)
+const dialog = ref<'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
 const orders = shallowRef<readonly OrderToShip[]>([])
 
 async function selectMatching() {
@@ -34,7 +38,7 @@ async function selectMatching() {
   if (matching) chosen.value = matching.map(({ id }) => id)
 }
 
-async function open(name: 'ship' | 'labels') {
+async function open(name: 'ship' | 'deliver' | 'labels') {
   const current = await collect(ordersOf(chosen.value, (ids) => read(OrdersToShipQuery, { ids })))
   if (!current) return
   orders.value = current
@@ -62,7 +66,11 @@ async function open(name: 'ship' | 'labels') {
       <UButton variant="link" size="sm" class="px-0" @click="chosen = []">{{ $t('consoleOrders.bulk.clear') }}</UButton>
     </div>
     <div class="-m-1 flex gap-2 overflow-x-auto p-1 *:shrink-0">
-      <UButton v-if="can('ORDERS_WRITE')" size="sm" @click="open('ship')">
+      <UButton v-if="labelApp && can('ORDERS_WRITE')" size="sm" @click="open('buy')">
+        {{ $t('consoleLabels.buy.title') }}
+      </UButton>
+      <UButton v-if="labelApp" v-bind="BUTTON" @click="open('reprint')">{{ $t('consoleLabels.reprint.title') }}</UButton>
+      <UButton v-if="can('ORDERS_WRITE')" v-bind="labelApp ? BUTTON : {}" size="sm" @click="open('ship')">
         {{ $t('consoleOrders.acts.ship.action') }}
       </UButton>
       <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print' }">{{ $t('consoleOrders.print.slips') }}</UButton>
@@ -70,13 +78,30 @@ async function open(name: 'ship' | 'labels') {
         {{ $t('consoleOrders.print.pick') }}
       </UButton>
       <UButton v-bind="BUTTON" @click="open('labels')">{{ $t('consoleOrders.labels.action') }}</UButton>
+      <UButton v-if="can('ORDERS_WRITE') && filter.view !== 'TO_SHIP'" v-bind="BUTTON" @click="open('deliver')">
+        {{ $t('consoleOrders.acts.deliver.action') }}
+      </UButton>
       <UButton v-if="can('ORDERS_WRITE')" v-bind="BUTTON" @click="dialog = 'tags'">
         {{ $t('consoleOrders.tags.edit') }}
       </UButton>
     </div>
     <ActionErrors domain="console" :errors="[]" :fault="fault" class="w-full" />
     <ShipmentsDialog v-if="dialog === 'ship'" :orders="orders" @done="emit('shipped')" @close="dialog = null" />
+    <BuyLabelsDialog
+      v-else-if="dialog === 'buy' || dialog === 'reprint'"
+      :orders="orders"
+      :test-mode="labelApp?.testMode"
+      :reprint="dialog === 'reprint'"
+      @done="emit('shipped')"
+      @close="dialog = null"
+    />
     <LabelsDialog v-else-if="dialog === 'labels'" :orders="orders" @close="dialog = null" />
+    <DeliveriesDialog
+      v-else-if="dialog === 'deliver'"
+      :orders="orders"
+      @done="emit('shipped')"
+      @close="dialog = null"
+    />
     <TagsDialog v-else-if="dialog === 'tags'" :ids="chosen" @tried="emit('tagged')" @close="dialog = null" />
   </section>
 </template>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
 import { pickLines } from './packing'
 import type { PickedOrder } from './packing'
 
-defineProps<{ orders: readonly PickedOrder[] }>()
+const props = defineProps<{ orders: readonly PickedOrder[] }>()
 const catalogLanguage = useCatalogLanguage()
+const noted = computed(() => props.orders.filter(({ customerNote }) => customerNote))
 </script>
 
 <template>
@@ -37,5 +39,16 @@ const catalogLanguage = useCatalogLanguage()
         </tr>
       </tbody>
     </table>
+    <template v-if="noted.length > 0">
+      <h3 class="mt-8 break-after-avoid border-b border-inverted py-2 text-sm font-bold">
+        {{ $t('consoleOrders.print.notes') }}
+      </h3>
+      <dl class="divide-y divide-default text-sm">
+        <div v-for="{ number, customerNote } in noted" :key="number" class="flex break-inside-avoid gap-4 py-2.5">
+          <dt class="shrink-0 font-semibold text-highlighted">{{ number }}</dt>
+          <dd class="wrap-anywhere whitespace-pre-line">{{ customerNote }}</dd>
+        </div>
+      </dl>
+    </template>
   </article>
 </template>

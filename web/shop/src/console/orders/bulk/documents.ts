@@ -1,6 +1,7 @@
 import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { PackingSlipFields } from '../../afterSale/documents'
+import { LabelFields } from '../../labels/documents'
 
 export const MatchingOrdersQuery = graphql(`
   query MatchingOrders(
@@ -184,10 +185,11 @@ export const OrdersToShipQuery = graphql(
           status
           withdrawalId
         }
+        labels { ...LabelFields }
       }
     }
   `,
-  [AddressFields],
+  [AddressFields, LabelFields],
 )
 
 export const PackingSlipsQuery = graphql(
@@ -230,6 +232,14 @@ export const ShipOrdersMutation = graphql(`
         orderId
         userErrors { ...UserErrorFields }
       }
+      userErrors { ...UserErrorFields }
+    }
+  }
+`)
+
+export const MarkDeliveredMutation = graphql(`
+  mutation MarkDelivered($input: DeliverOrderInput!) {
+    deliverOrder(input: $input) {
       userErrors { ...UserErrorFields }
     }
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labelRow, parcelLabelRow, pickLines, whyNoLabel, whyNotShipped } from './packing'
+import { labelRow, parcelLabelRow, pickLines, unitsToPack, whyNoLabel, whyNotDelivered, whyNotShipped } from './packing'
 import type { OrderToShip } from './packing'
 
 const mug = { id: 'line', name: 'Mug', sku: 'MUG', metadata: [], components: [], unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', weightGrams: 625 } }
@@ -29,6 +29,16 @@ it('unpaid orders, pickups and downloads get no label', () => {
 it('disputed orders, and test orders of a live shop, are not shipped in bulk', () => {
   const orders = [{}, { test: true }, { payments: [{ flags: [], notices: ['ADDRESS_CHANGED'] }] }].map(order)
   expect(orders.map((it) => whyNotShipped(it, { live: true }))).toEqual([null, 'NEEDS_REVIEW', 'NEEDS_REVIEW'])
+})
+
+it('only shipped orders are delivered in bulk, and no flagged pickup', () => {
+  const flagged = { status: 'SHIPPED', payments: [{ flags: ['DISPUTED'] }] }
+  const orders = [{}, { status: 'DELIVERED' }, flagged, { ...flagged, shippingMethod: { pickup: true } }].map(order)
+  expect(orders.map(whyNotDelivered)).toEqual(['NOT_DELIVERABLE', 'ALREADY_DELIVERED', null, 'NEEDS_REVIEW'])
+})
+
+it('downloads do not count as items to pack', () => {
+  expect(unitsToPack([mug, download, { ...custom, unshippedQuantity: 1 }])).toBe(3)
 })
 
 it('a pick list adds a bundle’s components to the loose units', () => {

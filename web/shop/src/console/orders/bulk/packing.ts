@@ -1,5 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import type { MetadataItem } from '@/ui/metadata'
+import type { ParcelItems } from '../../afterSale/origins'
 import { csvDecimal } from '../../parts/files/csv'
 import { isShippable, shippingFlagsOf } from '../outcomes'
 import type { ConsoleParcel } from '../useOrders'
@@ -10,15 +11,23 @@ export type OrderToShip = ResultOf<typeof OrdersToShipQuery>['ordersByIds'][numb
 
 interface Units {
   unshippedQuantity: number
-  requiresShipping: boolean
+  requiresShipping?: boolean
 }
 
-export const isToPack = (item: Units) => item.requiresShipping && item.unshippedQuantity > 0
+export const isToPack = (item: Units) => item.requiresShipping === true && item.unshippedQuantity > 0
+
+export const unitsToPack = (items: readonly Units[]) => items.filter(isToPack).reduce((sum, item) => sum + item.unshippedQuantity, 0)
 
 /** Why an order cannot be shipped in bulk. One that needs a review is shipped from its own page. */
 export function whyNotShipped(order: OrderToShip, shop: { live: boolean }) {
   if (!isShippable(order)) return 'NOT_SHIPPABLE'
   return shippingFlagsOf(order).length > 0 || (order.test && shop.live) ? 'NEEDS_REVIEW' : null
+}
+
+/** Why an order cannot be marked as delivered in bulk. A pickup's goods leave the shop only then. */
+export function whyNotDelivered(order: OrderToShip) {
+  if (order.status !== 'SHIPPED') return order.status === 'DELIVERED' ? 'ALREADY_DELIVERED' : 'NOT_DELIVERABLE'
+  return order.shippingMethod?.pickup && shippingFlagsOf(order).length > 0 ? 'NEEDS_REVIEW' : null
 }
 
 export function whyNoLabel(order: OrderToShip) {
@@ -27,9 +36,10 @@ export function whyNoLabel(order: OrderToShip) {
   return order.shippingAddress && order.items.some(isToPack) ? null : 'NOTHING_TO_SHIP'
 }
 
-/** The weight of the unshipped units, or null if that of one is unknown. */
-export function weightGrams({ items }: OrderToShip) {
-  const grams = items.filter(isToPack).reduce((sum, item) => sum + (item.product?.weightGrams ?? NaN) * item.unshippedQuantity, 0)
+/** The weight of the `chosen` units, or else of all unshipped ones. Null if that of one is unknown. */
+export function weightGrams({ items }: OrderToShip, chosen?: ParcelItems | null) {
+  const unitsOf = (item: (typeof items)[number]) => (chosen ? (chosen.find(({ itemId }) => itemId === item.id)?.quantity ?? 0) : item.unshippedQuantity)
+  const grams = items.filter((item) => item.requiresShipping && unitsOf(item) > 0).reduce((sum, item) => sum + (item.product?.weightGrams ?? NaN) * unitsOf(item), 0)
   return Number.isNaN(grams) ? null : grams
 }
 
@@ -59,6 +69,7 @@ interface PickedItem extends Units {
 
 export interface PickedOrder {
   number: string
+  customerNote?: string | null
   items: readonly PickedItem[]
 }
 

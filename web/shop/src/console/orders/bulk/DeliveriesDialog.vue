@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import OrderReport from './OrderReport.vue'
+import type { ReportRow } from './OrderReport.vue'
+import { whyNotDelivered } from './packing'
+import type { OrderToShip } from './packing'
+import { useDeliveries } from './useDeliveries'
+
+/** Marks the selected orders as delivered, and names those that it leaves out or that fail. */
+const props = defineProps<{ orders: readonly OrderToShip[] }>()
+const emit = defineEmits<{ done: []; close: [] }>()
+const { t } = useI18n()
+const { run, results, deliveredCount, pending, fault } = useDeliveries()
+
+const ids = computed(() => props.orders.filter((order) => !whyNotDelivered(order)).map(({ id }) => id))
+const isDone = computed(() => results.size === ids.value.length)
+const rows = computed(() =>
+  props.orders.flatMap((order): ReportRow[] => {
+    const obstacle = whyNotDelivered(order)
+    const tone = obstacle === 'ALREADY_DELIVERED' ? ('quiet' as const) : ('bad' as const)
+    const result = obstacle ? { text: t(`consoleOrders.deliveries.${obstacle}`), tone } : results.get(order.id)
+    return result ? [{ id: order.id, number: order.number, ...result }] : []
+  }),
+)
+
+function close() {
+  if (results.size > 0) emit('done')
+  emit('close')
+}
+</script>
+
+<template>
+  <ActionDialog
+    open
+    wide
+    :title="$t('consoleOrders.acts.deliver.title')"
+    :text="$t('consoleOrders.deliveries.text')"
+    :confirm="isDone ? $t('console.done') : $t('consoleOrders.deliveries.action', ids.length - results.size)"
+    :pending="pending"
+    :errors="[]"
+    :fault="fault"
+    @update:open="close"
+    @confirm="isDone ? close() : run(ids)"
+  >
+    <p role="status" class="font-medium text-highlighted empty:m-0">
+      {{ results.size > 0 ? $t('consoleOrders.deliveries.report', { n: deliveredCount, total: orders.length }) : '' }}
+    </p>
+    <OrderReport :rows="rows" />
+  </ActionDialog>
+</template>
