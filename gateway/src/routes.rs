@@ -7,6 +7,7 @@ mod file_uploads;
 pub mod files;
 mod health;
 mod invoices;
+mod labels;
 mod payment_webhooks;
 mod pictures;
 mod plain_page;
@@ -27,6 +28,7 @@ pub fn router() -> Router<Arc<Gateway>> {
         .route("/downloads/books/{file}", get(books::file))
         .route("/downloads/invoices/{file}", get(invoices::download))
         .route("/downloads/files/{id}", get(files::download))
+        .route("/downloads/labels", post(labels::download))
         .route("/downloads/product-files/{id}", get(files::for_staff))
         .route("/file-uploads/{id}", get(file_uploads::progress).put(file_uploads::receive))
         .route("/health/shop", get(health::shop))
@@ -38,6 +40,7 @@ pub fn router() -> Router<Arc<Gateway>> {
         .route("/test-payments/{token}", get(test_payments::show).post(test_payments::submit))
         .route("/unsubscribe/{token}", get(unsubscribe::open).post(unsubscribe::open))
         .route("/webhooks/apps/{id}", post(payment_webhooks::app))
+        .route("/webhooks/labels/{id}", post(labels::callback))
         .route("/webhooks/paypal", post(payment_webhooks::paypal))
         .route("/webhooks/stripe", post(payment_webhooks::stripe))
 }

@@ -8,6 +8,7 @@ use gateway_admin::accounts::staff::{StaffMutations, StaffQueries};
 use gateway_admin::accounts::totp::TotpMutations;
 use gateway_admin::after_sale::edits::{EditMutations, EditQueries};
 use gateway_admin::after_sale::fulfillments::FulfillmentMutations;
+use gateway_admin::after_sale::labels::{LabelMutations, LabelQueries};
 use gateway_admin::after_sale::refunds::{RefundMutations, RefundQueries};
 use gateway_admin::after_sale::return_mutations::ReturnMutations;
 use gateway_admin::after_sale::returns::ReturnQueries;
@@ -127,6 +128,7 @@ pub struct Query(
     BulkOrderQueries,
     HistoryQueries,
     EditQueries,
+    LabelQueries,
     ProductQueries,
     GroupQueries,
     OnHandQueries,
@@ -225,6 +227,7 @@ pub struct Mutation(
     HostedPaymentMutations,
     TransferMutations,
     FulfillmentMutations,
+    LabelMutations,
     OrderNoteMutations,
     InvoiceMutations,
     RefundMutations,

@@ -29,6 +29,7 @@ use orders_client::batch::OrderBatchApi;
 use orders_client::edits::{OrderEdit, OrderEditsApi};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::invoices::InvoicesApi;
+use orders_client::labels::{Label, LabelsApi};
 use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::{OrderNote, OrderNotesApi};
 use orders_client::refunds::{OrderRefund, RefundsApi};
@@ -43,7 +44,7 @@ use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{
     AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery, StockEntry,
 };
-use service::{Caller, Error, Permission};
+use service::{Caller, Error, Found, Permission};
 use users_client::UsersApi;
 use users_client::api_keys::{ApiKey, ApiKeysApi};
 use users_client::metadata::{CustomerMetadata, CustomerMetadataApi};
@@ -190,6 +191,7 @@ struct Batches {
     stock_histories: Batch<(ProductId, PageArguments), Connection<StockEntry>>,
     orders: Batch<OrderId, Order>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
+    labels: Batch<OrderId, Vec<Label>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
     summaries: Batch<OrderId, OrderSummary>,
     timelines: Batch<OrderId, Vec<TimelineEntry>>,
@@ -500,6 +502,15 @@ impl Loaders {
         let fetch =
             async move |ids: Vec<OrderId>| Ok(by_order(client.fulfillments(&caller, &ids).await?, |it| it.order_id));
         Ok(self.batches().fulfillments.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the shipping labels of an order, oldest first. An orders service of the previous release has none.
+    pub async fn labels(&self, caller: &Caller, id: OrderId) -> Result<Vec<Label>, Error> {
+        let (client, caller) = (self.clients.orders.clone(), caller.clone());
+        let fetch = async move |ids: Vec<OrderId>| {
+            Ok(by_order(client.labels(&caller, &ids).await.found()?.unwrap_or_default(), |it| it.order_id))
+        };
+        Ok(self.batches().labels.load(id, fetch).await?.unwrap_or_default())
     }
 
     /// Loads the staff notes of an order, oldest first.

@@ -24,7 +24,7 @@ macro_rules! extractor {
 }
 
 extractor! {
-    /// A caller who may download the books.
+    /// A caller who may download the books and shipping labels.
     OrdersReader: orders_client::OrdersClient::EXPORT_ORDERS
 }
 

@@ -46,6 +46,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_signature", 400, "the payment webhook's signature is missing, wrong or too old"),
     ("invalid_tracking_file", 422, "the tracking file is unreadable, lacks a column, or has no rows or too many"),
     ("item_inputs_changed", 409, "a line's metadata no longer satisfies the inputs of its product"),
+    ("label_mode_mismatch", 409, "a test order needs a label app in test mode, and a real order one that is not"),
     ("mail_connection_failed", 409, "the mail server is unreachable, or rejects the login or the sender"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
     (

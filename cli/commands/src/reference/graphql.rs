@@ -39,7 +39,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ),
     ("Draft orders", "draft"),
     ("Payments, refunds and returns", "payment paid balance refund return withdrawal"),
-    ("Orders and fulfilment", "order fulfillment tracking download"),
+    ("Orders and fulfilment", "order fulfillment tracking download label"),
     ("Invoices and reports", "invoice report sales visitors"),
     ("Shipping and tax", "destination shipping tax countr"),
     ("Content and translations", "page post menu section layout terms redirect paths translation contact newsletter"),

@@ -205,7 +205,8 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 13] = [
+const ABSENT: [&str; 14] = [
+    "NO_LABEL_APP",
     "CONNECTIONS_RESTRICTED",
     "NOTHING_DUE",
     "INVALID_VERIFICATION_TOKEN",

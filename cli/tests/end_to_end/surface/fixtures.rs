@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::operations::{PNG, PRODUCT_FILE};
 use super::{Person, World};
+use crate::support::app::carrier::pdf;
 use crate::support::imported;
 
 /// Password of all test accounts.
@@ -169,6 +170,7 @@ impl<'a> Fixtures<'a> {
             "reserved" => self.reserved().await,
             "owing" => self.owing().await,
             "fulfillment" => self.fulfillment().await,
+            "label" => self.label().await,
             "imported_order" => self.imported_order().await,
             "customer" => self.create("/customers", json!({"email": format!("{unique}@example.com")})).await,
             "draft" => {
@@ -563,6 +565,18 @@ impl<'a> Fixtures<'a> {
 
     async fn fulfillment(&mut self) -> String {
         id_of(&self.post_to_new_order("fulfillments", json!({})).await["fulfillment"])
+    }
+
+    /// A bought label with its parcel. Its app is deleted, so a void ends without a call.
+    async fn label(&mut self) -> String {
+        let (id, parcel) = (Uuid::now_v7(), self.fulfillment().await);
+        let plan = json!({"fingerprint": id, "items": [], "weight_grams": 500, "ship_anyway": false, "test": true});
+        let sql =
+            "INSERT INTO orders.labels (id, order_id, app_id, status, plan, reference, pdf, fulfillment_id, due_at)
+                   SELECT $1, order_id, $1, 'BOUGHT', $2, '1', $3, id, NULL
+                   FROM orders.fulfillments WHERE id = $4::text::uuid";
+        self.world.database.execute(sql, &[&id, &plan, &pdf("Oolong"), &parcel]).await.expect("store a label");
+        id.to_string()
     }
 
     async fn order_note(&mut self) -> String {

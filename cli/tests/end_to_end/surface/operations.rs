@@ -154,6 +154,7 @@ pub fn file_rules() -> Vec<Rule> {
         get("gateway", "/downloads/files/{id}", PUBLIC)
             .at("/downloads/files/$product_file?order=$order&token=forged")
             .responds(404),
+        post("gateway", "/downloads/labels", staff(OrdersRead)).body(json!({"ids": ["$label"]})),
         get("gateway", "/downloads/invoices/{file}", held_or(OrdersRead)).at("/downloads/invoices/$invoice.pdf"),
         get("gateway", "/downloads/books/{file}", staff(OrdersRead))
             .at("/downloads/books/orders.csv?from=2026-01-01&to=2026-01-31"),
@@ -655,6 +656,16 @@ fn parcels() -> Vec<Rule> {
         patch("orders", "/fulfillments/{id}", staff(OrdersWrite)).at("/fulfillments/$fulfillment").body(parcel),
         post("orders", "/fulfillments/{id}/cancel", staff(OrdersWrite)).at("/fulfillments/$fulfillment/cancel"),
         post("orders", "/fulfillments/bulk", staff(OrdersWrite)).body(bulk),
+        get("orders", "/label-app", staff(OrdersRead)),
+        get("orders", "/labels/by-orders", staff(OrdersRead)).at("/labels/by-orders?ids=$order"),
+        // The shop of these tests may call no app.
+        post("orders", "/labels", staff(OrdersWrite))
+            .body(json!({"orders": [{"order_id": "$order", "weight_grams": 500}]}))
+            .responds(409),
+        post("orders", "/labels/{id}/void", staff(OrdersWrite)).at("/labels/$label/void"),
+        post("orders", "/labels/{id}/dismiss", staff(OrdersWrite)).at("/labels/$label/dismiss"),
+        post("orders", "/labels/pdf", staff(OrdersRead)).body(json!({"ids": ["$label"]})),
+        post("orders", "/labels/{id}/callback", PUBLIC).at("/labels/$uuid/callback").responds(204),
         get("orders", "/order-notes/by-orders", staff(OrdersRead)).at("/order-notes/by-orders?ids=$order"),
         get("orders", "/orders/by-ids", staff(OrdersRead)).at("/orders/by-ids?ids=$order"),
         get("orders", "/orders/changes", staff(OrdersRead)).at("/orders/changes?limit=5"),
@@ -876,6 +887,9 @@ fn apps() -> Vec<Rule> {
         delete("payments", "/apps/{id}", ADMIN).at("/apps/$app"),
         post("payments", "/apps/{id}/rotate-secret", ADMIN).at("/apps/$app/rotate-secret"),
         get("payments", "/apps/{id}/activity", ADMIN).at("/apps/$app/activity"),
+        post("payments", "/apps/{id}/calls", ADMIN.absent())
+            .at("/apps/$uuid/calls")
+            .body(json!({"type": "label.void", "data": "{}"})),
         // Only the payments service can encrypt an app.
         put("cart", "/app-replicas/{id}", ADMIN.absent()).at("/app-replicas/$app").body(json!({"sealed": "forged"})),
         get("cart", "/app-replicas/{id}/activity", ADMIN).at("/app-replicas/$app/activity"),

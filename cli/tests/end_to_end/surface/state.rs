@@ -23,6 +23,7 @@ const UNFINISHED: &str = "SELECT
   + (SELECT count(*) FROM orders.invoices_due)
   + (SELECT count(*) FROM orders.delivery_reports)
   + (SELECT count(*) FROM orders.stock_reports)
+  + (SELECT count(*) FROM orders.labels WHERE due_at < now() + interval '1 hour')
   + (SELECT count(*) FROM catalog.stock_backfill)
   + (SELECT count(*) FROM catalog.changed_bundles)
   + (SELECT count(*) FROM orders.sale_checks WHERE attempts < 3)

@@ -8,6 +8,7 @@ use graphql::{ComplexObject, Context, DateTime, Decimal, ID, Object, Result, Sim
 use orders_client::downloads::Download;
 use orders_client::edits::OrderEdit;
 use orders_client::fulfillments::{Fulfillment, FulfillmentStatus};
+use orders_client::labels::Label;
 use orders_client::notes::OrderNote;
 use orders_client::refunds::OrderRefund;
 use orders_client::returns::Return;
@@ -88,6 +89,13 @@ impl Order {
         }
         let parcels = Scope::of(ctx).loaders.fulfillments(&self.caller, self.order.id).await.map_err(fault)?;
         Ok(parcels.into_iter().map(|it| parcel_with_link(it, self.order.shipping_address.as_ref())).collect())
+    }
+
+    /// The order's shipping labels, oldest first, including failed and voided ones (ORDERS_READ).
+    #[graphql(complexity = "10 + child_complexity")]
+    async fn labels(&self, ctx: &Context<'_>) -> Option<Vec<Label>> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
+        or_null(ctx, Scope::of(ctx).loaders.labels(&self.caller, self.order.id).await)
     }
 
     /// The staff notes on the order, oldest first (ORDERS_READ).

@@ -76,6 +76,10 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     // These only read an order's downloads.
     ("orders", Method::POST, "/orders/{id}/downloads"),
     ("orders", Method::POST, "/orders/{id}/download-check"),
+    // These only read labels or trigger a read, and the request to an app has a key of its own.
+    ("orders", Method::POST, "/labels/pdf"),
+    ("orders", Method::POST, "/labels/{id}/callback"),
+    ("payments", Method::POST, "/apps/{id}/calls"),
     // These read reviews, or delete those that are left.
     ("orders", Method::POST, "/orders/{id}/reviewable-products"),
     ("products", Method::POST, "/reviews/lookup"),
@@ -112,6 +116,7 @@ const ANONYMOUS: [&str; 3] = ["/register", "/guests", "/invitation/accept"];
 /// This shop refuses these, for example because it sends no email. The services' tests cover them.
 const REFUSED: &[(Method, &str)] = &[
     (Method::POST, "/order-payments/{order_id}/pay-balance"),
+    (Method::POST, "/labels"),
     (Method::POST, "/contact-messages"),
     (Method::POST, "/newsletter/sign-ups"),
     (Method::POST, "/newsletter/confirmations"),
