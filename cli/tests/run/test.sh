@@ -191,7 +191,7 @@ extended_checks() {
     step_with actionlint need_actionlint "GitHub workflows" actionlint "$root"/.github/workflows/*.yml
     step_with "Helm or promtool" need_chart_tools "Helm chart and alerts" "$chart_python" "$root/deploy/helm/tests/check.py"
     step_with "mdBook or lychee" need_book_tools "the manual and its links" "$root/docs/check.sh"
-    step "examples: types and lint" wait "$examples"
+    step "examples: types, lint and tests" wait "$examples"
 }
 
 # These have no deadline, so at the lowest priority they can use the time in which tests wait.
