@@ -317,6 +317,10 @@ async function showDestinations(page) {
     pickup: false,
     price: shipping,
     freeFrom,
+    regions: [],
+    excludedRegions: [],
+    postalCodes: [],
+    excludedPostalCodes: countryCode === 'DE' ? ['27498'] : [],
     ...Object.fromEntries(unset.map((name) => [name, null])),
   }))
   await page.route('**/graphql', (route) =>
@@ -328,7 +332,7 @@ async function showDestinations(page) {
   await page.getByRole('heading', { name: 'Rest of world, EUR' }).waitFor()
 }
 
-/** Adds a parcel, a return, a failed refund, an invoice and a note to the open order's response. The shop is not changed. */
+/** Adds a parcel with its label, a return, a failed refund, an invoice and a note to the open order's response. The shop is not changed. */
 async function showAfterSale(page) {
   const extend = (order) => {
     const [{ id: itemId, name, unitPrice: amount }] = order.items
@@ -339,7 +343,11 @@ async function showAfterSale(page) {
     const tracking = { __typename: 'Tracking', carrier: 'DHL', number: '0034', url: null }
     Object.assign(order.items[0], { shippedQuantity: 2, returnableQuantity: 2, refundFailedQuantity: 2 })
     Object.assign(order, {
-      fulfillments: one('Fulfillment', { number: 1, cancelledAt: null, locationId: null, amountToCollect: null, tracking, items: items('FulfillmentItem') }),
+      fulfillments: one('Fulfillment', { number: 1, cancelledAt: null, locationId: null, deliveryStatus: 'PROBLEM', amountToCollect: null, tracking, items: items('FulfillmentItem') }),
+      labels: one('ShippingLabel', {
+        status: 'BOUGHT', fulfillmentId: 'sample-Fulfillment', cost: amount, message: 'Nobody was at home',
+        needsAttention: true, printable: true, hasCustomsDocuments: true,
+      }),
       returns: one('Return', {
         number: `${order.number}-R1`, orderId: order.id, status: 'APPROVED', reason: 'DAMAGED', comment: 'The cap leaks.',
         staffMessage: null, withdrawalId: null, items: items('ReturnItem', { receivedQuantity: 0, restockedQuantity: 0 }),

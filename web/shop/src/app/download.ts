@@ -26,9 +26,10 @@ export function useDownload() {
   const receivedBytes = ref(0)
   const failure = shallowRef<DownloadFailure | null>(null)
 
-  async function request(path: string, orderToken?: string): Promise<Response> {
+  async function request(path: string, orderToken?: string, body?: object): Promise<Response> {
     if (orderToken) return fetch(path, { headers: { 'X-Order-Token': orderToken } })
-    const send = () => fetch(path, { headers: { Authorization: `Bearer ${session?.token()}` } })
+    const post = body && { method: 'POST', body: JSON.stringify(body) }
+    const send = () => fetch(path, { ...post, headers: { Authorization: `Bearer ${session?.token()}`, ...(body && { 'Content-Type': 'application/json' }) } })
     const response = await send()
     if (response.status !== 401) return response
     await session?.refresh()
@@ -45,14 +46,14 @@ export function useDownload() {
     return new Blob(chunks, { type: response.headers.get('Content-Type') ?? '' })
   }
 
-  /** Saves `path` as `name`, and returns whether that worked. `orderToken`, from an order's email link, replaces the login. */
-  async function download(path: string, name: string, orderToken?: string): Promise<boolean> {
+  /** Saves `path` as `name`, and returns whether that worked. `orderToken`, from an order's email link, replaces the login. `body` is posted. */
+  async function download(path: string, name: string, orderToken?: string, body?: object): Promise<boolean> {
     if (pending.value) return false
     pending.value = path
     receivedBytes.value = 0
     failure.value = null
     try {
-      const response = await request(path, orderToken)
+      const response = await request(path, orderToken, body)
       if (response.ok) saveFile(name, await receive(response))
       else failure.value = await failureOf(response)
     } catch {

@@ -5,7 +5,7 @@ import type { UserError } from '@/graphql/errors'
 
 /**
  * Translates a user error by its field, or else by its code, below `<domain>.errors`. Codes that any service can return
- * are below `ui.errors`. The fallback is the server's message.
+ * are below `ui.errors`. The fallback is the server's message, which a text can also quote as `{message}`.
  */
 export function useErrorText(domain: string) {
   const { t, te } = useI18n()
@@ -15,7 +15,7 @@ export function useErrorText(domain: string) {
     const names = [...(error.code === 'VALIDATION_FAILED' && field ? [field] : []), error.code]
     const keys = [...names.map((name) => `${domain}.errors.${name}`), `ui.errors.${error.code}`]
     const key = keys.find((candidate) => te(candidate))
-    return key ? t(key) : error.message
+    return key ? t(key, { message: error.message }) : error.message
   }
 }
 

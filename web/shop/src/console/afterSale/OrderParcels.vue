@@ -5,6 +5,9 @@ import ParcelLink from '@/orders/ParcelLink.vue'
 import UnitList from '@/orders/UnitList.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import { hasArrived, isPrintable } from '../labels/labels'
+import PrintLabels from '../labels/PrintLabels.vue'
+import VoidLabel from '../labels/VoidLabel.vue'
 import { LABEL_COLUMNS, parcelLabelRow } from '../orders/bulk/packing'
 import { hasBalance } from '../orders/outcomes'
 import type { ConsoleOrder, ConsoleParcel } from '../orders/useOrders'
@@ -22,8 +25,19 @@ const { can } = useSession()
 const { money, region } = useFormat()
 const { hasSeveral, nameOf } = useLocations()
 
+const DELIVERY_LOOKS = {
+  IN_TRANSIT: { icon: 'i-lucide-truck', tone: 'busy' },
+  READY_FOR_PICKUP: { icon: 'i-lucide-store', tone: 'busy' },
+  DELIVERED: { icon: 'i-lucide-package-check', tone: 'good' },
+  PROBLEM: { icon: 'i-lucide-circle-x', tone: 'bad' },
+  RETURNED: { icon: 'i-lucide-undo-2', tone: 'bad' },
+} as const
+
 const asked = shallowRef<{ parcel: ConsoleParcel; mode: 'track' | 'cancel' } | null>(null)
-const parcels = computed(() => withGoods(props.order.fulfillments, props.order.items))
+const labelOf = (id: string) => props.order.labels?.find(({ fulfillmentId }) => fulfillmentId === id)
+const parcels = computed(() =>
+  withGoods(props.order.fulfillments, props.order.items).map((parcel) => ({ parcel, label: labelOf(parcel.id) })),
+)
 const isChangeable = computed(() => props.order.status !== 'DELIVERED' && can('ORDERS_WRITE'))
 
 function exportLabel(parcel: ConsoleParcel) {
@@ -40,7 +54,7 @@ function exportLabel(parcel: ConsoleParcel) {
   <section v-if="parcels.length > 0">
     <SectionHead :title="$t('consoleAfterSale.parcels.title')" />
     <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-      <li v-for="parcel in parcels" :key="parcel.id" class="space-y-1.5 py-3">
+      <li v-for="{ parcel, label } in parcels" :key="parcel.id" class="space-y-1.5 py-3">
         <div class="flex flex-wrap items-baseline gap-x-5">
           <h3 class="font-medium text-highlighted">{{ $t('consoleAfterSale.parcels.name', { n: parcel.number }) }}</h3>
           <OutcomeTag
@@ -50,16 +64,25 @@ function exportLabel(parcel: ConsoleParcel) {
             tone="quiet"
           />
           <ParcelLink v-else-if="parcel.tracking" :tracking="parcel.tracking" class="min-w-0 text-toned" />
+          <OutcomeTag
+            v-if="parcel.deliveryStatus"
+            v-bind="DELIVERY_LOOKS[parcel.deliveryStatus]"
+            :text="$t(`consoleLabels.delivery.${parcel.deliveryStatus}`)"
+          />
           <span v-if="hasSeveral && nameOf(parcel.locationId)" class="wrap-anywhere text-toned">
             {{ $t('consoleAfterSale.origin.from', { name: nameOf(parcel.locationId) }) }}
           </span>
           <TimeText :at="parcel.createdAt" class="ml-auto text-muted" />
         </div>
+        <p v-if="label?.message" class="wrap-anywhere text-toned">{{ label.message }}</p>
+        <p v-if="label?.status === 'VOIDED'" class="text-muted">{{ $t('consoleLabels.voided') }}</p>
+        <p v-else-if="label?.cost" class="text-muted">{{ $t('consoleLabels.cost', { amount: money(label.cost) }) }}</p>
         <UnitList :lines="order.items" :items="parcel.items" />
         <p v-if="parcel.amountToCollect && hasBalance(order)" class="font-medium text-highlighted">
           {{ $t('consoleOrders.slip.collect', { amount: money(parcel.amountToCollect) }) }}
         </p>
         <div v-if="!parcel.cancelledAt" class="flex flex-wrap gap-2 pt-1">
+          <PrintLabels v-if="label && isPrintable(label)" :labels="[label]" size="sm" />
           <UButton
             :to="{ name: 'console-packing-slip', params: { id: order.id }, query: { parcel: parcel.number } }"
             :aria-label="$t('consoleAfterSale.parcels.slip', { n: parcel.number })"
@@ -71,7 +94,7 @@ function exportLabel(parcel: ConsoleParcel) {
             {{ $t('consoleOrders.slip.title') }}
           </UButton>
           <UButton
-            v-if="parcel.amountToCollect && hasBalance(order) && !order.shippingMethod?.pickup"
+            v-if="parcel.amountToCollect && hasBalance(order) && !order.shippingMethod?.pickup && !label"
             color="neutral"
             variant="outline"
             size="sm"
@@ -88,6 +111,11 @@ function exportLabel(parcel: ConsoleParcel) {
           >
             {{ $t('consoleOrders.acts.track.action') }}
           </UButton>
+          <VoidLabel
+            v-if="isChangeable && label?.status === 'BOUGHT' && !hasArrived(parcel)"
+            :id="label.id"
+            @tried="emit('tried')"
+          />
           <UButton
             v-if="isChangeable"
             color="neutral"
@@ -100,6 +128,12 @@ function exportLabel(parcel: ConsoleParcel) {
         </div>
       </li>
     </ul>
-    <ParcelDialog v-if="asked" v-bind="asked" @tried="emit('tried')" @close="asked = null" />
+    <ParcelDialog
+      v-if="asked"
+      v-bind="asked"
+      :has-label="labelOf(asked.parcel.id)?.status === 'BOUGHT' && !hasArrived(asked.parcel)"
+      @tried="emit('tried')"
+      @close="asked = null"
+    />
   </section>
 </template>

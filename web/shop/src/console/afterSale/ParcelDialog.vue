@@ -9,7 +9,7 @@ import { CancelFulfillmentMutation, UpdateFulfillmentTrackingMutation } from './
 import { useFinish } from './useFinish'
 
 /** Changes a parcel's tracking, or cancels the parcel. */
-const props = defineProps<{ parcel: ConsoleParcel; mode: 'track' | 'cancel' }>()
+const props = defineProps<{ parcel: ConsoleParcel; mode: 'track' | 'cancel'; hasLabel?: boolean }>()
 const emit = defineEmits<{ tried: []; close: [] }>()
 const finish = useFinish(emit)
 
@@ -49,5 +49,6 @@ async function confirm() {
     @confirm="confirm"
   >
     <TrackingInputs v-if="isTracking" v-model="typed" required />
+    <p v-else-if="hasLabel" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleLabels.void.withParcel') }}</p>
   </ActionDialog>
 </template>

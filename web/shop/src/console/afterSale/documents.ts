@@ -9,6 +9,7 @@ export const ParcelFields = graphql(`
     createdAt
     cancelledAt
     locationId
+    deliveryStatus
     amountToCollect { ...MoneyFields }
     items {
       itemId

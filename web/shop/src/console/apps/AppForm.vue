@@ -8,13 +8,14 @@ import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { splitErrors } from '../parts/forms/problems'
 import CheckField from '../settings/CheckField.vue'
 import { isEndpointUrl } from '../webhooks/webhooks'
+import { hasTestMode, mayHide } from './useApps'
 import type { App, AppSettings } from './useApps'
 
 /** The dialog that edits `app`, or describes a new one. */
 const props = defineProps<{ app?: App; pending: boolean; errors: readonly UserError[]; fault?: CombinedError }>()
 const emit = defineEmits<{ save: [settings: AppSettings]; close: [] }>()
 
-const CAPABILITIES = ['CHECKOUT_RULES', 'SHIPPING_RATES', 'TAX', 'PAYMENT'] as const
+const CAPABILITIES = ['CHECKOUT_RULES', 'SHIPPING_RATES', 'TAX', 'PAYMENT', 'LABELS'] as const
 
 const { live } = useShop().shop.value
 const form = reactive({
@@ -23,6 +24,7 @@ const form = reactive({
   capabilities: [...(props.app?.capabilities ?? [])],
   testMode: props.app?.testMode ?? !live,
   allowOnFailure: props.app?.allowOnFailure ?? false,
+  hidesMethods: props.app?.hidesMethods ?? false,
 })
 // An app refuses every request until it has its secret, which would stop a live shop's checkout.
 const startsEnabled = ref(!live)
@@ -82,17 +84,24 @@ function confirm() {
     </fieldset>
     <div class="space-y-4 border-t border-default pt-4 empty:hidden">
       <CheckField
-        v-if="form.capabilities.includes('CHECKOUT_RULES')"
+        v-if="form.capabilities.includes('SHIPPING_RATES')"
+        v-model="form.hidesMethods"
+        name="hidesMethods"
+        :label="$t('consoleApps.form.hidesMethods')"
+      />
+      <CheckField
+        v-if="form.capabilities.includes('CHECKOUT_RULES') || mayHide(form)"
         v-model="form.allowOnFailure"
         name="allowOnFailure"
         :label="$t('consoleApps.form.allowOnFailure')"
+        :help="mayHide(form) ? $t('consoleApps.form.hidingFailure') : undefined"
       />
       <CheckField
-        v-if="form.capabilities.includes('PAYMENT')"
+        v-if="hasTestMode(form)"
         v-model="form.testMode"
         name="testMode"
         :label="$t('consoleApps.testMode')"
-        :help="$t('consoleApps.form.testModeHelp')"
+        :help="$t(`consoleApps.form.${form.capabilities.includes('PAYMENT') ? 'testModeHelp' : 'testLabelsHelp'}`)"
       />
       <CheckField
         v-if="!app"

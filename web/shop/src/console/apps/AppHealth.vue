@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
+import { hasTestMode } from './useApps'
 import type { App } from './useApps'
 
 /** The most urgent fact about an app. A disabled one can fail too, because it still sends refunds. */
@@ -15,11 +16,11 @@ const LOOKS = {
 } as const
 
 const health = computed(() => {
-  const { pending, failing, enabled, testMode, capabilities } = props.app
+  const { pending, failing, enabled, testMode } = props.app
   if (pending) return 'pending'
   if (failing) return 'failing'
   if (!enabled) return 'disabled'
-  return testMode && capabilities.includes('PAYMENT') ? 'testMode' : 'enabled'
+  return testMode && hasTestMode(props.app) ? 'testMode' : 'enabled'
 })
 </script>
 

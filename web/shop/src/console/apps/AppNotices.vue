@@ -20,6 +20,7 @@ const notices = computed(() => {
     failing,
     disabled: !enabled,
     testMode: pays && testMode && shop.value.live,
+    testLabels: capabilities.includes('LABELS') && testMode && shop.value.live,
     noShopUrl: pays && setup.value?.warnings.some(({ code }) => code === 'NO_SHOP_URL'),
     noZones: capabilities.includes('SHIPPING_RATES') && destinations.value?.length === 0,
     noZonesForTax: capabilities.includes('TAX') && destinations.value?.length === 0,

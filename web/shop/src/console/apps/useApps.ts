@@ -10,6 +10,9 @@ export type AppCall = NonNullable<ResultOf<typeof AppQuery>['app']>['calls'][num
 
 const EVERY_MS = 5_000
 
+export const mayHide = (app: Pick<App, 'capabilities' | 'hidesMethods'>) => app.hidesMethods && app.capabilities.includes('SHIPPING_RATES')
+export const hasTestMode = ({ capabilities }: Pick<App, 'capabilities'>) => capabilities.includes('PAYMENT') || capabilities.includes('LABELS')
+
 export function useApps() {
   const { data, error, fetching, refresh } = usePolledQuery({ query: AppsQuery, variables: {}, requestPolicy: 'network-only' }, EVERY_MS)
   return { apps: computed(() => data.value?.apps ?? []), error, fetching, refresh }

@@ -18,14 +18,15 @@ const stubs = {
   QuantityPicker: { emits: ['update:modelValue'], template: '<i id="two" @click="$emit(\'update:modelValue\', { tea: \'2\' })" />' },
   OriginSelect: { emits: ['change'], template: '<i id="origin" @click="$emit(\'change\', \'shop\')" />' },
   TrackingInputs: true,
+  TextField: { props: ['modelValue'], template: '<input :value="modelValue" />' },
 }
 
-async function askToShip(flags: string[], due = '0.00', paymentMethod = 'hosted') {
-  const items = [{ id: 'tea', name: 'Tea', unshippedQuantity: 3 }]
+async function askToShip(flags: string[], due = '0.00', paymentMethod = 'hosted', buysLabels = false) {
+  const items = [{ id: 'tea', name: 'Tea', unshippedQuantity: 3, requiresShipping: true, product: { weightGrams: 250 } }]
   const balanceDue = { amount: due, currencyCode: 'EUR' }
-  const order = { id: 'order', status: 'CONFIRMED', items, current: {}, balanceDue, paymentMethod, payments: [{ flags }] } as unknown as ConsoleOrder
+  const order = { id: 'order', status: 'CONFIRMED', items, shippingAddress: {}, current: {}, balanceDue, paymentMethod, payments: [{ flags }] } as unknown as ConsoleOrder
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
-  const page = mount(OrderActions, { props: { order, saga: null }, global: { plugins: [i18n, asStaff('ORDERS_WRITE')], stubs } })
+  const page = mount(OrderActions, { props: { order, saga: null, buysLabels }, global: { plugins: [i18n, asStaff('ORDERS_WRITE')], stubs } })
   await page.get('button').trigger('click')
   return page.get('form')
 }
@@ -63,4 +64,14 @@ it('ships the whole order unless fewer units are chosen', async () => {
   expect([whole.id, whole.items]).toEqual(['order', undefined])
   expect([part.orderId, part.items]).toEqual(['order', [{ itemId: 'tea', quantity: 2 }]])
   expect([whole.locationId, part.locationId]).toEqual([null, 'shop'])
+})
+
+it('buys a label for the chosen units with their weight, but not on Enter', async () => {
+  executeMutation.mockResolvedValue({})
+  const dialog = await askToShip([], '0.00', 'hosted', true)
+  expect(dialog.get('input').element.value).toBe('750')
+  expect(dialog.get('input').element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }))).toBe(false)
+  await dialog.get('#two').trigger('click')
+  await dialog.trigger('submit')
+  expect(executeMutation.mock.lastCall?.[0].input.orders).toEqual([{ orderId: 'order', items: [{ itemId: 'tea', quantity: 2 }], weightGrams: 500, shipAnyway: false }])
 })

@@ -3,24 +3,26 @@ import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { isZero } from '@/ui/money'
+import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import OriginSelect from '../afterSale/OriginSelect.vue'
 import { chosenItems, isEverything, linesOf, unitCount } from '../afterSale/quantities'
 import type { Line, Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
+import { isInProgress, readWeightGrams } from '../labels/labels'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
 import { isPaidDirectly, isShippable, isToCollect, shippingFlagsOf } from './outcomes'
-import { isToPack } from './bulk/packing'
+import { isToPack, weightGrams, whyNoLabel } from './bulk/packing'
 import { parseTracking } from './tracking'
 import { useOrderActions } from './useOrderActions'
 import type { Act } from './useOrderActions'
 import type { ConsoleItem, ConsoleOrder, ConsoleSaga } from './useOrders'
 
 /** The actions available for an order, each with a confirmation. */
-const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
+const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null; buysLabels?: boolean }>()
 const emit = defineEmits<{ opened: []; done: [] }>()
 const { can } = useSession()
 const { t } = useI18n()
@@ -30,6 +32,7 @@ const { acts, clearErrors, pending, userErrors, fault } = useOrderActions()
 
 const LOOKS: Record<Act, { icon: string; destructive: boolean }> = {
   retry: { icon: 'i-lucide-rotate-cw', destructive: false },
+  label: { icon: 'i-lucide-tag', destructive: false },
   ship: { icon: 'i-lucide-truck', destructive: false },
   deliver: { icon: 'i-lucide-package-check', destructive: false },
   cancel: { icon: 'i-lucide-ban', destructive: true },
@@ -41,9 +44,11 @@ const keyOf = (act: Act) =>
   `consoleOrders.${isPickup.value && (act === 'ship' || act === 'deliver') ? 'pickupActs' : 'acts'}.${act}`
 
 const possible = computed(() => {
-  const { status, cancellable } = props.order
+  const { status, cancellable, labels } = props.order
+  const needsLabel = props.buysLabels && !whyNoLabel(props.order) && !labels?.some(isInProgress)
   const offers: [Act, boolean][] = [
     ['retry', props.saga?.status === 'STUCK' && can('SYSTEM_WRITE')],
+    ['label', Boolean(needsLabel) && can('ORDERS_WRITE')],
     ['ship', isShippable(props.order) && can('ORDERS_WRITE')],
     ['deliver', status === 'SHIPPED' && can('ORDERS_WRITE')],
     ['cancel', cancellable && can('REFUNDS_WRITE')],
@@ -61,16 +66,20 @@ const quantities = ref<Typed>({})
 const chosen = computed(() => chosenItems(lines.value, quantities.value))
 const isPartial = computed(() => !isEverything(lines.value, quantities.value))
 const locationId = ref<string | null | undefined>(null)
-const isIncomplete = computed(
-  () =>
-    asked.value === 'ship' && (tracking.value === undefined || locationId.value === undefined || !chosen.value?.length),
-)
+/** The weight follows the chosen units until staff type one. */
+const typedWeight = ref<string | null>(null)
+const weight = computed(() => typedWeight.value ?? String(weightGrams(props.order, chosen.value) || ''))
+const isParcel = computed(() => asked.value === 'ship' || asked.value === 'label')
+const isIncomplete = computed(() => {
+  const lacksDetails = asked.value === 'label' ? !readWeightGrams(weight.value) : tracking.value === undefined
+  return isParcel.value && (lacksDetails || locationId.value === undefined || !chosen.value?.length)
+})
 const toCollect = computed(() => {
-  if (!isToCollect(props.order)) return null
+  if (!isToCollect(props.order) || asked.value === 'label') return null
   return asked.value === 'ship' ? props.order.current.amountToCollect : props.order.balanceDue
 })
 const shipsAnyway = ref(false)
-const isHandover = computed(() => asked.value === 'ship' || (asked.value === 'deliver' && isPickup.value))
+const isHandover = computed(() => isParcel.value || (asked.value === 'deliver' && isPickup.value))
 const needsConsent = computed(() => isHandover.value && shippingFlagsOf(props.order).length > 0)
 
 /** Cancelling moves no money for an order that is unpaid, or was paid to staff. */
@@ -89,11 +98,17 @@ function ask(act: Act) {
   const goods = props.order.items.filter(isToPack)
   lines.value = linesOf<ConsoleItem>(goods.length > 0 ? goods : props.order.items, (item) => item.unshippedQuantity)
   quantities.value = {}
+  typedWeight.value = null
   clearErrors()
   shipsAnyway.value = false
   asked.value = act
   // A dispute or refund may have arrived since the last poll.
   emit('opened')
+}
+
+/** Scales end a weight with Enter, which must not buy. */
+function ignoreEnter(event: KeyboardEvent) {
+  if (asked.value === 'label' && !(event.target instanceof HTMLButtonElement)) event.preventDefault()
 }
 
 async function confirm(act: Act) {
@@ -104,11 +119,12 @@ async function confirm(act: Act) {
     tracking: tracking.value,
     items,
     locationId: locationId.value,
+    weightGrams: readWeightGrams(weight.value),
     shipAnyway: shipsAnyway.value,
   }
   // A refusal may be due to a flag that the page does not show yet.
   if (!(await acts[act](props.order, details))) return emit('opened')
-  toast.add({ title: t(`${keyOf(act)}.${items ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
+  toast.add({ title: t(`${keyOf(act)}.${items && act === 'ship' ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
   asked.value = null
   emit('done')
 }
@@ -152,8 +168,16 @@ async function confirm(act: Act) {
         :label="$t(`consoleOrders.flags.${isPickup ? 'handOverAnyway' : 'shipAnyway'}`)"
       />
     </template>
-    <template v-if="asked === 'ship'">
-      <TrackingInputs v-if="!isPickup" v-model="typed" />
+    <div v-if="isParcel" class="space-y-5 empty:hidden" @keydown.enter="ignoreEnter">
+      <TextField
+        v-if="asked === 'label'"
+        :model-value="weight"
+        name="weight"
+        :label="$t('consoleLabels.weight')"
+        inputmode="numeric"
+        @update:model-value="typedWeight = $event"
+      />
+      <TrackingInputs v-else-if="!isPickup" v-model="typed" />
       <QuantityPicker
         v-if="unitCount(lines) > 1"
         v-model="quantities"
@@ -162,6 +186,6 @@ async function confirm(act: Act) {
       />
       <p v-if="isPartial" class="text-sm text-muted">{{ $t('consoleAfterSale.parcels.rest') }}</p>
       <OriginSelect :order-ids="[order.id]" :items="chosen" @change="locationId = $event" />
-    </template>
+    </div>
   </ActionDialog>
 </template>

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { RouterLink } from 'vue-router'
-import { addBundle } from '@/app/i18n'
 import AddressLines from '@/checkout/address/AddressLines.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
-import { ordersTexts } from '@/orders/texts'
 import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useTimes } from '../parts/time/useTimes'
+import { AddressDialog } from './addressDialog'
 import OrderTags from './OrderTags.vue'
 import { isShippable, lacksEmail } from './outcomes'
 import { useFailures } from './useFailures'
@@ -17,12 +16,6 @@ import type { ConsoleOrder, ConsoleSaga } from './useOrders'
 
 const props = defineProps<{ order: ConsoleOrder; saga: ConsoleSaga | null }>()
 const emit = defineEmits<{ tried: [] }>()
-
-/** The storefront's dialog, which needs the storefront's translations. */
-const AddressDialog = defineAsyncComponent(async () => {
-  await addBundle(ordersTexts)
-  return import('@/orders/AddressDialog.vue')
-})
 
 const { can } = useSession()
 const { full } = useTimes()

@@ -10,6 +10,8 @@ import OrderInvoices from '../afterSale/OrderInvoices.vue'
 import OrderParcels from '../afterSale/OrderParcels.vue'
 import OrderRefunds from '../afterSale/OrderRefunds.vue'
 import OrderGiftCards from '../giftCards/OrderGiftCards.vue'
+import LabelNotices from '../labels/LabelNotices.vue'
+import { useLabelApp } from '../labels/useLabels'
 import PageHead from '../parts/layout/PageHead.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import OrderReturns from '../returns/OrderReturns.vue'
@@ -33,6 +35,7 @@ const { can } = useSession()
 const { t } = useI18n()
 const { dateTime } = useFormat()
 const { order, saga, history, status, error, fetching, retry, changed } = useOrder(() => props.id)
+const labelApp = useLabelApp()
 
 const isMarking = ref(false)
 const title = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
@@ -69,7 +72,14 @@ usePageTitle(() => title.value)
       {{ $t('consoleOrders.slip.title') }}
     </UButton>
     <MarkPaid v-if="order && can('ORDERS_WRITE')" :order="order" @tried="changed" />
-    <OrderActions v-if="order" :order="order" :saga="saga ?? null" @opened="retry" @done="changed" />
+    <OrderActions
+      v-if="order"
+      :order="order"
+      :saga="saga ?? null"
+      :buys-labels="Boolean(labelApp)"
+      @opened="retry"
+      @done="changed"
+    />
   </PageHead>
 
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
@@ -84,6 +94,7 @@ usePageTitle(() => title.value)
   <div v-else :key="order.id" class="space-y-10">
     <PaymentFlags :flags="flagsOf(order)" />
     <PaymentNotice :order="order" @tried="changed" />
+    <LabelNotices :order="order" @tried="changed" />
     <FailedRefundNotice :items="order.items" />
     <div class="grid grid-cols-1 gap-x-12 gap-y-10 lg:grid-cols-[minmax(0,1fr)_20rem] lg:grid-rows-[auto_1fr]">
       <div class="min-w-0 space-y-10">

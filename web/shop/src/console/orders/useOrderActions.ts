@@ -1,12 +1,13 @@
 import { computed } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { CreateFulfillmentMutation } from '../afterSale/documents'
+import { BuyLabelsMutation } from '../labels/documents'
 import { CancelOrderMutation, DeliverOrderMutation, RetrySagaMutation, ShipOrderMutation } from './documents'
 import { expectedStamp } from './printedAddresses'
 import type { parseTracking } from './tracking'
 import type { ConsoleOrder } from './useOrders'
 
-export type Act = 'retry' | 'ship' | 'deliver' | 'cancel'
+export type Act = 'retry' | 'label' | 'ship' | 'deliver' | 'cancel'
 
 /** The inputs of an order action. */
 interface Details {
@@ -15,6 +16,7 @@ interface Details {
   /** The units to ship, or null for all that are left. */
   items: { itemId: string; quantity: number }[] | null
   locationId?: string | null
+  weightGrams: number | null
   /** Whether staff have confirmed the order's flags. */
   shipAnyway: boolean
 }
@@ -23,6 +25,7 @@ interface Details {
 export function useOrderActions() {
   const actions = {
     retry: useAction(RetrySagaMutation),
+    label: useAction(BuyLabelsMutation),
     ship: useAction(ShipOrderMutation),
     shipSome: useAction(CreateFulfillmentMutation),
     deliver: useAction(DeliverOrderMutation),
@@ -32,6 +35,11 @@ export function useOrderActions() {
 
   const acts: Record<Act, (order: ConsoleOrder, details: Details) => Promise<boolean>> = {
     retry: async ({ id }) => (await actions.retry.run({ id })) !== null,
+    label: async ({ id }, { items, weightGrams, locationId, shipAnyway }) => {
+      const [result] = (await actions.label.run({ locationId, orders: [{ orderId: id, items, weightGrams, shipAnyway }] }))?.results ?? []
+      if (result) actions.label.userErrors.value = result.userErrors
+      return Boolean(result?.label)
+    },
     ship: async (order, { tracking, items, locationId, shipAnyway }) => {
       const parcel = { tracking, locationId, shipAnyway, expectedAddressStamp: expectedStamp(order) }
       const shipped = items ? actions.shipSome.run({ orderId: order.id, items, ...parcel }) : actions.ship.run({ id: order.id, ...parcel })

@@ -11,6 +11,7 @@ export const OrderTasksQuery = graphql(`
         hasNextPage
       }
     }
+    shippingProblems: orders(first: 100, view: SHIPPING_PROBLEMS) { edges { cursor } pageInfo { hasNextPage } }
     awaitingPaymentCount
     openReturnCount
     openWithdrawalCount

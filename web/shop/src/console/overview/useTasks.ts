@@ -25,7 +25,7 @@ export interface Task {
 
 const ordersIn = (query: Record<string, string>) => ({ name: 'console-orders', query })
 
-/** The staff's open work. Returns and reviews are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
+/** The staff's open work. Shipping problems, returns and reviews are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
 export function useTasks() {
   const { shop } = useShop()
   const { can } = useSession()
@@ -47,7 +47,7 @@ export function useTasks() {
   })
 
   return computed((): Task[] => {
-    const [counts, low] = [orders.data.value, stock.data.value?.products]
+    const [counts, problems, low] = [orders.data.value, orders.data.value?.shippingProblems, stock.data.value?.products]
     const hasFailed = orders.error.value !== undefined
     const refundCount = refunds.payments.value?.length
     const pending = productReviews.data.value?.reviews
@@ -59,6 +59,7 @@ export function useTasks() {
         hasFailed,
         to: ordersIn({ view: 'TO_SHIP' }),
       },
+      { name: 'shippingProblems', count: problems?.edges.length, hasMore: problems?.pageInfo.hasNextPage, hasFailed, to: ordersIn({ view: 'SHIPPING_PROBLEMS' }) },
       { name: 'awaiting', count: counts?.awaitingPaymentCount, hasFailed, to: ordersIn({ view: 'UNPAID' }) },
       {
         name: 'refunds',
@@ -79,7 +80,7 @@ export function useTasks() {
         to: { name: 'console-products', query: LOW_STOCK },
       },
     ]
-    const isOffered: Record<string, boolean> = { returns: false, reviews: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
+    const isOffered: Record<string, boolean> = { shippingProblems: false, returns: false, reviews: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
     const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ'), lowStock: can('CATALOGUE_READ') }
     return tasks.filter(({ name, count }) => (isAllowed[name] ?? true) && ((isOffered[name] ?? true) || count))
   })

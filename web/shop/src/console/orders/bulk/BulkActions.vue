@@ -27,7 +27,7 @@ const { collect, cancel, count, fault, pending } = useLongRead()
 watch(chosen, cancel)
 
 const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
-const dialog = ref<'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
+const dialog = ref<'buy' | 'reprint' | 'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
 const orders = shallowRef<readonly OrderToShip[]>([])
 
 async function selectMatching() {
@@ -38,7 +38,7 @@ async function selectMatching() {
   if (matching) chosen.value = matching.map(({ id }) => id)
 }
 
-async function open(name: 'ship' | 'deliver' | 'labels') {
+async function open(name: 'buy' | 'reprint' | 'ship' | 'deliver' | 'labels') {
   const current = await collect(ordersOf(chosen.value, (ids) => read(OrdersToShipQuery, { ids })))
   if (!current) return
   orders.value = current
@@ -69,7 +69,9 @@ async function open(name: 'ship' | 'deliver' | 'labels') {
       <UButton v-if="labelApp && can('ORDERS_WRITE')" size="sm" @click="open('buy')">
         {{ $t('consoleLabels.buy.title') }}
       </UButton>
-      <UButton v-if="labelApp" v-bind="BUTTON" @click="open('reprint')">{{ $t('consoleLabels.reprint.title') }}</UButton>
+      <UButton v-if="labelApp" v-bind="BUTTON" @click="open('reprint')">
+        {{ $t('consoleLabels.reprint.title') }}
+      </UButton>
       <UButton v-if="can('ORDERS_WRITE')" v-bind="labelApp ? BUTTON : {}" size="sm" @click="open('ship')">
         {{ $t('consoleOrders.acts.ship.action') }}
       </UButton>

@@ -75,5 +75,8 @@ function download() {
   >
     <OrderReport :rows="remarks" />
     <p v-if="!can('CUSTOMERS_READ')" class="text-sm text-muted">{{ $t('consoleOrders.labels.noEmail') }}</p>
+    <a href="/manual/merchants/labels.html" target="_blank" class="block text-sm text-primary underline">
+      {{ $t('consoleLabels.manual') }}
+    </a>
   </ActionDialog>
 </template>

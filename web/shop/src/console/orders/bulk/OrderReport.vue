@@ -1,4 +1,4 @@
-<script setup lang="ts">
+<script lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { TONE_CLASSES } from '../../parts/values/tones'
@@ -13,9 +13,11 @@ export interface ReportRow {
   text: string
   tone: Tone
 }
+</script>
 
+<script setup lang="ts" generic="Row extends ReportRow">
 /** What happens to each order of a bulk action, problems first. Links open a new tab, which keeps the report. */
-const props = defineProps<{ rows: readonly ReportRow[] }>()
+const props = defineProps<{ rows: readonly Row[] }>()
 const sorted = computed(() => [...props.rows].sort((a, b) => Number(b.tone === 'bad') - Number(a.tone === 'bad')))
 </script>
 
@@ -25,7 +27,11 @@ const sorted = computed(() => [...props.rows].sort((a, b) => Number(b.tone === '
     tabindex="0"
     class="max-h-72 divide-y divide-(--ui-border-muted) overflow-y-auto border-y border-default text-sm"
   >
-    <li v-for="row in sorted" :key="row.line ?? row.number" class="flex flex-wrap gap-x-3 py-2 wrap-anywhere">
+    <li
+      v-for="row in sorted"
+      :key="row.line ?? row.number"
+      class="flex flex-wrap items-baseline gap-x-3 py-2 wrap-anywhere"
+    >
       <span v-if="row.line" class="text-muted">{{ $t('consoleOrders.import.line', { n: row.line }) }}</span>
       <RouterLink
         v-if="row.id"
@@ -38,6 +44,7 @@ const sorted = computed(() => [...props.rows].sort((a, b) => Number(b.tone === '
       <span v-else class="font-medium">{{ row.number }}</span>
       <span v-if="row.detail">{{ row.detail }}</span>
       <span :class="TONE_CLASSES[row.tone]">{{ row.text }}</span>
+      <slot :row="row" />
     </li>
   </ul>
 </template>

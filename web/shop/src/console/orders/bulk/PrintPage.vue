@@ -34,13 +34,18 @@ const load = async () =>
   (orders.value = (await collect(ordersOf(selected, (ids) => read(PackingSlipsQuery, { ids })))) ?? [])
 void load()
 
-const isPrinted = (order: SlipOrder) => isShippable(order) && order.items.some(isToPack)
+/** Once their labels are bought, orders are shipped, and their slips are those of their newest parcels. */
+const isOfParcels = computed(() => filters.value.list === 'parcels')
+const parcelOf = (order: SlipOrder) =>
+  isOfParcels.value ? order.fulfillments.findLast((it) => !it.cancelledAt) : undefined
+const isPrinted = (order: SlipOrder) =>
+  isOfParcels.value ? parcelOf(order) : isShippable(order) && order.items.some(isToPack)
 const printed = computed(() => orders.value.filter(isPrinted))
 const leftOut = computed(() => orders.value.filter((order) => !isPrinted(order)).map(({ number }) => number))
 
 const isPriced = useLocalStorage('prost.slip.prices', false)
 const print = () => window.print()
-useEventListener('beforeprint', () => isPickList.value || notePrinted(...printed.value))
+useEventListener('beforeprint', () => isPickList.value || isOfParcels.value || notePrinted(...printed.value))
 </script>
 
 <template>
@@ -52,7 +57,9 @@ useEventListener('beforeprint', () => isPickList.value || notePrinted(...printed
   </PageHead>
   <div role="status" class="max-w-3xl text-sm text-muted *:mb-6 print:hidden">
     <p v-if="pending">{{ $t('console.export.progress', { n: count }) }}</p>
-    <p v-else-if="leftOut.length > 0">{{ $t('consoleOrders.print.leftOut', { orders: leftOut.join(', ') }) }}</p>
+    <p v-else-if="leftOut.length > 0">
+      {{ $t(isOfParcels ? 'consoleLabels.noParcel' : 'consoleOrders.print.leftOut', { orders: leftOut.join(', ') }) }}
+    </p>
     <p v-else-if="orders.length === 0 && !fault">{{ $t('consoleOrders.print.none') }}</p>
   </div>
   <FaultNotice v-if="fault" :fault="fault" @retry="load" />
@@ -62,6 +69,7 @@ useEventListener('beforeprint', () => isPickList.value || notePrinted(...printed
       v-for="order in printed"
       :key="order.id"
       :order="order"
+      :parcel="parcelOf(order)"
       :is-priced="isPriced"
       class="not-first:break-before-page"
     />

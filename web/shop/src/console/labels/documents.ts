@@ -1,0 +1,48 @@
+import { AddressFields } from '@/checkout/documents'
+import { graphql } from '@/graphql/tada'
+
+export const LabelFields = graphql(`
+  fragment LabelFields on ShippingLabel @_unmask {
+    id
+    status
+    fulfillmentId
+    cost { ...MoneyFields }
+    message
+    needsAttention
+    printable
+    hasCustomsDocuments
+  }
+`)
+
+export const LabelAppQuery = graphql(`query LabelApp { labelApp { name testMode } }`)
+
+export const OrderLabelsQuery = graphql(`query OrderLabels($ids: [ID!]!) { ordersByIds(ids: $ids) { id labels { ...LabelFields } } }`, [LabelFields])
+
+export const OrderAddressesQuery = graphql(
+  `
+    query OrderAddresses($id: ID!) {
+      order(id: $id) { id shippingAddress { ...AddressFields } billingAddress { ...AddressFields } payments { id method } }
+    }
+  `,
+  [AddressFields],
+)
+
+export const BuyLabelsMutation = graphql(
+  `
+    mutation BuyLabels($input: BuyLabelsInput!) {
+      buyLabels(input: $input) {
+        results { orderId label { ...LabelFields } userErrors { ...UserErrorFields } }
+        userErrors { ...UserErrorFields }
+      }
+    }
+  `,
+  [LabelFields],
+)
+
+export const VoidLabelMutation = graphql(`
+  mutation VoidLabel($input: VoidLabelInput!) { voidLabel(input: $input) { userErrors { ...UserErrorFields } } }
+`)
+
+export const DismissLabelProblemMutation = graphql(`
+  mutation DismissLabelProblem($input: DismissLabelProblemInput!) { dismissLabelProblem(input: $input) { userErrors { ...UserErrorFields } } }
+`)
