@@ -16,7 +16,8 @@ const Own = graphql(`
   query Own($id: ID!) {
     order(id: $id) {
       id number status failureReason paymentUrl paymentProcessing bankTransfer { instructions reference } current { ...Current }
-      shippingAddress { formatted } shippingMethod { name } fulfillments { cancelledAt tracking { carrier number } } invoices { number pdfUrl }
+      shippingAddress { formatted } shippingMethod { name } invoices { number pdfUrl }
+      fulfillments { cancelledAt deliveryStatus tracking { carrier number url } }
     }
   }
 `, [Current])
@@ -24,7 +25,8 @@ const Linked = graphql(`
   query Linked($id: ID!, $token: String!) {
     order: linkedOrder(id: $id, token: $token) {
       id number status paymentUrl paymentProcessing bankTransfer { instructions reference } current { ...Current }
-      shippingAddress { formatted } shippingMethod { name } fulfillments { cancelledAt tracking { carrier number } } invoices { number pdfUrl }
+      shippingAddress { formatted } shippingMethod { name } invoices { number pdfUrl }
+      fulfillments { cancelledAt deliveryStatus tracking { carrier number url } }
     }
   }
 `, [Current])
@@ -39,6 +41,8 @@ type Titles = Partial<Record<Order['status'], string>>
 
 const SUCCEEDED: Titles = { CONFIRMED: 'Order confirmed', SHIPPED: 'Order shipped', DELIVERED: 'Order delivered' }
 const ENDED: Titles = { COMPENSATED: 'Order failed', CANCELLED: 'Order cancelled' }
+const DELIVERY = { IN_TRANSIT: 'On its way', READY_FOR_PICKUP: 'Ready for pickup', DELIVERED: 'Delivered', PROBLEM: 'Delivery problem', RETURNED: 'Returned to sender' }
+const PARCEL_POLL_MS = 15_000
 /** A shopper who is back from paying gets the pay button again only after this long without a result. */
 const CONFIRMATION_MS = 20_000
 
@@ -78,12 +82,26 @@ function titleOf({ status, paymentProcessing, paymentUrl, bankTransfer }: Order)
   return paymentUrl || bankTransfer ? 'Awaiting payment' : undefined
 }
 
+/** Shows the order again when a parcel has moved. After a failed request, the page stays as it is. */
+function followParcels(title: string, shown: Order, token: string | null) {
+  if (shown.status === 'DELIVERED' || shown.fulfillments.every(({ cancelledAt }) => cancelledAt)) return
+  const progress = ({ status, fulfillments }: Order) => JSON.stringify([status, fulfillments])
+  setTimeout(async () => {
+    const order = await loadOrder(shown.id, token).catch(() => null)
+    if (order && progress(order) !== progress(shown)) await showOrder(titleOf(order) ?? title, order, token)
+    else followParcels(title, shown, token)
+  }, PARCEL_POLL_MS)
+}
+
 async function showOrder(title: string, order: Order, token: string | null) {
   const { id: orderId, status, current, bankTransfer } = order
   const balanceMethods = isPayable(order) && SUCCEEDED[status] ? (await paymentMethods(current.due.currencyCode)).pages : []
   render('main', html`<div class="columns">
     <section>
       <h1>${title}</h1>
+      ${order.fulfillments.map(({ cancelledAt, tracking, deliveryStatus }) => !cancelledAt && tracking && html`<p>
+        Parcel: ${tracking.carrier} ${tracking.url ? html`<a href="${tracking.url}" rel="noreferrer">${tracking.number}</a>` : tracking.number}
+        ${deliveryStatus && html`<strong>${DELIVERY[deliveryStatus]}</strong>`}</p>`)}
       ${ENDED[status] && html`<p>${order.failureReason}</p> <a class="button" href="/cart">Return to cart</a>`}
       ${isPayable(order) && status === 'INVENTORY_RESERVED' && order.paymentUrl && html`
         <a class="button" href="${order.paymentUrl}">Pay ${money(current.due)}</a>
@@ -93,7 +111,6 @@ async function showOrder(title: string, order: Order, token: string | null) {
       ${bankTransfer && html`<p class="lines">Transfer ${money(current.due)} with the reference ${bankTransfer.reference}:\n${bankTransfer.instructions}</p>`}
       ${order.shippingAddress && html`<div><h2>Address</h2><p class="lines">${order.shippingAddress.formatted.join('\n')}</p></div>`}
       ${order.shippingMethod?.name && html`<div><h2>Shipping</h2>${order.shippingMethod.name}</div>`}
-      ${order.fulfillments.map(({ cancelledAt, tracking }) => !cancelledAt && tracking && html`<p>Parcel: ${tracking.carrier} ${tracking.number}</p>`)}
       ${order.invoices.map(({ number, pdfUrl }) => html`
         <form class="invoice row"><input type="hidden" name="url" value="${pdfUrl}" /><button class="plain">Download ${number}</button></form>`)}
     </section>
@@ -103,6 +120,7 @@ async function showOrder(title: string, order: Order, token: string | null) {
     </aside>
   </div>`)
 
+  followParcels(title, order, token)
   on('submit', '#reopen', () => mutate(Reopen, { orderId }).then(() => location.assign('/cart')))
   on('submit', '.balance', async (value) => {
     const { paymentUrl } = await mutate(PayBalance, { orderId, token, paymentMethod: value('method') })

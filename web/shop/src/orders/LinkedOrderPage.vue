@@ -9,7 +9,7 @@ import { OrderReviews } from '@/reviews/parts'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import { hasAfterSale, separateParcels } from './afterSale'
+import { hasAfterSale } from './afterSale'
 import BankTransfer from './BankTransfer.vue'
 import { LinkedOrderQuery } from './documents'
 import { hasDownloads } from './downloads'
@@ -17,7 +17,7 @@ import OrderAddresses from './OrderAddresses.vue'
 import OrderItems from './OrderItems.vue'
 import OrderLegalLinks from './OrderLegalLinks.vue'
 import OrderPayments from './OrderPayments.vue'
-import ParcelLink from './ParcelLink.vue'
+import OrderTracking from './OrderTracking.vue'
 import { keepLinkToken } from './paymentReturn'
 import PaymentReturnText from './PaymentReturnText.vue'
 import { hasBalanceDue, isMoving, outcomeOf, outcomeText } from './progress'
@@ -79,6 +79,7 @@ function pay(url: string) {
       </p>
     </div>
 
+    <OrderTracking v-if="order" :order="order" />
     <OrderDownloads
       v-if="order && hasDownloads(order)"
       :order="order"
@@ -126,10 +127,6 @@ function pay(url: string) {
           />
         </section>
         <OrderFields :fields="order.fields" />
-        <section v-if="order.tracking && separateParcels(order).length === 0">
-          <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
-          <ParcelLink :tracking="order.tracking" class="mt-1" />
-        </section>
         <OrderLegalLinks :order="order" />
         <section v-if="order.payments?.length !== 0">
           <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>

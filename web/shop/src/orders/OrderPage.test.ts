@@ -68,14 +68,16 @@ describe('the order page', () => {
     expect(openPage().get('h1').text()).toBe(`orders.outcome.${outcome}.title`)
   })
 
-  it('links to the parcel once tracking is known', async () => {
+  it('shows each live parcel’s link and status right under the heading', async () => {
     order.value = ended('SHIPPED')
     const page = openPage()
     expect(page.find('a').exists()).toBe(false)
     const url = 'https://example.com/parcels/123'
-    order.value = { ...ended('SHIPPED'), tracking: { carrier: 'DHL', number: '123', url } }
+    const parcel = { id: 'live', tracking: { carrier: 'DHL', number: '123', url }, deliveryStatus: 'IN_TRANSIT' }
+    order.value = { ...ended('SHIPPED'), fulfillments: [{ ...parcel, id: 'cancelled', cancelledAt: '2026-03-02', deliveryStatus: 'RETURNED' }, parcel] }
     await nextTick()
     expect([page.get('a').text(), page.get('a').attributes('href')]).toEqual(['123', url])
+    expect(page.get('[role=status] + section').text()).toMatch(/^orders.parcel\s*DHL 123\s*orders.deliveryStatus.IN_TRANSIT$/)
   })
 
   it.each([

@@ -13,7 +13,7 @@ import { track } from '@/tracking/track'
 import { OrderReviews } from '@/reviews/parts'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import { hasAfterSale, separateParcels } from './afterSale'
+import { hasAfterSale } from './afterSale'
 import BankTransfer from './BankTransfer.vue'
 import { declineMessageOf } from './declineMessage'
 import { hasDownloads, isFinal } from './downloads'
@@ -28,7 +28,7 @@ import OrderPayments from './OrderPayments.vue'
 import OrderStages from './OrderStages.vue'
 import OrderSteps from './OrderSteps.vue'
 import OrderTimeline from './OrderTimeline.vue'
-import ParcelLink from './ParcelLink.vue'
+import OrderTracking from './OrderTracking.vue'
 import PaymentReturnText from './PaymentReturnText.vue'
 import { hasBalanceDue, isForward, isMoving, outcomeOf, outcomeText, partialState } from './progress'
 import { useOrder } from './useOrder'
@@ -101,6 +101,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
     </div>
 
     <template v-if="order && outcome">
+      <OrderTracking :order="order" />
       <OrderNextStep v-if="isInCart" :outcome="outcome" :payments="order.payments" class="mt-6" />
       <OrderDownloads
         v-if="hasDownloads(order) && headline !== 'redirecting'"
@@ -183,10 +184,6 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
             <p class="mt-1 wrap-anywhere whitespace-pre-line">{{ order.customerNote }}</p>
           </section>
           <OrderFields :fields="order.fields" />
-          <section v-if="order.tracking && separateParcels(order).length === 0">
-            <h2 class="text-sm text-muted">{{ $t('orders.parcel') }}</h2>
-            <ParcelLink :tracking="order.tracking" class="mt-1" />
-          </section>
           <OrderLegalLinks :order="order" />
           <section v-if="order.payments?.length !== 0">
             <h2 class="text-sm text-muted">{{ $t('orders.paymentTitle') }}</h2>

@@ -15,6 +15,9 @@ export function separateParcels({ fulfillments, items }: Pick<AfterSale, 'fulfil
   return parcels.length === 1 && items.every((item) => item.unshippedQuantity === 0) ? [] : parcels
 }
 
+export const trackedParcels = ({ fulfillments }: Pick<AfterSale, 'fulfillments'>) =>
+  fulfillments.filter(({ cancelledAt, tracking, deliveryStatus }) => !cancelledAt && (tracking || deliveryStatus))
+
 /** The refunds that concern the shopper: not those of 0, and not a failed one that has been made up for. */
 export function shownRefunds({ refunds, items }: Pick<AfterSale, 'refunds' | 'items'>) {
   const isRefundDue = items.some(({ refundFailedQuantity }) => refundFailedQuantity > 0)

@@ -19,6 +19,8 @@ export const ParcelFields = graphql(`
     number
     createdAt
     cancelledAt
+    deliveryStatus
+    deliveryStatusAt
     amountToCollect { ...MoneyFields }
     items {
       itemId
@@ -98,6 +100,7 @@ export const OrderEditsFields = graphql(`
       name
       quantity
     }
+    shipping { ...MoneyFields }
     difference { ...MoneyFields }
   }
 `)

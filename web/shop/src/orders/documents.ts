@@ -153,11 +153,6 @@ export const OrderQuery = graphql(
           ...AddressFields
         }
         termsVersion
-        tracking {
-          carrier
-          number
-          url
-        }
       }
     }
   `,
@@ -260,11 +255,6 @@ export const LinkedOrderQuery = graphql(
           ...AddressFields
         }
         termsVersion
-        tracking {
-          carrier
-          number
-          url
-        }
       }
     }
   `,

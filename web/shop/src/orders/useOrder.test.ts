@@ -28,6 +28,7 @@ interface Story {
   items?: object[]
   refunds?: object[]
   invoices?: object[]
+  fulfillments?: object[]
 }
 
 /** Mounts an order's page against a mock shop, which can change its response, delay it or fail. */
@@ -44,7 +45,7 @@ async function following(story: Story, connection: LiveState = 'connected') {
       if (takesMs > 0) await new Promise((resolve) => setTimeout(resolve, takesMs))
       if (fails === 'connection') throw new TypeError('the connection was lost')
       if (fails === 'orders') return new ErrorResponse({ order: null })
-      return { order: { id: variables.id, refunds: [], invoices: [], ...fields } }
+      return { order: { id: variables.id, refunds: [], invoices: [], fulfillments: [], ...fields } }
     },
     [plugin, live],
   )
@@ -86,6 +87,13 @@ it('shows the invoice of an order that was confirmed before the first read', asy
   shop.invoices = [{ kind: 'INVOICE' }]
   await vi.advanceTimersByTimeAsync(5_000)
   expect(order.value?.invoices).toEqual(shop.invoices)
+})
+
+it('follows a parcel until the order is delivered', async () => {
+  const { shop, order } = await following({ status: 'SHIPPED', payments: [], fulfillments: [{ deliveryStatus: 'IN_TRANSIT' }] })
+  shop.status = 'DELIVERED'
+  await vi.advanceTimersByTimeAsync(16_000)
+  expect(order.value?.status).toBe('DELIVERED')
 })
 
 describe('the cart of a failed order', () => {

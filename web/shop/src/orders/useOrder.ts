@@ -1,5 +1,5 @@
 import { useQuery, useSubscription } from '@urql/vue'
-import { refDebounced, useTimeoutFn, useWindowFocus, whenever } from '@vueuse/core'
+import { refDebounced, useDocumentVisibility, useTimeoutFn, useWindowFocus, whenever } from '@vueuse/core'
 import { computed, inject, ref, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useCart } from '@/cart/useCart'
@@ -8,6 +8,7 @@ import { liveKey } from '@/graphql/live'
 import { useAction } from '@/graphql/useAction'
 import { usePolling } from '@/graphql/usePolling'
 import type { ResultOf } from '@/graphql/tada'
+import { trackedParcels } from './afterSale'
 import { CancelOrderMutation, OrderQuery, OrderStatusSubscription } from './documents'
 import { isBackInCart, isMoving, isCompensated } from './progress'
 import { usePaymentReturn } from './usePaymentReturn'
@@ -16,6 +17,9 @@ export type Order = NonNullable<ResultOf<typeof OrderQuery>['order']>
 
 /** The poll interval without a subscription, or while a payment or refund may be pending. */
 const POLL_MS = 2_500
+
+/** The poll interval while a parcel is on its way. */
+const PARCEL_POLL_MS = 15_000
 
 /** Shorter interruptions are not shown. */
 const LOST_NOTICE_DELAY_MS = 1_000
@@ -33,6 +37,8 @@ function mayHavePendingRefund({ payments, refunds }: Order) {
   const all = [...online.flatMap((payment) => payment.refunds), ...refunds.filter(({ byItem }) => byItem && online.length === payments.length)]
   return all.some(({ status }) => status === 'PENDING')
 }
+
+const isInTransit = (order: Order | null) => order !== null && order.status !== 'DELIVERED' && trackedParcels(order).length > 0
 
 /**
  * A live order. It is subscribed to while it changes, and polled while the socket is down. Each reconnect starts with
@@ -63,9 +69,11 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   const isLostForLong = refDebounced(isLost, LOST_NOTICE_DELAY_MS)
   const mayBeRefunding = computed(() => order.value !== null && mayHavePendingRefund(order.value))
   const paymentReturn = usePaymentReturn(order)
-  const polling = usePolling(query, POLL_MS, { immediate: false })
+  const isUrgent = computed(() => isOutOfTouch.value || mayBeRefunding.value || paymentReturn.isUnconfirmed.value)
+  const visibility = useDocumentVisibility()
+  const polling = usePolling(query, () => (isUrgent.value ? POLL_MS : PARCEL_POLL_MS), { immediate: false })
   watch(
-    () => isOutOfTouch.value || mayBeRefunding.value || paymentReturn.isUnconfirmed.value,
+    () => isUrgent.value || (isInTransit(order.value) && visibility.value === 'visible'),
     (isNeeded) => (isNeeded ? polling.resume() : polling.pause()),
     { immediate: true },
   )
@@ -102,8 +110,7 @@ export function useOrder(id: MaybeRefOrGetter<string>) {
   })
 
   // The subscription does not report later changes, such as shipping.
-  const hasFocus = useWindowFocus()
-  watch(hasFocus, (focused) => focused && order.value && read())
+  watch(useWindowFocus(), (focused) => focused && order.value && read())
 
   const cancellation = useAction(CancelOrderMutation)
 
