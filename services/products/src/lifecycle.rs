@@ -20,6 +20,7 @@ pub const TABLES: &[Table] = &[
     table("edit_holds", Reverted, Impersonal, Unaffected),
     table("inventory_reservations", Reverted, Impersonal, Unaffected),
     table("untracked_sales", Reverted, Impersonal, Unaffected),
+    // A location's address is the shop's own, like the seller's.
     table("locations", Reverted, Impersonal, Unaffected),
     table("stock_levels", Reverted, Impersonal, Unaffected),
     table("incoming_stock", Reverted, Impersonal, Unaffected),

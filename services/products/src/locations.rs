@@ -3,7 +3,7 @@
 pub mod repository;
 
 use database::Transaction;
-use events::LocationId;
+use events::{Address, LocationId};
 use products_client::locations::{Location, LocationFields, LocationsApi, MAX_LOCATIONS};
 use products_client::{MAX_IDS, ProductsClient};
 use service::idempotency::{self, Operation};
@@ -25,11 +25,8 @@ impl LocationsApi for Products {
     async fn create_location(&self, caller: &Caller, input: LocationFields) -> Result<Location, Error> {
         validate(&input)?;
         let operation = Operation::new(ProductsClient::CREATE_LOCATION, caller, None, &input)?;
-        let name = input.name.ok_or_else(|| Error::invalid("name", "missing", "is required"))?;
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move { create(tx, &name, input.sells_online.unwrap_or(true)).await })
-        })
-        .await
+        let name = input.name.clone().ok_or_else(|| Error::invalid("name", "missing", "is required"))?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(create(tx, name, input))).await
     }
 
     async fn update_location(&self, caller: &Caller, id: LocationId, input: LocationFields) -> Result<Location, Error> {
@@ -46,11 +43,13 @@ impl LocationsApi for Products {
 }
 
 /// Creates a location. Errors: `location_already_exists`, and 422 if the shop has too many.
-pub async fn create(tx: &Transaction, name: &str, sells_online: bool) -> Result<Location, Error> {
+pub async fn create(tx: &Transaction, name: String, fields: LocationFields) -> Result<Location, Error> {
     if repository::lock(tx).await?.len() >= MAX_LOCATIONS {
         return Err(Error::invalid("name", "too_many", format!("a shop has at most {MAX_LOCATIONS} locations")));
     }
-    let location = Location { id: LocationId::new(), name: name.trim().to_owned(), sells_online, is_default: false };
+    let (name, sells_online) = (name.trim().to_owned(), fields.sells_online.unwrap_or(true));
+    let address = fields.address.flatten().map(Address::tidy);
+    let location = Location { id: LocationId::new(), name, sells_online, is_default: false, address };
     repository::save(tx, &location).await?;
     Ok(location)
 }
@@ -67,7 +66,9 @@ async fn update(tx: &Transaction, editor: Editor, id: LocationId, change: Locati
     }
     let before = lock(tx, id).await?;
     let name = change.name.as_deref().unwrap_or(&before.name).trim().to_owned();
-    let location = Location { name, sells_online: change.sells_online.unwrap_or(before.sells_online), ..before };
+    let address = change.address.unwrap_or_else(|| before.address.clone()).map(Address::tidy);
+    let sells_online = change.sells_online.unwrap_or(before.sells_online);
+    let location = Location { name, sells_online, address, ..before };
     if location.is_default && !location.sells_online {
         return Err(Error::invalid("sells_online", "invalid", "the default location always sells online"));
     }

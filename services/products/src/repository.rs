@@ -77,6 +77,7 @@ macro_rules! product_columns {
          p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
          p.other_category_ids, p.is_unlisted, p.tax_class, p.shipping_class, p.requires_shipping, p.metadata, p.rules, \
+         p.tariff_code, p.origin_country, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
              AS lowest_prior_price, p.low_stock_threshold, CASE WHEN p.is_bundle THEN bundle_of(p.id) END AS bundle, \
          can_be_bought(p.id, p.is_bundle, p.stock_quantity, p.stock_policy, p.rules) AS in_stock, \
@@ -155,6 +156,8 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         weight_grams: row.get("weight_grams"),
         tax_class: row.get("tax_class"),
         shipping_class: row.get("shipping_class"),
+        tariff_code: row.get("tariff_code"),
+        origin_country: row.get("origin_country"),
         requires_shipping: row.get("requires_shipping"),
         barcode: row.get("barcode"),
         net_content: row.get::<_, Option<Json<NetContent>>>("net_content").map(|content| content.0),

@@ -27,6 +27,11 @@ pub struct DetailsInput {
     tax_class: MaybeUndefined<String>,
     /// Shipping class of up to 100 characters, such as bulky. Null or blank is none. A new variant inherits it by default.
     shipping_class: MaybeUndefined<String>,
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Null or blank is none. A new variant
+    /// inherits it by default.
+    tariff_code: MaybeUndefined<String>,
+    /// ISO 3166-1 alpha-2 code of the country of origin. Null or empty is none. A new variant inherits it by default.
+    origin_country: MaybeUndefined<String>,
     /// False for a product that is not shipped, such as a download. True for a new product by default; a new variant
     /// inherits it.
     requires_shipping: Option<bool>,
@@ -59,6 +64,8 @@ impl DetailsInput {
             weight_grams: self.weight_grams.into(),
             tax_class: self.tax_class.clone().into(),
             shipping_class: self.shipping_class.clone().into(),
+            tariff_code: self.tariff_code.clone().into(),
+            origin_country: self.origin_country.clone().into(),
             requires_shipping: self.requires_shipping,
             barcode: self.barcode.clone().into(),
             net_content: converted(&self.net_content, NetContent::content)?,

@@ -109,9 +109,11 @@ impl CreateProductInput {
             compare_at_price: details.compare_at_price.flatten(),
             stock_policy: details.stock_policy,
             weight_grams: details.weight_grams.flatten(),
-            // Null becomes blank, which overrides the class that a new variant inherits.
+            // Null becomes blank, which overrides the value that a new variant inherits.
             tax_class: details.tax_class.map(Option::unwrap_or_default),
             shipping_class: details.shipping_class.map(Option::unwrap_or_default),
+            tariff_code: details.tariff_code.map(Option::unwrap_or_default),
+            origin_country: details.origin_country.map(Option::unwrap_or_default),
             requires_shipping: details.requires_shipping,
             barcode: details.barcode.flatten(),
             net_content: details.net_content.flatten(),

@@ -1,10 +1,11 @@
 //! The places that hold stock.
 
+use events::Address;
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result};
+use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
 use products_client::ProductsClient;
 use products_client::locations::{Location, LocationFields, LocationsApi};
 
@@ -15,6 +16,8 @@ pub struct CreateLocationInput {
     name: String,
     /// Whether its stock counts towards online sales; true by default.
     sells_online: Option<bool>,
+    /// The sender on shipping labels; the seller's address by default.
+    address: Option<Address>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -36,6 +39,8 @@ pub struct UpdateLocationInput {
     name: Option<String>,
     /// Whether its stock counts towards online sales. A change puts that stock on sale, or takes it off.
     sells_online: Option<bool>,
+    /// The sender on shipping labels. Null returns to the seller's address.
+    address: MaybeUndefined<Address>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -94,7 +99,8 @@ impl LocationMutations {
         let scope = Scope::of_mutation(ctx);
         let create = async {
             let caller = scope.caller_for(ProductsClient::CREATE_LOCATION, input.idempotency_key.as_deref())?;
-            let fields = LocationFields { name: Some(input.name), sells_online: input.sells_online };
+            let address = input.address.map(Some);
+            let fields = LocationFields { name: Some(input.name), sells_online: input.sells_online, address };
             scope.clients.products.create_location(&caller, fields).await
         };
         CreateLocationPayload::new(create.await)
@@ -109,7 +115,8 @@ impl LocationMutations {
         let scope = Scope::of_mutation(ctx);
         let update = async {
             let caller = scope.caller_for(ProductsClient::UPDATE_LOCATION, input.idempotency_key.as_deref())?;
-            let fields = LocationFields { name: input.name, sells_online: input.sells_online };
+            let fields =
+                LocationFields { name: input.name, sells_online: input.sells_online, address: input.address.into() };
             scope.clients.products.update_location(&caller, id_of(&input.id, "id")?, fields).await
         };
         UpdateLocationPayload::new(update.await)

@@ -57,8 +57,8 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub supplier_id: Option<Uuid>,
-    /// Adds a variant to this group. It inherits description, brand, tags, categories, images, tax class and
-    /// `requires_shipping` unless they are given.
+    /// Adds a variant to this group. It inherits description, brand, tags, categories, images, tax class,
+    /// shipping class, customs data and `requires_shipping` unless they are given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub group_id: Option<ProductGroupId>,
@@ -97,6 +97,14 @@ pub struct CreateProduct {
     #[garde(inner(custom(is_tax_class)))]
     #[schema(max_length = 100)]
     pub shipping_class: Option<String>,
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Blank is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 30))]
+    pub tariff_code: Option<String>,
+    /// ISO 3166-1 alpha-2 code of the country of origin. Empty is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(length(chars, max = 2))]
+    pub origin_country: Option<String>,
     /// False for a product that is not shipped, such as a download. True by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
@@ -167,6 +175,8 @@ impl CreateProduct {
             weight_grams: None,
             tax_class: None,
             shipping_class: None,
+            tariff_code: None,
+            origin_country: None,
             requires_shipping: None,
             barcode: None,
             net_content: None,
@@ -277,6 +287,16 @@ pub struct UpdateProduct {
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub shipping_class: Option<Option<String>>,
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Null or blank is none.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[garde(inner(length(chars, max = 30)))]
+    #[schema(value_type = Option<String>)]
+    pub tariff_code: Option<Option<String>>,
+    /// ISO 3166-1 alpha-2 code of the country of origin. Null or empty is none.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[garde(inner(length(chars, max = 2)))]
+    #[schema(value_type = Option<String>)]
+    pub origin_country: Option<Option<String>>,
     /// False for a product that is not shipped, such as a download.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]

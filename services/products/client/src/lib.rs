@@ -40,7 +40,7 @@ pub use groups::{
 pub use rest::product_changed;
 pub use rules::{
     MAX_CATEGORIES, MAX_DESCRIPTION_CHARS, MAX_HTML_CHARS, MAX_IMAGES, MAX_LABEL_CHARS, MAX_PRICE_MINOR, MAX_TAGS,
-    MAX_VARIANTS,
+    MAX_VARIANTS, tariff_digits,
 };
 pub use search::{
     AttributeFacets, CategoryCount, CategoryFacets, OptionFacet, ProductFacets, ProductFilter, ProductSort,

@@ -1,7 +1,7 @@
 //! The places that hold stock.
 
-use events::LocationId;
 use events::rules::{filled, line};
+use events::{Address, LocationId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -23,6 +23,9 @@ pub struct Location {
     pub sells_online: bool,
     /// Whether it is the location of requests that name none. That one always sells online, and cannot be deleted.
     pub is_default: bool,
+    /// The sender on shipping labels for parcels from here. If it is null, labels use the seller's address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address: Option<Address>,
 }
 
 /// The fields of a location. An absent field keeps its value.
@@ -37,6 +40,11 @@ pub struct LocationFields {
     /// Whether its stock counts towards online sales. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sells_online: Option<bool>,
+    /// The sender on shipping labels. `null` returns to the seller's address.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[garde(dive)]
+    #[schema(value_type = Option<Address>)]
+    pub address: Option<Option<Address>>,
 }
 
 /// Manages locations.

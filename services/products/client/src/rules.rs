@@ -21,6 +21,12 @@ pub const MAX_HTML_CHARS: usize = 100_000;
 /// The highest price, in minor units (100,000,000.00 EUR): the fullest cart of such products still has a total.
 pub const MAX_PRICE_MINOR: i64 = 10_000_000_000;
 
+/// Returns the digits of a tariff code, which may be written with dots and spaces. `None` unless there are 6 to 12.
+pub fn tariff_digits(text: &str) -> Option<String> {
+    let digits = text.replace(|c: char| c == '.' || c.is_whitespace(), "");
+    ((6..=12).contains(&digits.len()) && digits.bytes().all(|digit| digit.is_ascii_digit())).then_some(digits)
+}
+
 /// One line of text, which is compared as written.
 pub(crate) fn is_label(text: &str, (): &()) -> garde::Result {
     if !(1..=MAX_LABEL_CHARS).contains(&text.chars().count()) {

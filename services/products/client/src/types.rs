@@ -88,6 +88,12 @@ pub struct Product {
     /// Shipping class, for which shipping methods can have a price; null if the variant has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_class: Option<String>,
+    /// Customs tariff (HS) code of 6 to 12 digits, for shipping labels of exports; null if it is not set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tariff_code: Option<String>,
+    /// ISO 3166-1 alpha-2 code of the country in which it was made, for customs; null if it is not set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub origin_country: Option<String>,
     /// False for a product that is not shipped, such as a download.
     #[serde(default = "shipped")]
     pub requires_shipping: bool,
@@ -192,6 +198,8 @@ impl Product {
             weight_grams: None,
             tax_class: None,
             shipping_class: None,
+            tariff_code: None,
+            origin_country: None,
             requires_shipping: true,
             barcode: None,
             net_content: None,

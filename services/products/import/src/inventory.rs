@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use catalogue_files::{Format, StockLevel};
+use catalogue_files::StockLevel;
 use database::Transaction;
 use events::CorrelationId;
 use products::importing::stockroom;
@@ -15,7 +15,6 @@ use super::batch::{Context, Stop};
 use super::catalogue;
 use super::model::inventory;
 use super::model::locations::{self, Mapping};
-use super::model::stock::StockMode;
 use super::repository::history;
 use super::repository::snapshot::{self, Pass};
 
@@ -44,7 +43,7 @@ pub async fn create_locations(context: &Arc<Context>, mapping: Mapping) -> Resul
                     stockroom::save_location(tx, &placeholder).await?;
                     continue;
                 }
-                let created = stockroom::create_location(tx, &placeholder.name, placeholder.sells_online).await?;
+                let created = stockroom::create_location(tx, placeholder.name.clone(), Default::default()).await?;
                 locations.iter_mut().filter(|one| one.id == placeholder.id).for_each(|one| *one = created.clone());
             }
             Ok::<_, Stop>(locations)
@@ -72,8 +71,7 @@ pub async fn apply(
             snapshot.locations.push(location.clone());
         }
     }
-    let (plan, results) =
-        inventory::plan(levels, locations, &snapshot, StockMode::of(Format::Shopify, &context.options));
+    let (plan, results) = inventory::plan(levels, locations, &snapshot, &context.options);
     if context.pass == Pass::Import {
         catalogue::apply(tx, &plan, context, Vec::new(), CorrelationId::new()).await?;
     }

@@ -2,18 +2,19 @@
 
 use database::{Command, Connection, Row, Transaction};
 use events::{LocationId, ProductId};
+use json::Json;
 use products_client::locations::Location;
 use service::{Error, OnConstraint};
 
 database::statements! {
-    LOCATIONS = "SELECT id, name, sells_online, is_default FROM locations
+    LOCATIONS = "SELECT id, name, sells_online, is_default, address FROM locations
         WHERE deleted_at IS NULL ORDER BY is_default DESC, id";
-    HOLD_LOCATIONS = "SELECT id, name, sells_online, is_default FROM locations
+    HOLD_LOCATIONS = "SELECT id, name, sells_online, is_default, address FROM locations
         WHERE deleted_at IS NULL ORDER BY is_default DESC, id FOR SHARE";
     LOCK_LOCATIONS = "SELECT id, name, sells_online, is_default FROM locations
         WHERE deleted_at IS NULL ORDER BY is_default DESC, id FOR NO KEY UPDATE";
-    SAVE_LOCATION = "INSERT INTO locations (id, name, sells_online) VALUES ($1, $2, $3)
-        ON CONFLICT (id) DO UPDATE SET name = excluded.name, sells_online = excluded.sells_online";
+    SAVE_LOCATION = "INSERT INTO locations (id, name, sells_online, address) VALUES ($1, $2, $3, $4)
+        ON CONFLICT (id) DO UPDATE SET name = excluded.name, sells_online = excluded.sells_online, address = excluded.address";
     LOCK_STOCKED = "SELECT id FROM products
         WHERE id = ANY(ARRAY(SELECT product_id FROM stock_levels WHERE location_id = $1 AND on_hand <> 0))
         ORDER BY id FOR NO KEY UPDATE";
@@ -48,7 +49,8 @@ pub async fn lock(tx: &Transaction) -> Result<Vec<Location>, Error> {
 /// Errors: `location_already_exists`.
 pub async fn save(tx: &Transaction, location: &Location) -> Result<(), Error> {
     let taken = || Error::conflict("location_already_exists", "another location has this name");
-    let saved = tx.execute(SAVE_LOCATION, &[&location.id, &location.name, &location.sells_online]).await;
+    let address = location.address.as_ref().map(Json);
+    let saved = tx.execute(SAVE_LOCATION, &[&location.id, &location.name, &location.sells_online, &address]).await;
     saved.on_constraint("locations_name_living", taken).map(drop)
 }
 
@@ -68,5 +70,6 @@ pub fn location(row: &Row) -> Location {
         name: row.get("name"),
         sells_online: row.get("sells_online"),
         is_default: row.get("is_default"),
+        address: row.get::<_, Option<Json<_>>>("address").map(|Json(address)| address),
     }
 }

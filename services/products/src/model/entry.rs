@@ -6,7 +6,9 @@ use events::{
     CategoryId, CorrelationId, Draft, GIFT_CARD_TAX_CLASS, Money, ProductCreated, ProductCreatedV1, ProductId,
     ProductUpdated, PurchaseRules, StockChanged, tax_class_key,
 };
-use products_client::{CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed};
+use products_client::{
+    CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed, tariff_digits,
+};
 use service::Error;
 
 use super::variants::variant_name;
@@ -96,7 +98,7 @@ fn holds(seen: &Precondition, current_version: i64, current_stock: Option<i32>) 
 /// The product with the fields that `change` names replaced. Stock is moved separately, and the slug and the formatted
 /// description belong to the group. `title` is the product's name without options.
 ///
-/// Errors: 422 for fields that contradict each other.
+/// Errors: 422 for invalid customs data, and for fields that contradict each other.
 pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<Product, Error> {
     let mut changed = product.clone();
     let options = change.options.filter(|options| *options != product.options);
@@ -149,6 +151,15 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
     let trimmed = |class: String| Some(class.trim().to_owned()).filter(|class| !class.is_empty());
     replace(&mut changed.tax_class, change.tax_class.map(|class| class.and_then(trimmed)));
     replace(&mut changed.shipping_class, change.shipping_class.map(|class| class.and_then(trimmed)));
+    if let Some(code) = change.tariff_code {
+        let invalid = || Error::invalid("tariff_code", "invalid", "must have 6 to 12 digits, such as 6109.10");
+        changed.tariff_code = code.and_then(trimmed).map(|it| tariff_digits(&it).ok_or_else(invalid)).transpose()?;
+    }
+    if let Some(code) = change.origin_country {
+        let invalid = || Error::invalid("origin_country", "invalid", "must be a country's two-letter code, such as DE");
+        let standard = |code: String| addresses::country(&code).map(|it| it.code.to_owned()).ok_or_else(invalid);
+        changed.origin_country = code.and_then(trimmed).map(standard).transpose()?;
+    }
     replace(&mut changed.requires_shipping, change.requires_shipping);
     normalize_gift_card(&mut changed);
     replace(&mut changed.barcode, change.barcode);
@@ -197,6 +208,8 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         base.tags.clone_from(&sibling.tags);
         base.tax_class.clone_from(&sibling.tax_class);
         base.shipping_class.clone_from(&sibling.shipping_class);
+        base.tariff_code.clone_from(&sibling.tariff_code);
+        base.origin_country.clone_from(&sibling.origin_country);
         base.requires_shipping = sibling.requires_shipping;
         base.rules = PurchaseRules { download: false, ..sibling.rules.clone() };
         base.image_url.clone_from(&sibling.image_url);
@@ -217,6 +230,8 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         weight_grams: new.weight_grams.map(Some),
         tax_class: new.tax_class.map(Some),
         shipping_class: new.shipping_class.map(Some),
+        tariff_code: new.tariff_code.map(Some),
+        origin_country: new.origin_country.map(Some),
         requires_shipping: new.requires_shipping,
         barcode: new.barcode.map(Some),
         net_content: new.net_content.map(Some),
@@ -349,6 +364,26 @@ pub fn updated_events(edited: &[Product], restocked: &[Product], correlation_id:
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn customs_data_is_normalised_inherited_and_cleared() {
+        let price = Money::from_minor(500, "EUR".parse().unwrap()).unwrap();
+        let create = |customs: Option<[&str; 2]>, sibling: Option<&Product>| {
+            let [tariff_code, origin_country] = [0, 1].map(|at| customs.map(|texts| texts[at].to_owned()));
+            let new = CreateProduct { tariff_code, origin_country, ..CreateProduct::new("Coffee", "COFFEE", price) };
+            created(ProductId::new(), new, sibling)
+        };
+        let customs =
+            |product: Product| product.tariff_code.into_iter().chain(product.origin_country).collect::<Vec<_>>();
+        let first = create(Some([" 0901.21 00", "uk"]), None).unwrap();
+        assert_eq!(customs(create(None, Some(&first)).unwrap()), ["09012100", "GB"]);
+        assert!(customs(create(Some(["", ""]), Some(&first)).unwrap()).is_empty());
+        let without_code = UpdateProduct { tariff_code: Some(None), ..UpdateProduct::default() };
+        assert_eq!(customs(changed(&first, "Coffee", without_code).unwrap()), ["GB"]);
+        for wrong in [["90121", "DE"], ["1234567890123", "DE"], ["0901-21", "DE"], ["...", "DE"], ["090121", "XX"]] {
+            assert_eq!(create(Some(wrong), None).unwrap_err().code, "validation_failed", "{wrong:?}");
+        }
+    }
 
     #[test]
     fn a_stock_change_is_either_a_set_or_an_adjustment_within_limits() {

@@ -17,22 +17,23 @@ database::statements! {
             (id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
              net_content, brand, tags, is_unlisted, tax_class, shipping_class, rules, requires_shipping,
-             low_stock_threshold, category_name)
+             low_stock_threshold, tariff_code, origin_country, category_name)
         SELECT id, group_id, stock_quantity, name, sku, price, currency, description, category_id, other_category_ids,
              image_url, images, supplier_id, options, is_draft, compare_at_price, stock_policy, weight_grams, barcode,
              net_content, brand, tags, is_unlisted, tax_class, shipping_class, rules, requires_shipping,
-             low_stock_threshold, (SELECT c.name FROM categories c WHERE c.id = r.category_id)
+             low_stock_threshold, tariff_code, origin_country, (SELECT c.name FROM categories c WHERE c.id = r.category_id)
         FROM jsonb_populate_recordset(NULL::products, $1) r";
     /// Changed products; stock is not touched.
     UPDATE = concat!("UPDATE products p
         SET (name, sku, price, currency, description, category_id, other_category_ids, image_url, images, supplier_id,
              options, is_draft, compare_at_price, stock_policy, weight_grams, barcode, net_content, brand, tags,
-             is_unlisted, tax_class, shipping_class, rules, requires_shipping, low_stock_threshold)
+             is_unlisted, tax_class, shipping_class, rules, requires_shipping, low_stock_threshold, tariff_code,
+             origin_country)
           = (r.name, r.sku, r.price, r.currency, r.description, r.category_id, r.other_category_ids, r.image_url,
              r.images, r.supplier_id, r.options, r.is_draft, r.compare_at_price,
              CASE WHEN p.is_bundle THEN p.stock_policy ELSE r.stock_policy END, r.weight_grams,
              r.barcode, r.net_content, r.brand, r.tags, r.is_unlisted, r.tax_class, r.shipping_class, r.rules,
-             r.requires_shipping, r.low_stock_threshold),
+             r.requires_shipping, r.low_stock_threshold, r.tariff_code, r.origin_country),
             category_name = (SELECT c.name FROM categories c WHERE c.id = r.category_id),
             version = p.version + 1, updated_at = now(), change_position = NULL
         FROM jsonb_populate_recordset(NULL::products, $1) r
@@ -65,6 +66,8 @@ struct Columns<'a> {
     weight_grams: Option<i32>,
     tax_class: Option<&'a str>,
     shipping_class: Option<&'a str>,
+    tariff_code: Option<&'a str>,
+    origin_country: Option<&'a str>,
     rules: Option<&'a PurchaseRules>,
     requires_shipping: bool,
     barcode: Option<&'a str>,
@@ -97,6 +100,8 @@ fn columns(product: &Product) -> Columns<'_> {
         weight_grams: product.weight_grams,
         tax_class: product.tax_class.as_deref(),
         shipping_class: product.shipping_class.as_deref(),
+        tariff_code: product.tariff_code.as_deref(),
+        origin_country: product.origin_country.as_deref(),
         rules: Some(&product.rules).filter(|rules| !rules.is_empty()),
         requires_shipping: product.requires_shipping,
         barcode: product.barcode.as_deref(),

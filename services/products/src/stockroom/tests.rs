@@ -19,7 +19,13 @@ const SHOP: LocationId = LocationId(Uuid::from_u128(11));
 const ATTIC: LocationId = LocationId(Uuid::from_u128(12));
 
 fn room(available: i32, committed: i32, shop: i32, attic: i32) -> Stockroom {
-    let location = |id| Location { id, name: "Place".to_owned(), sells_online: id != ATTIC, is_default: id == MAIN };
+    let location = |id| Location {
+        id,
+        name: "Place".to_owned(),
+        sells_online: id != ATTIC,
+        is_default: id == MAIN,
+        address: None,
+    };
     let levels = BTreeMap::from([(SHOP, shop), (ATTIC, attic)]);
     let saddle = Variant { name: "Saddle".to_owned(), available, committed, levels, ..Variant::default() };
     Stockroom::new([MAIN, SHOP, ATTIC].map(location).into(), BTreeMap::from([(SADDLE, saddle)]))

@@ -235,7 +235,7 @@ async fn existing_products_are_matched_by_sku() {
 }
 
 #[tokio::test]
-async fn a_shipping_class_changes_only_if_the_file_says_so() {
+async fn a_shipping_class_and_customs_data_change_only_if_the_file_says_so() {
     let importer = Importer::new().await;
     importer.import("sku,name,price,shipping_class\nA,Table,5, Bulky \n").await.has([1, 0, 0, 0]);
     importer.import("sku,price\nA,6\n").await.has([0, 1, 0, 0]);
@@ -243,6 +243,12 @@ async fn a_shipping_class_changes_only_if_the_file_says_so() {
     assert_eq!(event.shipping_class.as_deref(), Some("Bulky"));
     importer.import("sku,price,shipping_class\nA,6,\n").await.has([0, 1, 0, 0]);
     assert_eq!(importer.variant("A").await.shipping_class, None);
+
+    importer.import("sku,tariff_code,origin_country\nA,0901.21.00,et\n").await.has([0, 1, 0, 0]);
+    importer.import("sku,tariff_code\nA,9012100\n").await.has([0, 0, 1, 0]).says("stays 09012100");
+    importer.import("sku,tariff_code\nA,\n").await.has([0, 1, 0, 0]);
+    let table = importer.variant("A").await;
+    assert_eq!((table.tariff_code, table.origin_country.as_deref()), (None, Some("ET")));
 }
 
 #[tokio::test]

@@ -173,11 +173,27 @@ async fn a_bundle_has_the_stock_of_its_components_as_they_were_sold() {
 async fn stock_arrives_moves_and_is_valued() {
     let shop = Shop::with_consumers(1).await;
     let (api, admin, tea) = (&shop.products, &shop.admin, shop.product("TEA", 4).await);
-    let fields = |name: Option<&str>, sells_online| LocationFields { name: name.map(str::to_owned), sells_online };
+    let fields = |name: Option<&str>, sells_online| LocationFields {
+        name: name.map(str::to_owned),
+        sells_online,
+        address: None,
+    };
     let (main, store) = (api.locations(admin).await.unwrap()[0].id, fields(Some("Store"), None));
     let (store, again) =
         (api.create_location(admin, store.clone()).await.unwrap().id, api.create_location(admin, store).await);
     assert_eq!(again.unwrap_err().code, "location_already_exists");
+    let at = |postal_code: &str| {
+        let address = serde_json::json!({"full_name": " Depot ", "line1": "Kai 1", "city": "Kiel",
+            "postal_code": postal_code, "country_code": "de"});
+        api.update_location(admin, store, json::from_value(serde_json::json!({"address": address})).unwrap())
+    };
+    assert_eq!(at("241").await.unwrap_err().code, "validation_failed");
+    at("24103").await.unwrap();
+    api.update_location(admin, store, fields(Some("Shop"), None)).await.unwrap();
+    let address = api.locations(admin).await.unwrap().remove(1).address.unwrap();
+    assert_eq!([address.full_name, address.country_code], ["Depot", "DE"]);
+    api.update_location(admin, store, json::from_str(r#"{"address": null}"#).unwrap()).await.unwrap();
+    assert_eq!(api.locations(admin).await.unwrap()[1].address, None);
     let items = |quantity| vec![ProductQuantity { product_id: tea.id, quantity }];
     let transfer = |from_location_id: LocationId, to_location_id, quantity| {
         api.transfer_stock(admin, TransferStock { from_location_id, to_location_id, items: items(quantity) })

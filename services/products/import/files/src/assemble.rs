@@ -10,7 +10,7 @@ pub use self::unique::{distinct_slug, generated_sku};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::Row;
-use crate::values::{self, description, fields, metadata, presentation, price, quantity, selling, text};
+use crate::values::{self, customs, description, fields, metadata, presentation, price, quantity, selling, text};
 use crate::{Assumed, Field, IssueCode, Product, Variant};
 
 /// Builds a product. A product that cannot be read rejects all its rows, and a variant only its own.
@@ -69,13 +69,15 @@ pub(crate) fn product<'a, T>(
         let read = row.check_width().and_then(|()| variant(row, &shared)).and_then(|variant| {
             let [metadata, private] =
                 [Column::Metadata, Column::PrivateMetadata].map(|column| metadata::read(row, column));
-            let inherits =
-                row.sheet.layout.format == crate::Format::WooCommerce && row.peek(Column::LowStock).is_none();
+            let inherits = row.sheet.layout.format == crate::Format::WooCommerce;
+            let stating = |column| if inherits && row.peek(column).is_none() { first_row } else { row };
             Ok(Variant {
                 metadata: metadata?,
                 private_metadata: private?,
                 on_hand: quantity::counted(row, Column::OnHand)?,
-                low_stock_threshold: quantity::low_stock_threshold(if inherits { first_row } else { row }),
+                low_stock_threshold: quantity::low_stock_threshold(stating(Column::LowStock)),
+                tariff_code: customs::tariff_code(stating(Column::TariffCode)),
+                origin_country: customs::origin_country(stating(Column::OriginCountry)),
                 components: quantity::components(row)?,
                 ..variant
             })

@@ -79,6 +79,8 @@ pub(crate) enum Column {
     ProductWeight,
     TaxClass,
     ShippingClass,
+    TariffCode,
+    OriginCountry,
     /// Whether the variant is taxed at all.
     Taxable,
     RequiresShipping,

@@ -301,6 +301,12 @@ pub struct Variant {
     /// Shipping class of up to [`events::MAX_TAX_CLASS_CHARS`] characters.
     #[serde(default)]
     pub shipping_class: Field<String>,
+    /// Customs tariff code of 6 to 12 digits.
+    #[serde(default)]
+    pub tariff_code: Field<String>,
+    /// Two-letter code of the country of origin.
+    #[serde(default)]
+    pub origin_country: Field<String>,
     /// Whether the file says that the variant is taxed. If it names no class, `zero-rate` becomes the standard class,
     /// and any other class stays.
     #[serde(default)]

@@ -2,6 +2,7 @@
 //!
 //! An invalid SKU, price, stock, flag or JSON cell refuses its row. Any other value is cut or left out, with a notice.
 
+pub(crate) mod customs;
 pub(crate) mod date;
 pub(crate) mod description;
 pub(crate) mod fields;

@@ -11,7 +11,7 @@ use crate::values::selling::UNLISTED_DRAFT;
 use crate::values::{images, list, metadata, presentation};
 use crate::{CategoryPath, Field, Product, Variant};
 
-const COLUMNS: usize = 49;
+const COLUMNS: usize = 51;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -64,6 +64,8 @@ const HEADINGS: [&str; COLUMNS] = [
     "shipping_class",
     "low_stock_threshold",
     "components",
+    "tariff_code",
+    "origin_country",
 ];
 
 /// Writes the start of a file: the byte order mark and the headings.
@@ -171,6 +173,8 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         field(&variant.shipping_class),
         field(&variant.low_stock_threshold),
         cell(variant.components.value().map(|components| serde_json::json!(components))),
+        cell(variant.tariff_code.value().map(|code| escape_code(code))),
+        field(&variant.origin_country),
     ]
 }
 

@@ -47,6 +47,8 @@ pub enum Part {
     ShippingClass,
     /// Never stored, because release 0.4.0 cannot read a baseline with an unknown part.
     LowStock,
+    /// Never stored either.
+    Customs,
 }
 
 /// A variant's row in its last product file, and the values that imports gave it.
@@ -89,6 +91,9 @@ pub struct Values {
     pub images: Option<Vec<String>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     low_stock: Option<i32>,
+    /// The tariff code and the country of origin.
+    #[serde(default)]
+    customs: [Option<String>; 2],
 }
 
 /// Identifies a product among the files of one source.
@@ -175,6 +180,7 @@ impl Values {
             fingerprints: fingerprints.collect(),
             images: Some(variant.images.clone()),
             low_stock: variant.low_stock_threshold,
+            customs: [variant.tariff_code.clone(), variant.origin_country.clone()],
         }
     }
 
@@ -201,6 +207,9 @@ impl Values {
         if before.low_stock != after.low_stock {
             self.low_stock = after.low_stock;
         }
+        if before.customs != after.customs {
+            self.customs = after.customs;
+        }
         self
     }
 }
@@ -212,5 +221,6 @@ pub fn edited(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> BTr
     let parts = current.fingerprints.keys().chain(imported.fingerprints.keys()).copied();
     let changed = parts.filter(|part| imported.fingerprints.get(part) != current.fingerprints.get(part));
     let changed = changed.chain((imported.low_stock != current.low_stock).then_some(Part::LowStock));
+    let changed = changed.chain((imported.customs != current.customs).then_some(Part::Customs));
     changed.chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
 }

@@ -41,6 +41,7 @@ impl Changes {
         self.compare("weight_grams", &from.weight_grams, &to.weight_grams, |one| list(one, i32::to_string));
         self.compare("tax_class", &from.tax_class, &to.tax_class, |one| list(one, String::clone));
         self.compare("shipping_class", &from.shipping_class, &to.shipping_class, |one| list(one, String::clone));
+        self.compare_customs(from, to);
         self.compare("requires_shipping", &from.requires_shipping, &to.requires_shipping, bool::to_string);
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));
@@ -52,6 +53,12 @@ impl Changes {
             self.compare(field, &old[index], &new[index], |one| list(one, u32::to_string));
         }
         self.compare_metadata("metadata", &from.metadata, &to.metadata);
+    }
+
+    /// Adds the tariff code and the country of origin.
+    pub fn compare_customs(&mut self, from: &Product, to: &Product) {
+        self.compare("tariff_code", &from.tariff_code, &to.tariff_code, |one| list(one, String::clone));
+        self.compare("origin_country", &from.origin_country, &to.origin_country, |one| list(one, String::clone));
     }
 
     /// Adds the fields that only the group stores.

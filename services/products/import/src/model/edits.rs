@@ -147,6 +147,7 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::Weight => ("weight", clear(&mut row.weight_grams)),
         Part::TaxClass => ("tax class", clear(&mut row.tax_class) | clear(&mut row.marked_taxable)),
         Part::ShippingClass => ("shipping class", clear(&mut row.shipping_class)),
+        Part::Customs => ("customs data", clear(&mut row.tariff_code) | clear(&mut row.origin_country)),
         Part::RequiresShipping => ("requires shipping", clear(&mut row.requires_shipping)),
         Part::Barcode => ("barcode", clear(&mut row.barcode)),
         Part::NetContent => ("net content", clear(&mut row.net_content)),

@@ -68,6 +68,8 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         weight_grams: variant.weight_grams.map(i32::unsigned_abs).into(),
         tax_class: variant.tax_class.clone().into(),
         shipping_class: variant.shipping_class.clone().into(),
+        tariff_code: variant.tariff_code.clone().into(),
+        origin_country: variant.origin_country.clone().into(),
         marked_taxable: false,
         requires_shipping: Some(variant.requires_shipping),
         barcode: variant.barcode.clone().into(),

@@ -2,9 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use catalogue_files::{self as file, StockLevel};
+use catalogue_files::{self as file, Format, StockLevel};
 use catalogue_values::slug;
-use products_client::imports::ImportLine;
+use products_client::imports::{ImportLine, ImportOptions};
 use products_client::locations::Location;
 use products_client::{Product, StockPolicy};
 use serde_json::json;
@@ -101,18 +101,17 @@ pub fn plan(
     levels: &[StockLevel],
     in_file: &[Location],
     snapshot: &Snapshot,
-    mode: StockMode,
+    options: &ImportOptions,
 ) -> (Plan, Vec<(Outcome, ImportLine)>) {
     let (mut plan, mut results) = (Plan::default(), Vec::new());
-    let waiting: HashMap<_, _> =
-        snapshot.waiting_stock.iter().map(|(level, shares)| (key(level), (level.available, shares))).collect();
+    let waiting: HashMap<_, _> = snapshot.waiting_stock.iter().map(|row| (key(&row.0), row)).collect();
     let (mut keys, mut variants) = (HashSet::new(), HashSet::new());
     for level in levels {
         let (shares, mut line) = (locations::shares(in_file, &level.by_location), ImportLine::default());
         let fate = find(level, snapshot);
         let last = match &fate {
             Fate::Exists(variant) => snapshot.last_imports.get(&variant.id).map(|last| &last.shares),
-            Fate::Deleted | Fate::NotImported => waiting.get(&key(level)).map(|(_, shares)| *shares),
+            Fate::Deleted | Fate::NotImported => waiting.get(&key(level)).map(|(_, shares)| shares),
         };
         if let Some(refusal) = locations::incomplete(in_file, &snapshot.locations, last) {
             results.push((refusal, line));
@@ -124,11 +123,13 @@ pub fn plan(
             Fate::Exists(variant) if variants.insert(variant.id) => {
                 plan.applied_stock.push(key(level));
                 line = counts::named(variant);
-                follow(variant, level.available.cast_signed(), shares, snapshot, mode, &mut plan, &mut line)
-                    .unwrap_or_else(Outcome::refused)
+                follow(variant, level, shares, snapshot, options, &mut plan, &mut line).unwrap_or_else(Outcome::refused)
             }
             Fate::NotImported if keys.insert(key(level)) => {
-                let is_known = waiting.get(&key(level)) == Some(&(level.available, &shares));
+                let is_known = waiting.get(&key(level)).is_some_and(|(known, known_shares)| {
+                    (known.available, known_shares) == (level.available, &shares)
+                        && (&known.tariff_code, &known.origin_country) == (&level.tariff_code, &level.origin_country)
+                });
                 plan.waiting_stock.extend((!is_known).then(|| (level.clone(), shares)));
                 Outcome::new(if is_known { Effect::Unchanged } else { Effect::Created }).with_message(
                     "The variant is not in the shop yet. It gets this stock when its product is imported.",
@@ -143,13 +144,14 @@ pub fn plan(
 
 fn follow(
     variant: &Product,
-    file: i32,
+    level: &StockLevel,
     shares: Shares,
     snapshot: &Snapshot,
-    mode: StockMode,
+    options: &ImportOptions,
     plan: &mut Plan,
     line: &mut ImportLine,
 ) -> Result<Outcome, String> {
+    let (file, mode) = (level.available.cast_signed(), StockMode::of(Format::Shopify, options));
     let last = snapshot.last_imports.get(&variant.id).cloned().unwrap_or_default();
     let before = snapshot.stock.get(&variant.id).ok_or("The variant was deleted in Prost.")?;
     // The file's total includes its locations that do not sell online here.
@@ -184,6 +186,10 @@ fn follow(
     let now = LastImport { stock: stock::recorded(mode, figures, total), shares, ..last.clone() };
     plan.last_imports.extend((now != last).then_some((variant.id, now)));
 
+    let changed = with_customs(variant, level, options);
+    changes.compare_customs(variant, &changed);
+    plan.changed_variants.extend((changed != *variant).then_some(changed));
+
     line.changes = changes.0;
     let mut outcome = Outcome::new(if line.changes.is_empty() { Effect::Unchanged } else { Effect::Changed });
     if total != file {
@@ -193,6 +199,19 @@ fn follow(
     }
     outcome.messages.extend(stock::replaced(before.committed).filter(|_| mode == StockMode::Reset && change != 0));
     Ok(outcome)
+}
+
+/// An empty cell keeps the shop's value. If edits are kept, the file only fills in missing values.
+fn with_customs(variant: &Product, level: &StockLevel, options: &ImportOptions) -> Product {
+    let choose = |own: &Option<String>, stated: &Option<String>| match own {
+        Some(text) if options.keep_edits || stated.as_deref() == Some(text.trim_start_matches('0')) => own.clone(),
+        _ => stated.clone().or_else(|| own.clone()),
+    };
+    Product {
+        tariff_code: choose(&variant.tariff_code, &level.tariff_code),
+        origin_country: choose(&variant.origin_country, &level.origin_country),
+        ..variant.clone()
+    }
 }
 
 /// Moves the shares of a new variant's opening stock to their locations, if the shop still has those.

@@ -31,8 +31,8 @@ pub fn named<'a>(all: &'a [Location], name: &str) -> Option<&'a Location> {
 pub fn map(names: &[String], shop: &[Location]) -> Mapping {
     let (mut mapping, mut all) = (Mapping::default(), shop.to_vec());
     let Some(default) = shop.iter().position(|location| location.is_default) else { return mapping };
-    let new =
-        |name: &String| Location { id: LocationId::new(), name: name.clone(), sells_online: true, is_default: false };
+    let template = Location { is_default: false, address: None, ..shop[default].clone() };
+    let new = |name: &String| Location { id: LocationId::new(), name: name.clone(), ..template.clone() };
     if !names.iter().any(|name| named(shop, name) == Some(&shop[default])) {
         let first = names.iter().position(|name| named(shop, name).is_none() && shop[default].name == "Main location");
         // Every row will be refused, so nothing is created.
@@ -125,6 +125,7 @@ mod tests {
             name: (*name).to_owned(),
             sells_online: true,
             is_default: position == 0,
+            address: None,
         };
         names.iter().enumerate().map(location).collect()
     }

@@ -76,12 +76,15 @@ pub fn for_existing(row: &file::Variant, old: &Product, last: &LastImport, notic
             notices.push("The stock stays tracked: an empty cell does not turn tracking off.".to_owned());
         }
     }
-    if let (Some(barcode), Some(current)) = (row.barcode.value(), &old.barcode)
-        && barcode != current
-        && barcode == current.trim_start_matches('0')
-    {
-        notices.push(format!("The barcode stays {current}: a spreadsheet has probably removed its leading zeros."));
-        row.barcode = Field::Absent;
+    let codes = [("barcode", &mut row.barcode, &old.barcode), ("tariff code", &mut row.tariff_code, &old.tariff_code)];
+    for (name, field, current) in codes {
+        if let (Some(code), Some(current)) = (field.value(), current)
+            && code != current
+            && code == current.trim_start_matches('0')
+        {
+            notices.push(format!("The {name} stays {current}: a spreadsheet has probably removed its leading zeros."));
+            *field = Field::Absent;
+        }
     }
     for (option, current) in row.options.iter_mut().flatten().zip(&old.options) {
         let number = |text: &str| text.replace(',', ".").parse::<Decimal>().ok();
@@ -140,6 +143,8 @@ pub fn own_fields(
     }
     apply(&row.tax_class, &mut variant.tax_class);
     apply(&row.shipping_class, &mut variant.shipping_class);
+    apply(&row.tariff_code, &mut variant.tariff_code);
+    apply(&row.origin_country, &mut variant.origin_country);
     variant.requires_shipping = row.requires_shipping.unwrap_or(variant.requires_shipping);
     normalize_gift_card(variant);
     apply(&row.barcode, &mut variant.barcode);

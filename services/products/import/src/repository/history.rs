@@ -38,11 +38,13 @@ database::statements! {
             EXISTS (SELECT FROM old_urls WHERE category_id = c.id AND starts_with(path, '/collections/') OFFSET 0) AS is_collection
         FROM imported_categories i, LATERAL (SELECT * FROM categories WHERE id = i.category_id OFFSET 0) c
         WHERE i.name = ANY($1) ORDER BY is_living, c.id";
-    WAITING_STOCK = "SELECT handle, sku, option_values, quantity, location_shares FROM waiting_stock WHERE handle = ANY($1)
-        UNION SELECT handle, sku, option_values, quantity, location_shares FROM waiting_stock WHERE sku = ANY($2) ORDER BY 1, 2, 3";
+    WAITING_STOCK = "SELECT handle, sku, option_values, quantity, location_shares, tariff_code, origin_country
+            FROM waiting_stock WHERE handle = ANY($1)
+        UNION SELECT handle, sku, option_values, quantity, location_shares, tariff_code, origin_country
+            FROM waiting_stock WHERE sku = ANY($2) ORDER BY 1, 2, 3";
     STORE_WAITING_STOCK = "INSERT INTO waiting_stock SELECT * FROM jsonb_populate_recordset(NULL::waiting_stock, $1)
         ON CONFLICT (key) DO UPDATE SET sku = excluded.sku, quantity = excluded.quantity,
-            location_shares = excluded.location_shares";
+            location_shares = excluded.location_shares, tariff_code = excluded.tariff_code, origin_country = excluded.origin_country";
     DELETE_WAITING_STOCK = "DELETE FROM waiting_stock WHERE key = ANY($1)";
     NEVER_STOCKED = "SELECT wanted FROM unnest($1::uuid[]) AS wanted
         WHERE NOT EXISTS (SELECT FROM inventory_history WHERE product_id = wanted OFFSET 0)";
@@ -79,6 +81,8 @@ pub async fn load_keys(db: &Connection, products: &[file::Product], snapshot: &m
             sku: row.get("sku"),
             available: row.get::<_, i32>("quantity").unsigned_abs(),
             by_location: Vec::new(),
+            tariff_code: row.get("tariff_code"),
+            origin_country: row.get("origin_country"),
         };
         snapshot.waiting_stock.push((level, shares(&row)));
     }
@@ -167,7 +171,7 @@ pub async fn write(tx: &Transaction, plan: &Plan) -> Result<(), Error> {
         let row = |(level, shares): &(StockLevel, Shares)| {
             let (key, StockLevel { handle, options, sku, available, .. }) = (inventory::key(level), level);
             json!({"key": key, "handle": handle, "sku": sku, "option_values": options, "quantity": available,
-                "location_shares": shares})
+                "location_shares": shares, "tariff_code": level.tariff_code, "origin_country": level.origin_country})
         };
         let rows: serde_json::Value = waiting_stock.iter().map(row).collect();
         tx.execute(STORE_WAITING_STOCK, &[&rows]).await?;

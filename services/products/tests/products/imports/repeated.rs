@@ -14,9 +14,9 @@ impl Importer {
 
 fn inventory(small: u32) -> String {
     format!(
-        "Handle,Title,Option1 Name,Option1 Value,SKU,Location,Available (not editable)\n\
-         hat,Hat,Size,S,S,Shop,{small}\nhat,Hat,Size,M,,Shop,1\nhat,Hat,Size,M,,Depot,3\n\
-         mug,Mug,Title,Default Title,MUG,Shop,1\nmug,Mug,Title,Default Title,MUG,Depot,5\n"
+        "Handle,Title,Option1 Name,Option1 Value,SKU,HS Code,COO,Location,Available (not editable)\n\
+         hat,Hat,Size,S,S,650500,PT,Shop,{small}\nhat,Hat,Size,M,,,,Shop,1\nhat,Hat,Size,M,,,,Depot,3\n\
+         mug,Mug,Title,Default Title,MUG,,,Shop,1\nmug,Mug,Title,Default Title,MUG,,,Depot,5\n"
     )
 }
 
@@ -37,6 +37,8 @@ async fn inventory_applies_before_or_after_the_products_and_then_as_differences(
             assert_eq!(importer.shop.stock_of(importer.variant(sku).await.id).await, stock(units, 0, 0), "{sku}");
         }
         assert_eq!(importer.count("waiting_stock").await, 0);
+        let hat = importer.variant("S").await;
+        assert_eq!((hat.tariff_code.as_deref(), hat.origin_country.as_deref()), (Some("650500"), Some("PT")));
         assert_eq!([importer.levels("M").await, importer.levels("MUG").await], [(4, vec![1, 3]), (6, vec![1, 5])]);
         importer.import("sku,location,on_hand\nM,depot,2\nM,,2\n").await.has([0, 2, 0, 0]);
         importer.keeping_edits(&inventory(10)).await.has([0, 0, 3, 0]);

@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { computed, useId, watchEffect } from 'vue'
+import { computed, ref, useId, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { WORLD } from '@/checkout/address/countries'
+import CountrySelect from '@/checkout/address/CountrySelect.vue'
 import SelectField from '@/ui/SelectField.vue'
 import FormSection from './FormSection.vue'
 import { CONTENT_UNITS, GIFT_CARD_TAX_CLASS, STOCK_POLICIES } from './productForm'
@@ -18,6 +20,7 @@ const { t } = useI18n()
 const { currencies, ownCurrency } = useCurrencies()
 const taxClasses = useTaxClasses()
 const taxClassList = useId()
+const showsCustoms = ref(Boolean(form.value.tariffCode || form.value.originCountry))
 
 /** The shop's currency first. A product keeps its currency even if that is no longer supported. */
 const currencyOptions = computed(() => {
@@ -159,6 +162,19 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           @update:model-value="toggleShipping"
         />
       </UFormField>
+      <details v-if="form.requiresShipping" :open="showsCustoms" class="sm:col-span-2">
+        <summary class="w-fit cursor-pointer py-1 text-sm font-medium" @click.prevent="showsCustoms = !showsCustoms">
+          {{ $t('consoleProducts.sections.customs') }}
+        </summary>
+        <div v-if="showsCustoms" class="mt-2 grid gap-4 sm:grid-cols-2">
+          <UFormField name="tariffCode" :label="$t('consoleProducts.fields.tariffCode')">
+            <UInput v-model="form.tariffCode" placeholder="6109.10" class="w-full" autocomplete="off" />
+          </UFormField>
+          <UFormField name="originCountry" :label="$t('consoleProducts.fields.originCountry')">
+            <CountrySelect v-model="form.originCountry" :countries="WORLD"><option value="" /></CountrySelect>
+          </UFormField>
+        </div>
+      </details>
     </div>
   </FormSection>
 </template>

@@ -61,6 +61,8 @@ export const ProductFormFields = graphql(
       components { productId }
       taxClass
       shippingClass
+      tariffCode
+      originCountry
       unlisted
       quantityRule {
         min

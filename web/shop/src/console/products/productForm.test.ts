@@ -52,6 +52,7 @@ describe('validation', () => {
     ['weightGrams', { weightGrams: '1.5' }],
     ['taxClass', { taxClass: 'x'.repeat(101) }],
     ['shippingClass', { shippingClass: 'x'.repeat(101) }],
+    ['tariffCode', { tariffCode: '6109.1' }],
     ['netContent', { netContent: { amount: '0', unit: 'L' } }],
     ['options', { options: [{ name: 'Size', value: ' ' }] }],
     ['images', { images: Array.from({ length: 251 }, (_, index) => `/images/${index}`) }],

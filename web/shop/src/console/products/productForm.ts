@@ -56,6 +56,8 @@ export interface ProductForm {
   /** Empty for the standard class. */
   taxClass: string
   shippingClass: string
+  tariffCode: string
+  originCountry: string
   netContent: { amount: string; unit: (typeof CONTENT_UNITS)[number] }
 }
 
@@ -107,6 +109,8 @@ export function emptyForm(currencyCode: string): ProductForm {
     requiresShipping: true,
     taxClass: '',
     shippingClass: '',
+    tariffCode: '',
+    originCountry: '',
     netContent: { amount: '', unit: 'G' },
   }
 }
@@ -154,6 +158,8 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     requiresShipping: product.requiresShipping,
     taxClass: product.taxClass ?? '',
     shippingClass: product.shippingClass ?? '',
+    tariffCode: product.tariffCode ?? '',
+    originCountry: product.originCountry ?? '',
     netContent: { amount: product.netContent?.amount ?? '', unit: product.netContent?.unit ?? 'G' },
   }
   if (scope === 'simple') return { ...variant, ...shared, name: product.name, images: [...product.images] }
@@ -205,6 +211,8 @@ function ruleProblem(form: ProductForm): Problem | false {
   return !isValid && { name: 'quantityRule', problem: 'quantityRule' }
 }
 
+const tariffDigits = (form: ProductForm) => form.tariffCode.replace(/[.\s]/g, '')
+
 /** Checks a form; the server has the last word. With `original`, only the changed fields are checked. */
 export function problemsOf(form: ProductForm, original?: ProductForm): Problem[] {
   const slug = form.slug.trim()
@@ -222,6 +230,7 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
     tooLong('barcode', form.barcode),
     tooLong('taxClass', form.taxClass, MAX_TAX_CLASS_LENGTH),
     tooLong('shippingClass', form.shippingClass, MAX_TAX_CLASS_LENGTH),
+    !/^(\d{6,12})?$/.test(tariffDigits(form)) && { name: 'tariffCode', problem: 'tariffCode' },
     !/^\d{0,9}$/.test(form.weightGrams.trim()) && { name: 'weightGrams', problem: 'wholeNumber' },
     amount !== '' && (toMinor(amount, 3) ?? 0n) <= 0n && { name: 'netContent', problem: 'positiveNumber' },
     tooLong('brand', form.brand),
@@ -280,6 +289,8 @@ function inputsOf(form: ProductForm) {
     requiresShipping: { requiresShipping: form.requiresShipping },
     taxClass: { taxClass: form.taxClass.trim() || null },
     shippingClass: { shippingClass: form.shippingClass.trim() || null },
+    tariffCode: { tariffCode: tariffDigits(form) || null },
+    originCountry: { originCountry: form.originCountry || null },
     netContent: { netContent: amount.trim() ? { amount: decimalOf(amount), unit } : null },
   } satisfies Record<Field, Partial<UpdateInput> | Partial<GroupInput>>
 }
@@ -311,6 +322,8 @@ const VARIANT_FIELDS: Field[] = [
   'stockPolicy',
   'weightGrams',
   'shippingClass',
+  'tariffCode',
+  'originCountry',
   'requiresShipping',
   'netContent',
 ]

@@ -4,7 +4,7 @@ import { useFormat } from '@/ui/useFormat'
 import type { Problem, Scope } from './productForm'
 
 const SHARED = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds', 'seoTitle', 'seoDescription', 'quantityRule']
-const OF_VARIANT = ['sku', 'barcode', 'price', 'compareAtPrice', 'cost', 'taxClass', 'stockPolicy', 'weightGrams', 'shippingClass', 'requiresShipping', 'netContent']
+const OF_VARIANT = ['sku', 'barcode', 'price', 'compareAtPrice', 'cost', 'taxClass', 'stockPolicy', 'weightGrams', 'shippingClass', 'tariffCode', 'originCountry', 'requiresShipping', 'netContent']
 const SHOWN: Record<Scope, string[]> = { simple: [...SHARED, ...OF_VARIANT], group: SHARED, variant: [...OF_VARIANT, 'options'] }
 
 /** Input fields that the form knows by another name. */

@@ -1,9 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { emptyAddress, toForm, toInput } from '@/checkout/address/address'
+import AddressInputs from '@/checkout/address/AddressInputs.vue'
+import { useAddressForm } from '@/checkout/address/useAddressForm'
+import { reachOf } from '@/checkout/shipping/destinations'
 import { useAction } from '@/graphql/useAction'
+import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import { splitErrors } from '../parts/forms/problems'
 import { CreateLocationMutation, UpdateLocationMutation } from './documents'
 import { useLocations } from './useLocations'
 import type { Location } from './useLocations'
@@ -16,14 +22,19 @@ const { retry } = useLocations()
 const [create, update] = [useAction(CreateLocationMutation), useAction(UpdateLocationMutation)]
 const { pending, userErrors, fault } = props.location ? update : create
 const [name, sellsOnline] = [ref(props.location?.name ?? ''), ref(props.location?.sellsOnline ?? true)]
-const errors = computed(() =>
-  userErrors.value.map((error) =>
+const hasAddress = ref(Boolean(props.location?.address))
+const form = useAddressForm('shipping', props.location?.address ? toForm(props.location.address) : emptyAddress())
+const everywhere = reachOf([], '')
+const errors = computed(() => {
+  const named = userErrors.value.map((error) =>
     error.code === 'INSUFFICIENT_STOCK' ? { ...error, code: '', message: t('consoleStock.locations.needed') } : error,
-  ),
-)
+  )
+  return splitErrors(named, Object.keys(form.values))
+})
 
 async function save() {
-  const fields = { name: name.value.trim(), sellsOnline: sellsOnline.value }
+  const address = hasAddress.value ? toInput(form.result()) : null
+  const fields = { name: name.value.trim(), sellsOnline: sellsOnline.value, address }
   if (!(await (props.location ? update.run({ id: props.location.id, ...fields }) : create.run(fields)))) return
   await retry()
   emit('close')
@@ -31,26 +42,41 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <UModal
     open
     :title="$t(location ? 'consoleStock.locations.edit' : 'consoleStock.locations.add')"
-    :text="$t('consoleStock.locations.text')"
-    :confirm="$t('console.save')"
-    :disabled="!name.trim()"
-    :pending="pending"
-    :errors="errors"
-    :fault="fault"
+    :description="$t('consoleStock.locations.text')"
     @update:open="emit('close')"
-    @confirm="save"
   >
-    <TextField v-model="name" name="name" :label="$t('consoleStock.locations.name')" maxlength="100" />
-    <UCheckbox
-      v-model="sellsOnline"
-      :disabled="location?.isDefault"
-      :label="$t('consoleStock.locations.online')"
-      :description="
-        $t(location?.isDefault ? 'consoleStock.locations.defaultHelp' : 'consoleStock.locations.onlineHelp')
-      "
-    />
-  </ActionDialog>
+    <template #body>
+      <FieldForm
+        :state="form.state"
+        domain="checkout"
+        :errors="errors.atFields"
+        :rules="() => (hasAddress ? form.faults() : [])"
+        @submit="save"
+      >
+        <TextField v-model="name" name="name" :label="$t('consoleStock.locations.name')" maxlength="100" />
+        <UCheckbox
+          v-model="sellsOnline"
+          :disabled="location?.isDefault"
+          :label="$t('consoleStock.locations.online')"
+          :description="
+            $t(location?.isDefault ? 'consoleStock.locations.defaultHelp' : 'consoleStock.locations.onlineHelp')
+          "
+        />
+        <UCheckbox
+          v-model="hasAddress"
+          :label="$t('consoleStock.locations.address')"
+          :description="$t('consoleStock.locations.addressHelp')"
+        />
+        <AddressInputs v-if="hasAddress" :address="form" :reach="everywhere" />
+        <ActionErrors :errors="errors.general" :fault="fault" domain="console" />
+        <div class="flex justify-end gap-2">
+          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
+          <UButton type="submit" :loading="pending" :disabled="!name.trim()">{{ $t('console.save') }}</UButton>
+        </div>
+      </FieldForm>
+    </template>
+  </UModal>
 </template>

@@ -1,10 +1,11 @@
+import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 
 export const LocationsQuery = graphql(`
   query Locations {
-    locations { id name sellsOnline isDefault }
+    locations { id name sellsOnline isDefault address { ...AddressFields } }
   }
-`)
+`, [AddressFields])
 
 /** Without `$locationId`, it has all locations. */
 const StockFields = graphql(`

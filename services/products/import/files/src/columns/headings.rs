@@ -156,6 +156,8 @@ pub(super) const MEDUSA: &[(&str, Column)] = &[
     ("Variant Allow Backorder", Backorders),
     ("Variant Manage Inventory", TrackStock),
     ("Variant Weight", Weight(Gram)),
+    ("Variant HS Code", TariffCode),
+    ("Variant Origin Country", OriginCountry),
     ("Variant Option 1 Name", OptionName(1)),
     ("Option 1 Name", OptionName(1)),
     ("Variant Option 1 Value", OptionValue(1)),
@@ -214,6 +216,8 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("components", Components),
     ("on_hand", OnHand),
     ("stock_counted", StockCounted),
+    ("tariff_code", TariffCode),
+    ("origin_country", OriginCountry),
 ];
 
 /// Headings that hand-made lists often have.

@@ -7,14 +7,14 @@ use crate::IssueCode;
 use crate::columns::{Column, Part, Side};
 use crate::issue::quoted;
 use crate::sheet::Row;
-use crate::values::{ignore, text};
+use crate::values::text;
 
 /// `None` if the row has no part of the address.
 pub(super) fn read(row: Row<'_>, side: Side) -> Option<Address> {
     let column = |part| Column::Address(side, part);
     let part = |part| text::short(row, column(part));
     let line = |number| text::short(row, Column::AddressLine(side, number));
-    let country = country(row, column(Part::Country)).or_else(|| country(row, column(Part::CountryName)));
+    let country = text::country(row, column(Part::Country)).or_else(|| text::country(row, column(Part::CountryName)));
     let line2 = line(2);
     let address = Address {
         full_name: part(Part::Recipient).unwrap_or_default(),
@@ -33,16 +33,6 @@ pub(super) fn read(row: Row<'_>, side: Side) -> Option<Address> {
     let optional = [&address.company, &address.line2, &address.region_code, &address.phone];
     let is_empty = required.iter().all(|text| text.is_empty()) && optional.iter().all(|text| text.is_none());
     (!is_empty).then_some(address)
-}
-
-fn country(row: Row<'_>, column: Column) -> Option<&'static Country> {
-    let text = row.get(column)?;
-    let by_name = || addresses::countries().iter().find(|country| country.name.eq_ignore_ascii_case(text));
-    let found = addresses::country(text).or_else(by_name);
-    if found.is_none() {
-        ignore(row, column, "is not a country. Write its two-letter code.");
-    }
-    found
 }
 
 /// Restores the leading zeros that a spreadsheet has dropped, if the country's codes need them.

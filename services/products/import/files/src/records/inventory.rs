@@ -10,7 +10,7 @@ use super::{Fault, StockLevel, at, repeated};
 use crate::columns::Column;
 use crate::issue::Rejection;
 use crate::sheet::{Row, Sheet};
-use crate::values::{invalid, missing, quantity, text};
+use crate::values::{customs, invalid, missing, quantity, text};
 use crate::{IssueCode, Severity};
 
 fn is_not_stocked(text: &str) -> bool {
@@ -111,7 +111,9 @@ fn level(row: Row<'_>, units: i128, by_location: Vec<u32>) -> Result<StockLevel,
     }
     let values = options(row).filter_map(|value| text::line(row, value, limits::TEXT_CHARS));
     let options = row.sheet.has(Column::OptionValue(1)).then(|| values.collect());
-    Ok(StockLevel { handle, options, sku, available, by_location })
+    let (tariff_code, origin_country) =
+        (customs::tariff_code(row).apply(None), customs::origin_country(row).apply(None));
+    Ok(StockLevel { handle, options, sku, available, by_location, tariff_code, origin_country })
 }
 
 /// The units in a row that can be sold, by location. Those on hand include the ones that orders and reserves have taken.

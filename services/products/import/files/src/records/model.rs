@@ -202,6 +202,10 @@ pub struct StockLevel {
     pub available: u32,
     /// Those at each of [`RecordFile::locations`]. A negative quantity is 0 here, and lowers only `available`.
     pub by_location: Vec<u32>,
+    /// The customs tariff code, if the row has one.
+    pub tariff_code: Option<String>,
+    /// The country of origin, if the row has one.
+    pub origin_country: Option<String>,
 }
 
 /// The counted units of a variant at one location. It has a SKU or a barcode.

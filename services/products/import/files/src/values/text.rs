@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use addresses::Country;
 use catalogue_values::number::is_number_like;
 use catalogue_values::{html, limits, slug};
 use unicode_normalization::UnicodeNormalization;
@@ -48,6 +49,17 @@ pub(crate) fn short(row: Row<'_>, column: Column) -> Option<String> {
 
 pub(crate) fn short_field(row: Row<'_>, column: Column) -> Field<String> {
     if row.sheet.has(column) { short(row, column).into() } else { Field::Absent }
+}
+
+/// A country, by its code or English name.
+pub(crate) fn country(row: Row<'_>, column: Column) -> Option<&'static Country> {
+    let text = row.get(column)?;
+    let by_name = || addresses::countries().iter().find(|country| country.name.eq_ignore_ascii_case(text));
+    let found = addresses::country(text).or_else(by_name);
+    if found.is_none() {
+        ignore(row, column, "is not a country. Write its two-letter code.");
+    }
+    found
 }
 
 /// The shipping class of a row.

@@ -83,6 +83,8 @@ prop_compose! {
             low_stock_threshold: reduction.map(|units| units as u32).into(),
             components: barcode.value().map(|sku| vec![Component { sku: sku.clone(), quantity: 2 }]).into(),
             shipping_class: tax_class.clone(),
+            tariff_code: reduction.map(|number| format!("{number:08}")).into(),
+            origin_country: is_shipped.then(|| "NA".to_owned()).into(),
             tax_class,
             requires_shipping: Some(is_shipped),
             barcode,

@@ -66,6 +66,24 @@ fn unknown_words_and_long_classes_are_reported() {
 }
 
 #[test]
+fn customs_data_survives_a_spreadsheet_or_is_reported() {
+    for (cells, code, country, notices) in [
+        ("6109.10 00,de", text("61091000"), text("DE"), 0),
+        ("'090121,Ethiopia", text("090121"), text("ET"), 0),
+        ("90121,", text("090121"), Field::Empty, 1),
+        ("9012100,UK", text("9012100"), text("GB"), 1),
+        ("6109.1,Narnia", Field::Absent, Field::Absent, 2),
+        ("6.1091E+11,", Field::Absent, Field::Empty, 1),
+        (",", Field::Empty, Field::Empty, 0),
+    ] {
+        let catalogue = read(format!("sku,price,tariff_code,origin_country\nA,1,{cells}\n"));
+        let variant = variants(&catalogue)[0];
+        assert_eq!((&variant.tariff_code, &variant.origin_country), (&code, &country), "{cells}");
+        assert_eq!(issues(&catalogue, Notice).len(), notices, "{cells}");
+    }
+}
+
+#[test]
 fn a_woocommerce_variation_without_a_shipping_class_has_its_parents() {
     let rows = "simple,A,Cup,1,,\nvariable,B,Table,,Bulky,\nvariation,B1,Oak,1,,B\nvariation,B2,Glass,1,Fragile,B\n\
                 variation,C1,Orphan,1,,C\n";

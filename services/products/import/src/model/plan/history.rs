@@ -45,7 +45,12 @@ pub fn plan(
     let mut product = source.clone();
     let waiting = inventory::waiting_for(source, snapshot);
     for ((row, old), waiting) in product.variants.iter_mut().zip(&matches).zip(&waiting) {
-        row.stock = waiting.filter(|_| old.is_none()).map(|(level, _)| level.available).or(row.stock);
+        let Some((level, _)) = waiting.filter(|_| old.is_none()) else { continue };
+        row.stock = Some(level.available);
+        let customs = [(&mut row.tariff_code, &level.tariff_code), (&mut row.origin_country, &level.origin_country)];
+        for (field, stated) in customs.into_iter().filter(|(_, stated)| stated.is_some()) {
+            *field = stated.clone().into();
+        }
     }
     let kept = shop.filter(|_| rules.keeps_edits).map(|shop| edits::keep(&mut product, &matches, shop, snapshot));
     let mut planned = product::plan(&product, target, snapshot, rules)?;

@@ -216,6 +216,8 @@ fn new_variant(context: &Context<'_>, row: &file::Variant) -> Result<Product, St
         variant.tags.clone_from(&first.tags);
         variant.tax_class.clone_from(&first.tax_class);
         variant.shipping_class.clone_from(&first.shipping_class);
+        variant.tariff_code.clone_from(&first.tariff_code);
+        variant.origin_country.clone_from(&first.origin_country);
         variant.requires_shipping = first.requires_shipping;
         variant.category_ids.clone_from(&first.category_ids);
         variant.category_id = first.category_id;

@@ -21,7 +21,7 @@ fn every_layout_gives_the_available_units_of_all_locations() {
         Vec::from_iter(levels.iter().map(|level| StockLevel { by_location: Vec::new(), ..level.clone() }))
     };
     for (headings, small, large) in [
-        ("HS Code,COO,Shop,Depot,Remarks,Variant Packed Length", "650500,DE,4,\"1,200\",ok,9", ",,5,not stocked,,"),
+        ("HS Code,COO,Shop,Depot,Remarks,Variant Packed Length", ",,4,\"1,200\",ok,9", ",,5,not stocked,,"),
         ("Shop,Depot", "-1,1205", "5,0"),
         ("Location,Incoming,Committed,Available,On hand", "Shop,9,2,1204,1206", "Shop,0,0,5,5"),
         ("Location,Committed,On hand", "Shop,2,1206", "Shop,0,5"),
@@ -37,6 +37,13 @@ fn every_layout_gives_the_available_units_of_all_locations() {
 }
 
 #[test]
+fn customs_data_is_read_beside_the_stock() {
+    let level = levels("Handle,Option1 Value,SKU,HS Code,COO,Shop\ncap,S,CAP-S,650500,DE,4\n").remove(0);
+    assert_eq!((level.tariff_code.as_deref(), level.origin_country.as_deref()), (Some("650500"), Some("DE")));
+    assert_eq!(level.by_location, [4]);
+}
+
+#[test]
 fn a_variant_with_an_unclear_location_gets_no_partial_sum() {
     let file = "Handle,Option1 Value,SKU,Location,Available\ncap,S,X,A,1\nCap,S,X,B,many\ncap,L,X,A,1\ncap,L,X,A,2\n\
                 mug,Default Title,4.01E+12,A,-2\n";
@@ -49,7 +56,9 @@ fn a_variant_with_an_unclear_location_gets_no_partial_sum() {
             options: Some(vec![]),
             sku: None,
             available: 0,
-            by_location: vec![0, 0]
+            by_location: vec![0, 0],
+            tariff_code: None,
+            origin_country: None,
         }]
     );
 }
