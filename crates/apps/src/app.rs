@@ -42,8 +42,11 @@ pub struct App {
     pub deleted: bool,
     /// Whether its payments are tests.
     pub test_mode: bool,
-    /// Whether a checkout continues if `checkout.validate` fails.
+    /// Whether a checkout continues if `checkout.validate` fails, and keeps the shop's methods if `shipping.rates` does.
     pub allow_on_failure: bool,
+    /// Whether `shipping.rates` may hide the shop's methods.
+    #[serde(default)]
+    pub hides_methods: bool,
     /// Rises with each change.
     pub version: i32,
     /// When it was created.
@@ -66,6 +69,7 @@ impl App {
             deleted: false,
             test_mode: true,
             allow_on_failure: false,
+            hides_methods: false,
             version: 1,
             created_at: Utc::now().trunc_subsecs(6),
             secret: None,

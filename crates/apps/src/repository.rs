@@ -9,7 +9,7 @@ use crate::capability::Capability;
 macro_rules! columns {
     () => {
         "id, name, url, capabilities, enabled, deleted, test_mode, allow_on_failure, version, created_at, secret,
-         previous_secret, previous_secret_expires_at, older_secrets"
+         previous_secret, previous_secret_expires_at, older_secrets, hides_methods"
     };
 }
 
@@ -21,10 +21,10 @@ database::statements! {
     SAVE_APP: NamedSql = concat!("WITH forgotten AS (DELETE FROM app_calls WHERE app_id = $id AND $deleted)
         INSERT INTO apps (", columns!(), ") VALUES ($id, $name, $url, $capabilities, $enabled, $deleted, $test_mode,
             $allow_on_failure, $version, $created_at, $secret, $previous_secret, $previous_secret_expires_at,
-            $older_secrets)
+            $older_secrets, $hides_methods)
         ON CONFLICT (id) DO UPDATE SET (", columns!(), ") = ($id, $name, $url, $capabilities, $enabled, $deleted,
             $test_mode, $allow_on_failure, $version, $created_at, $secret, $previous_secret,
-            $previous_secret_expires_at, $older_secrets)
+            $previous_secret_expires_at, $older_secrets, $hides_methods)
         WHERE apps.version < $version RETURNING id");
 }
 
@@ -60,6 +60,7 @@ pub async fn save(tx: &Transaction, app: &App) -> Result<bool, Error> {
         .set("deleted", app.deleted)
         .set("test_mode", app.test_mode)
         .set("allow_on_failure", app.allow_on_failure)
+        .set("hides_methods", app.hides_methods)
         .set("version", app.version)
         .set("created_at", app.created_at)
         .set("secret", &app.secret)
@@ -80,6 +81,7 @@ fn app(row: &Row) -> App {
         deleted: row.get("deleted"),
         test_mode: row.get("test_mode"),
         allow_on_failure: row.get("allow_on_failure"),
+        hides_methods: row.get::<_, Option<bool>>("hides_methods").unwrap_or_default(),
         version: row.get("version"),
         created_at: row.get("created_at"),
         secret: row.get("secret"),

@@ -1,6 +1,6 @@
 //! `shipping.rates`.
 
-use events::Money;
+use events::{Money, ShippingMethodId};
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;
@@ -14,13 +14,27 @@ use crate::capability::Capability;
 /// In minor units. Far below the range of [`Money`], so that a rate cannot make a total overflow.
 const MAX_PRICE: i64 = 10_000_000_000;
 
-/// Asks for shipping options. Without a valid reply, only the shop's own methods are offered.
+/// Asks for shipping options. Without a valid reply, the shop offers its own methods, unless the app may hide
+/// them and lacks `allowOnFailure`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GetShippingRates {
     /// The purchase.
     #[serde(flatten)]
     pub purchase: Purchase,
+    /// The shop's own methods for this address, which the reply can hide. Empty unless the app has `hidesMethods`.
+    pub methods: Vec<ShopMethod>,
+}
+
+/// One of the shop's own shipping methods.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+pub struct ShopMethod {
+    /// The method's id.
+    pub id: ShippingMethodId,
+    /// The name, in the shop's first language; null for a zone's default method that has none.
+    pub name: Option<String>,
+    /// Whether the shopper collects the order.
+    pub pickup: bool,
 }
 
 /// The reply to `shipping.rates`.
@@ -30,6 +44,9 @@ pub struct ShippingRates {
     /// The options, which are offered beside the shop's own methods.
     #[schema(max_items = 50)]
     pub options: Vec<ShippingOption>,
+    /// The ids of the request's `methods` that are not offered for this purchase. Other ids have no effect.
+    #[schema(max_items = 1000)]
+    pub hidden_method_ids: Option<Vec<ShippingMethodId>>,
 }
 
 /// A way to ship a purchase.
@@ -78,7 +95,9 @@ impl Request for GetShippingRates {
                 max_days: days(&option.get("maxDays"), min_days.unwrap_or(0))?,
             })
         })?;
-        Ok(ShippingRates { options })
+        let id = |id: &Field<'_>, _: &[ShippingMethodId]| id.parsed("must be a method's id", |text| text.parse().ok());
+        let hidden_method_ids = Field::root(reply).get("hiddenMethodIds").optional(|ids| ids.list(1000, id))?;
+        Ok(ShippingRates { options, hidden_method_ids })
     }
 }
 

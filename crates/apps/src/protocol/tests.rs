@@ -74,8 +74,10 @@ fn a_rate_needs_its_own_id_and_an_exact_price_in_the_carts_currency() {
         ("options[1].id", json!("a")),
         ("options[1].maxDays", json!(1)),
         ("options", json!(vec![0; 51])),
+        ("hiddenMethodIds[0]", json!("Express")),
     ]);
-    assert_refuses(&GetShippingRates { purchase: purchase() }, &json!({"options": [option("a"), option("b")]}), &cases);
+    let reply = json!({"options": [option("a"), option("b")], "hiddenMethodIds": [events::ShippingMethodId::new()]});
+    assert_refuses(&GetShippingRates { purchase: purchase(), methods: Vec::new() }, &reply, &cases);
 }
 
 #[test]

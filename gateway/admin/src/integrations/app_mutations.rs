@@ -23,8 +23,10 @@ pub struct CreateAppInput {
     enabled: Option<bool>,
     /// Whether the app's payments are tests; by default true unless the shop is live.
     test_mode: Option<bool>,
-    /// Whether a checkout continues if the app's checkout rules give no valid reply; false by default.
+    /// Whether a checkout continues if the app's checkout rules, or rates that may hide methods, fail; false by default.
     allow_on_failure: Option<bool>,
+    /// Whether the app's shipping rates may hide the shop's methods; false by default.
+    hides_methods: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -44,8 +46,10 @@ pub struct UpdateAppInput {
     enabled: Option<bool>,
     /// Whether the app's payments are tests. It cannot be turned on while a payment or refund is unfinished.
     test_mode: Option<bool>,
-    /// Whether a checkout continues if the app's checkout rules give no valid reply.
+    /// Whether a checkout continues if the app's checkout rules, or rates that may hide methods, fail.
     allow_on_failure: Option<bool>,
+    /// Whether the app's shipping rates may hide the shop's methods.
+    hides_methods: Option<bool>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -121,8 +125,9 @@ impl AppMutations {
         let scope = Scope::of_mutation(ctx);
         let change = async {
             let caller = scope.caller_for(AppsClient::CREATE_APP, input.idempotency_key.as_deref())?;
-            let CreateAppInput { name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let new = CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
+            let CreateAppInput { name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods, .. } =
+                input;
+            let new = CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods };
             scope.clients.apps.create_app(&caller, new).await.inspect(|_| scope.forget_payment_offer())
         };
         let (issued, user_errors) = settle(change.await)?;
@@ -140,8 +145,10 @@ impl AppMutations {
         let scope = Scope::of_mutation(ctx);
         let change = async {
             let caller = scope.caller_for(AppsClient::UPDATE_APP, input.idempotency_key.as_deref())?;
-            let UpdateAppInput { id, name, url, capabilities, enabled, test_mode, allow_on_failure, .. } = input;
-            let update = UpdateApp { name, url, capabilities, enabled, test_mode, allow_on_failure };
+            let UpdateAppInput {
+                id, name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods, ..
+            } = input;
+            let update = UpdateApp { name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods };
             scope.clients.apps.update_app(&caller, id_of(&id, "id")?, update).await
         };
         UpdateAppPayload::new(change.await.inspect(|_| scope.forget_payment_offer()).map(App::from))

@@ -45,6 +45,15 @@ pub struct CreateShippingMethodInput {
     min_days: Option<i32>,
     /// The longest estimated delivery time, 0 to 365 business days.
     max_days: Option<i32>,
+    /// Up to 500 regions that the method is limited to, by code or name, such as `HI` or `US-HI`.
+    regions: Option<Vec<String>>,
+    /// Up to 500 regions where the method is unavailable, by code or name.
+    excluded_regions: Option<Vec<String>>,
+    /// Up to 5,000 postal codes that the method is limited to, such as `90210`, `902*`, `90210...90215` or, for one
+    /// country of a zone, `US-902*`.
+    postal_codes: Option<Vec<String>>,
+    /// Up to 5,000 postal codes, prefixes or ranges where the method is unavailable.
+    excluded_postal_codes: Option<Vec<String>>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -82,6 +91,15 @@ pub struct UpdateShippingMethodInput {
     min_days: MaybeUndefined<i32>,
     /// The longest estimated delivery time, 0 to 365 business days.
     max_days: MaybeUndefined<i32>,
+    /// Up to 500 regions that the method is limited to, by code or name, such as `HI` or `US-HI`; `[]` clears them.
+    regions: MaybeUndefined<Vec<String>>,
+    /// Up to 500 regions where the method is unavailable, by code or name; `[]` clears them.
+    excluded_regions: MaybeUndefined<Vec<String>>,
+    /// Up to 5,000 postal codes that the method is limited to, such as `90210`, `902*`, `90210...90215` or, for one
+    /// country of a zone, `US-902*`; `[]` clears them.
+    postal_codes: MaybeUndefined<Vec<String>>,
+    /// Up to 5,000 postal codes, prefixes or ranges where the method is unavailable; `[]` clears them.
+    excluded_postal_codes: MaybeUndefined<Vec<String>>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -189,6 +207,10 @@ impl ShippingMutations {
                 max_subtotal: money(input.max_subtotal.as_ref(), "max_subtotal")?,
                 min_days: input.min_days,
                 max_days: input.max_days,
+                regions: input.regions.unwrap_or_default(),
+                excluded_regions: input.excluded_regions.unwrap_or_default(),
+                postal_codes: input.postal_codes.unwrap_or_default(),
+                excluded_postal_codes: input.excluded_postal_codes.unwrap_or_default(),
             };
             scope.clients.cart.create_shipping_method(&caller, method).await
         };
@@ -220,6 +242,10 @@ impl ShippingMutations {
                 max_subtotal: changed_money(&input.max_subtotal, "max_subtotal")?,
                 min_days: input.min_days.into(),
                 max_days: input.max_days.into(),
+                regions: changed_list(input.regions),
+                excluded_regions: changed_list(input.excluded_regions),
+                postal_codes: changed_list(input.postal_codes),
+                excluded_postal_codes: changed_list(input.excluded_postal_codes),
             };
             scope.clients.cart.update_shipping_method(&caller, id, changes).await
         };
@@ -273,6 +299,11 @@ fn surcharges(input: Option<&ShippingSurchargesInput>) -> Result<Option<Surcharg
 
 fn money(input: Option<&MoneyInput>, field: &str) -> Result<Option<events::Money>, service::Error> {
     input.map(|input| input.money(field)).transpose()
+}
+
+fn changed_list(input: MaybeUndefined<Vec<String>>) -> Option<Vec<String>> {
+    let change: Option<Option<Vec<String>>> = input.into();
+    change.map(Option::unwrap_or_default)
 }
 
 fn changed_money(

@@ -124,7 +124,8 @@ impl Cart {
     }
 
     /// The shipping methods for an address with their prices for this cart: the default first, and the rates of apps
-    /// last. A country without a zone has only pickup methods. Empty if nothing is shipped.
+    /// last. A country without a zone has only pickup methods. Empty if nothing is shipped. A method is left out if
+    /// its regions or postal codes do not cover the address, or if an app hides it.
     #[graphql(complexity = "50 + 5 * child_complexity")]
     async fn shipping_options(
         &self,

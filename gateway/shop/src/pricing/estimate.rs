@@ -32,7 +32,7 @@ impl Estimates {
         Ok(Estimates { methods, country, shop_currency: shop.currency, rates: rates::of_market(scope).await? })
     }
 
-    /// Returns the cheapest delivery of one unit. It chooses the zone as checkout does.
+    /// Returns the cheapest delivery of one unit. It chooses the zone and the methods as a quote for only a country does.
     pub fn cheapest(&self, variant: &Product, tax: &IncludedTax) -> Option<ShippingMethod> {
         let alias = match self.country {
             Region::GB => Region::UK,
@@ -45,6 +45,7 @@ impl Estimates {
             .flat_map(|place| [(place, variant.price.currency()), (place, self.shop_currency)])
             .find(|zone| self.methods.iter().any(|method| zone_of(method) == *zone))?;
         let deliveries = self.methods.iter().filter(|method| zone_of(method) == zone && !method.terms.pickup);
+        let deliveries = deliveries.filter(|method| !method.terms.is_local());
         deliveries.filter_map(|method| self.priced(method, variant, tax)).min_by_key(|it| it.terms.price.minor())
     }
 

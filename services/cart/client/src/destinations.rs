@@ -176,7 +176,7 @@ pub struct Destination {
     #[graphql(skip)]
     pub taxed_by_rates: bool,
     /// Whether delivery can cost more than the shipping rate: the default method has prices per item or shipping class,
-    /// needs a minimum subtotal, or is a pickup.
+    /// needs a minimum subtotal, is a pickup, or is unavailable in some places.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_surcharges: bool,
     /// The id that the countries of one zone share, which is also that of its default method; null if the country was

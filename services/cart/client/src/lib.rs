@@ -10,6 +10,7 @@ pub mod order_checks;
 pub mod order_edits;
 pub mod pages;
 pub mod payment_terms;
+pub mod places;
 pub mod plain_metadata;
 pub mod posts;
 pub mod quotes;

@@ -20,6 +20,9 @@ pub struct ActiveApps {
     pub shipping_rates: bool,
     /// Whether an app has the tax rates.
     pub tax: bool,
+    /// Whether the shop's own shipping methods depend on the address, by their places or because an app hides them.
+    #[serde(default)]
+    pub methods_by_address: bool,
 }
 
 /// An order, as apps see it.
@@ -188,7 +191,7 @@ pub struct OrderCheck {
     /// An earlier address, at which the tax app must give the same rates.
     #[garde(dive)]
     pub same_tax_as: Option<SendTo>,
-    /// An earlier address with the order's shipping method. The app's rate must not cost more than there.
+    /// An earlier address with the order's shipping method. The method must stay available, and not cost more than there.
     #[garde(dive)]
     pub same_shipping_as: Option<SendTo>,
 }

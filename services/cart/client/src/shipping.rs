@@ -1,5 +1,6 @@
 //! Shipping methods. Each belongs to a shipping zone, whose own shipping rate is its default method.
 
+mod areas;
 mod checks;
 
 use events::{LocationId, Money, MoneyError, ShippingMethodId, tax_class_key};
@@ -22,6 +23,10 @@ pub const MAX_WEIGHT_GRAMS: i32 = 1_000_000_000;
 pub const MAX_DAYS: i32 = 365;
 /// Maximum number of shipping classes with a price in one method.
 pub const MAX_CLASS_PRICES: usize = 100;
+/// Maximum number of regions in one list of a method.
+pub const MAX_REGIONS: usize = 500;
+/// Maximum number of postal code patterns in one list of a method.
+pub const MAX_POSTAL_CODES: usize = 5000;
 
 /// The amounts that a cart's contents add to the price of a shipping method, in its currency. Free shipping waives them
 /// too.
@@ -106,6 +111,19 @@ pub struct ShippingTerms {
     pub min_days: Option<i32>,
     /// The longest estimated delivery time, in business days.
     pub max_days: Option<i32>,
+    /// The codes of the regions that the method is limited to, such as `HI`, or `US-HI` in a zone of many countries;
+    /// empty for all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub regions: Vec<String>,
+    /// The codes of the regions where the method is unavailable.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excluded_regions: Vec<String>,
+    /// The postal codes that the method is limited to, such as `90210`, `902*` or `90210...90215`; empty for all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub postal_codes: Vec<String>,
+    /// The postal codes where the method is unavailable, with the same patterns.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excluded_postal_codes: Vec<String>,
 }
 
 impl ShippingTerms {
@@ -214,6 +232,22 @@ pub struct CreateShippingMethod {
     /// Longest estimated delivery time, in business days.
     #[schema(minimum = 0, maximum = 365)]
     pub max_days: Option<i32>,
+    /// Codes or names of the regions that the method is limited to; empty for all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 500, max_length = 100)]
+    pub regions: Vec<String>,
+    /// Codes or names of the regions where the method is unavailable.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 500, max_length = 100)]
+    pub excluded_regions: Vec<String>,
+    /// The postal codes that the method is limited to, such as `90210`, `902*` or `90210...90215`; empty for all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 5000, max_length = 100)]
+    pub postal_codes: Vec<String>,
+    /// The postal codes where the method is unavailable, with the same patterns.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 5000, max_length = 100)]
+    pub excluded_postal_codes: Vec<String>,
 }
 
 /// Request to change a shipping method. An absent field keeps its value, and null clears it.
@@ -274,6 +308,22 @@ pub struct UpdateShippingMethod {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
     pub max_days: Option<Option<i32>>,
+    /// Codes or names of the regions that the method is limited to; empty for all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500, max_length = 100)]
+    pub regions: Option<Vec<String>>,
+    /// Codes or names of the regions where the method is unavailable.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 500, max_length = 100)]
+    pub excluded_regions: Option<Vec<String>>,
+    /// The postal codes that the method is limited to, such as `90210`, `902*` or `90210...90215`; empty for all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 5000, max_length = 100)]
+    pub postal_codes: Option<Vec<String>>,
+    /// The postal codes where the method is unavailable, with the same patterns.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 5000, max_length = 100)]
+    pub excluded_postal_codes: Option<Vec<String>>,
 }
 
 /// Reads and edits shipping methods.

@@ -60,6 +60,11 @@ impl Rules {
         self.apps_with(capability).next().is_some()
     }
 
+    /// Returns whether an enabled app may hide the shop's shipping methods.
+    pub fn has_hiding_app(&self) -> bool {
+        self.apps_with(Capability::ShippingRates).any(|app| app.hides_methods)
+    }
+
     /// Returns the apps' payment methods that a new order can have.
     pub fn app_payment_methods(&self, shop: &Shop) -> Vec<String> {
         self.apps_with(Capability::Payment)

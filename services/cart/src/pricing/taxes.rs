@@ -2,7 +2,6 @@
 
 pub mod file;
 pub mod model;
-mod places;
 pub mod repository;
 pub mod review;
 mod table;
@@ -12,7 +11,7 @@ mod tests;
 use database::Connection;
 use service::Error;
 
-pub use places::{region_key, region_of};
+pub use cart_client::places::{region_key, region_of};
 pub use table::{Extent, LineRates, TaxTable, components};
 
 /// Reads and indexes all tax rates.

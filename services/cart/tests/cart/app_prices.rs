@@ -240,6 +240,32 @@ async fn a_rate_without_a_valid_amount_leaves_the_stored_methods() {
 }
 
 #[tokio::test]
+async fn an_app_hides_stored_methods_if_the_merchant_lets_it() {
+    let mut it = Fixture::open(&[ShippingRates]).await;
+    it.add_zone().await;
+    let default = it.options(&london(None)).await[0].method.id;
+    let hiding = json!({"options": [], "hiddenMethodIds": [default]});
+    for (hides_methods, allow_on_failure, reply, is_offered) in [
+        (false, false, hiding.clone(), true),
+        (true, true, hiding, false),
+        (true, false, Value::Null, false),
+        (true, false, json!({"options": []}), true),
+        (true, true, Value::Null, true),
+    ] {
+        (it.app.hides_methods, it.app.allow_on_failure) = (hides_methods, allow_on_failure);
+        it.save_app().await;
+        it.reply(RATES, reply);
+        it.requests();
+        assert_eq!(it.options(&london(None)).await.len(), usize::from(is_offered));
+        assert_eq!(it.requests()[0]["data"]["methods"][0]["id"] == json!(default), hides_methods);
+        for method in [None, Some(default)].into_iter().filter(|_| !is_offered) {
+            assert_eq!(refusal(it.check_out(method).await), "shipping_method_unavailable");
+        }
+    }
+    it.check_out(None).await.unwrap();
+}
+
+#[tokio::test]
 async fn a_chosen_rate_that_rises_or_disappears_is_refused_and_no_longer_quoted() {
     let it = Fixture::open(&[ShippingRates]).await;
     let bike = it.bike().await;

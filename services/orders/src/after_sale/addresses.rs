@@ -106,8 +106,8 @@ pub async fn compare_taxes(
     }
 }
 
-/// Checks that the apps allow new addresses and tax them alike. Only staff may raise the cost of an app's shipping rate.
-/// Call it outside the transaction, which reports all other refusals.
+/// Checks that the apps allow new addresses and tax them alike. Only staff may move an order to a place where its
+/// shipping method is unavailable or costs more. Call it outside the transaction, which reports all other refusals.
 pub async fn check_with_apps(
     orders: &Orders,
     caller: &Caller,
@@ -126,7 +126,7 @@ pub async fn check_with_apps(
         return Ok(());
     }
     let active = orders.active_apps().await?;
-    if !(active.checkout_rules || active.tax || active.shipping_rates) {
+    if !(active.checkout_rules || active.tax || active.shipping_rates || active.methods_by_address) {
         return Ok(());
     }
     let mut order = apps::summary(&sale, &checkout, orders.email_for_apps(sale.order.user_id).await?.as_deref())?;
@@ -134,9 +134,13 @@ pub async fn check_with_apps(
     order.billing_address = billing.map(SendTo::address).or(order.billing_address);
     let is_taxed_by_address = checkout.charges.is_some() && checkout.pickup_region().is_none();
     let source = if caller.can(Permission::OrdersWrite) { OrderSource::Edit } else { OrderSource::Customer };
-    let keeps_rate = is_moved && active.shipping_rates && source == OrderSource::Customer;
-    let rate = sale.order.shipping_method.as_ref().filter(|method| keeps_rate && method.app_option_id.is_some());
-    let same_shipping_as = rate.map(|method| SendTo { shipping_method_id: Some(method.id), ..from.clone() });
+    let depends_on_address = match order.shipping.app_option_id {
+        Some(_) => active.shipping_rates,
+        None => active.methods_by_address && sale.order.requires_shipping && !order.shipping.pickup,
+    };
+    let shipping_method_id = sale.order.shipping_method.as_ref().map(|method| method.id);
+    let keeps_method = is_moved && depends_on_address && source == OrderSource::Customer;
+    let same_shipping_as = keeps_method.then(|| SendTo { shipping_method_id, ..from.clone() });
     let may_differ = is_moved && is_taxed_by_address || model::moved_buyer(&sale.order, to, billing).is_some();
     let buyer = Place::of(checkout.billing_address.as_ref().unwrap_or(&checkout.shipping_address));
     let taxed_at = if is_taxed_by_address { from } else { SendTo::address(to) };

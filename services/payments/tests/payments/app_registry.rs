@@ -30,7 +30,8 @@ impl Fixture {
     async fn new() -> Fixture {
         let apps = concat!(
             include_str!("../../../cart/migrations/0033_apps.up.sql"),
-            include_str!("../../../cart/migrations/0037_older_secrets.up.sql")
+            include_str!("../../../cart/migrations/0037_older_secrets.up.sql"),
+            include_str!("../../migrations/0029_hidden_methods.up.sql")
         );
         let cart = foundation_with("cart", "cart", apps);
         let test = TestDatabase::new(&[payments::migrations().unwrap(), cart]).await;
@@ -123,7 +124,7 @@ async fn failed_calls_are_logged_within_a_limit_and_are_a_problem_until_one_succ
 
     let guarded = Apps::new(shop.database.clone(), AppsConfig { hosts: Hosts::Public, ..config() });
     assert!(call(&guarded, "good").await.unwrap_err().to_string().contains("WEBHOOKS_ALLOW_PRIVATE"));
-    assert_eq!(call(&apps, "large").await, Err(CallError::TooLarge));
+    assert_eq!(call(&apps, "large").await, Err(CallError::TooLarge(256)));
     assert_eq!(call(&apps, "moved").await, Err(CallError::Status(307)));
     for _ in 0..30 {
         call(&apps, "empty").await.unwrap_err();

@@ -52,8 +52,8 @@ impl StoredCart {
     /// Prices the cart with the usable `discounts`. Without a `delivery` there is no shipping and no tax. The caller
     /// checks [`Priced::unavailable`].
     ///
-    /// Errors: 409 `destination_not_served`; 409 `shipping_method_unavailable` for a method that the zone does not
-    /// have; 422 `total_too_large`; 503 caused by [`StaleDetails`].
+    /// Errors: 409 `destination_not_served`; 409 `shipping_method_unavailable` for a method that is not on offer
+    /// at the place; 422 `total_too_large`; 503 caused by [`StaleDetails`].
     pub fn price(&self, discounts: &[&Discount], delivery: Option<Delivery<'_>>) -> Result<Priced, Error> {
         let currency = self.cart.total.currency();
         let route = delivery.map(|to| self.route(to)).transpose()?.flatten();
@@ -146,6 +146,9 @@ impl StoredCart {
             Some(id) => tariff.methods(place.country_code).into_iter().find(|method| method.id == id),
             None => own.and_then(|zone| tariff.methods_of(zone).next()),
         };
+        // Staff who set the price can ship anywhere.
+        let is_limited = is_shipped && self.shipping_price.is_none();
+        let method = method.filter(|method| !is_limited || tariff.offers(method, place));
         let pickup = method.as_deref().filter(|method| is_shipped && method.terms.pickup);
         let pickup_place = pickup.and_then(|method| tariff.pickup_place(method));
         let buyer = self.cart.vat_id_check.as_ref().filter(|_| !self.cart.items.is_empty());

@@ -127,7 +127,7 @@ pub fn shipping_options(
             unavailable_reason,
         })
     };
-    let mut methods = tariff.methods(place.country_code);
+    let mut methods = tariff.methods_at(place);
     methods.retain(|method| stored.requires_shipping() && only.is_none_or(|id| id == method.id));
     Ok(CartShippingOptions { cart_id: stored.cart.id, options: Pending::join(methods.iter().map(|it| option(it)))? })
 }

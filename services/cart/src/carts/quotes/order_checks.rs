@@ -17,7 +17,9 @@ use crate::pricing::apps::purchase;
 impl OrderChecksApi for Carts {
     async fn active_apps(&self, _: &Caller) -> Result<ActiveApps, Error> {
         let rules = self.pricing.current_rules().await?;
+        let mut methods = rules.zones.iter().flat_map(|zone| &zone.methods);
         Ok(ActiveApps {
+            methods_by_address: rules.has_hiding_app() || methods.any(|method| method.terms.depends_on_place()),
             checkout_rules: rules.has_app(Capability::CheckoutRules),
             shipping_rates: rules.has_app(Capability::ShippingRates),
             tax: rules.has_app(Capability::Tax),

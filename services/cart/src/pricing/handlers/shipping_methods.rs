@@ -40,6 +40,7 @@ impl ShippingApi for Pricing {
                 let zones = destinations::lock(tx).await?;
                 let zone = methods::zone_for(&zones, &method)?;
                 method.country_code = zone.destination.country_code;
+                let method = methods::placed(method, zone, &zones)?;
                 repository::save(tx, zone.id, &method).await?;
                 record(tx, operator, CREATE, &method).await?;
                 Ok(method)
@@ -62,7 +63,7 @@ impl ShippingApi for Pricing {
                 located?;
                 let zones = destinations::lock(tx).await?;
                 let (zone, method) = methods::find(&zones, id)?;
-                let method = methods::changed(method.clone(), changes)?;
+                let method = methods::placed(methods::changed(method.clone(), changes)?, zone, &zones)?;
                 repository::save(tx, zone.id, &method).await?;
                 record(tx, operator, UPDATE, &method).await?;
                 Ok(method)

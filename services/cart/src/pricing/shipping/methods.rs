@@ -28,6 +28,10 @@ pub fn new_method(input: CreateShippingMethod) -> Result<ShippingMethod, Error> 
         max_subtotal: input.max_subtotal,
         min_days: input.min_days,
         max_days: input.max_days,
+        regions: input.regions,
+        excluded_regions: input.excluded_regions,
+        postal_codes: input.postal_codes,
+        excluded_postal_codes: input.excluded_postal_codes,
     };
     let country_code = input.country_code.checked()?;
     let method = ShippingMethod { id: ShippingMethodId::new(), country_code, is_default: false, terms };
@@ -54,6 +58,10 @@ pub fn changed(method: ShippingMethod, changes: UpdateShippingMethod) -> Result<
         max_subtotal: changes.max_subtotal.unwrap_or(old.max_subtotal),
         min_days: changes.min_days.unwrap_or(old.min_days),
         max_days: changes.max_days.unwrap_or(old.max_days),
+        regions: changes.regions.unwrap_or(old.regions),
+        excluded_regions: changes.excluded_regions.unwrap_or(old.excluded_regions),
+        postal_codes: changes.postal_codes.unwrap_or(old.postal_codes),
+        excluded_postal_codes: changes.excluded_postal_codes.unwrap_or(old.excluded_postal_codes),
     };
     checked(ShippingMethod { id, country_code, is_default, terms }, old.price.currency())
 }
@@ -65,6 +73,12 @@ pub fn zone_for<'a>(zones: &'a [Zone], method: &ShippingMethod) -> Result<&'a Zo
         .ok_or_else(destination_not_found)?;
     check_count(zone.methods.len() + 1)?;
     Ok(zone)
+}
+
+/// Checks a method's regions and postal codes against the countries of its zone. Errors: 422.
+pub fn placed(method: ShippingMethod, zone: &Zone, zones: &[Zone]) -> Result<ShippingMethod, Error> {
+    let countries = Vec::from_iter(zones.iter().filter(|it| it.id == zone.id).map(|it| it.destination.country_code));
+    Ok(ShippingMethod { terms: method.terms.with_checked_places(&countries)?, ..method })
 }
 
 /// Checks the number of a zone's methods. Errors: 409.

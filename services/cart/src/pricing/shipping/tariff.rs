@@ -35,6 +35,8 @@ pub struct Tariff<'a> {
 pub struct AppTerms {
     /// The methods that follow those of the zone.
     pub methods: Vec<AppMethod>,
+    /// The shop's own methods that apps hide.
+    pub hidden: Vec<ShippingMethodId>,
     /// The tax rates, by line key.
     pub rates: Vec<(ProductId, LineRates)>,
     /// Those at the seller's address, if the shop keeps its net prices abroad.
@@ -50,7 +52,8 @@ pub struct AppMethod {
 
 impl AppTerms {
     /// The terms of a shop without apps.
-    pub const NONE: &'static AppTerms = &AppTerms { methods: Vec::new(), rates: Vec::new(), home_rates: Vec::new() };
+    pub const NONE: &'static AppTerms =
+        &AppTerms { methods: Vec::new(), hidden: Vec::new(), rates: Vec::new(), home_rates: Vec::new() };
 
     /// Returns the app's own id for a method.
     pub fn option_id(&self, id: ShippingMethodId) -> Option<String> {
@@ -100,6 +103,16 @@ impl<'a> Tariff<'a> {
         }
         methods.extend(self.apps.methods.iter().map(|it| Cow::Borrowed(&it.method)));
         methods
+    }
+
+    /// Returns those of [`Tariff::methods`] that are on offer at a place.
+    pub fn methods_at(self, place: &Place) -> Vec<Cow<'a, ShippingMethod>> {
+        self.methods(place.country_code).into_iter().filter(|method| self.offers(method, place)).collect()
+    }
+
+    /// Returns whether a method serves a place, and no app hides it.
+    pub fn offers(self, method: &ShippingMethod, place: &Place) -> bool {
+        !self.apps.hidden.contains(&method.id) && method.terms.serves(place)
     }
 
     /// Returns a zone's own methods, the default first.

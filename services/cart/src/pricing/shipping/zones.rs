@@ -139,6 +139,10 @@ pub fn plain_method(id: ShippingMethodId, country_code: Region, price: Money) ->
         max_subtotal: None,
         min_days: None,
         max_days: None,
+        regions: Vec::new(),
+        excluded_regions: Vec::new(),
+        postal_codes: Vec::new(),
+        excluded_postal_codes: Vec::new(),
     };
     ShippingMethod { id, country_code, is_default: false, terms }
 }

@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use addresses::Country;
+use cart_client::places::{Pattern, letters_and_digits, region_key};
 use cart_client::taxes::{SetTaxRate, TaxRate};
 use events::{GIFT_CARD_TAX_CLASS, MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
 use service::FieldError;
-
-use super::places::{Pattern, letters_and_digits, postal_key, region_key};
 
 /// Maximum number of postal codes, and of cities, in one rate.
 const MAX_LIST_ITEMS: usize = 5000;
@@ -20,7 +19,8 @@ pub fn checked(input: &SetTaxRate, warnings: &mut Vec<String>) -> Result<TaxRate
     let country = country(input.country_code.as_deref())?;
     let mut postal_codes = BTreeSet::new();
     for text in list("postal_codes", &input.postal_codes)? {
-        postal_codes.insert(pattern(text, country, warnings)?.to_string());
+        let malformed = |reason| invalid("postal_codes", format!("{reason}; separate several with semicolons"));
+        postal_codes.insert(Pattern::parse(text, country, warnings).map_err(malformed)?.to_string());
     }
     let cities: BTreeMap<String, String> =
         list("cities", &input.cities)?.into_iter().map(|city| (letters_and_digits(city), city.to_owned())).collect();
@@ -167,60 +167,6 @@ fn region(code: Option<&str>, country: Option<&Country>) -> Result<Option<String
     let country = country.ok_or_else(|| invalid("region_code", format!("the region `{code}` needs a country")))?;
     let unknown = || format!("`{code}` is not a region of {}; use its ISO 3166-2 code or its name", country.name);
     region_key(code, country).map(Some).ok_or_else(|| invalid("region_code", unknown()))
-}
-
-fn pattern(text: &str, country: Option<&Country>, warnings: &mut Vec<String>) -> Result<Pattern, FieldError> {
-    let malformed = || {
-        let message = format!(
-            "`{text}` is not a postal code (90210), a prefix (902*) or a rising range whose ends have the same length \
-             (90210...90215); separate several with semicolons"
-        );
-        invalid("postal_codes", message)
-    };
-    let key = |part: &str| {
-        let is_plain = part.chars().all(|c| c.is_ascii_alphanumeric() || c.is_whitespace() || c == '-');
-        Some(postal_key(part, country)).filter(|key| is_plain && !key.is_empty()).ok_or_else(malformed)
-    };
-    // Spreadsheets turn three dots into an ellipsis.
-    match Pattern::split(&text.replace('…', "...")) {
-        Pattern::Prefix(prefix) => Ok(Pattern::Prefix(key(&prefix)?)),
-        Pattern::Exact(code) => {
-            let code = with_leading_zeros(key(&code)?, country, warnings);
-            if let Some(country) = country.filter(|country| !country.accepts_postal_code(&code)) {
-                warnings.push(format!(
-                    "`{text}` is not a complete postal code of {}, so no address matches it; end a prefix with *, and \
-                     write a range with three dots",
-                    country.name
-                ));
-            }
-            Ok(Pattern::Exact(code))
-        }
-        Pattern::Range(from, to) => {
-            let mut end = |part: &str| match part.trim().strip_suffix('*') {
-                Some(prefix) => key(prefix),
-                None => key(part).map(|code| with_leading_zeros(code, country, warnings)),
-            };
-            let (from, to) = (end(&from)?, end(&to)?);
-            if from.len() == to.len() && from <= to { Ok(Pattern::Range(from, to)) } else { Err(malformed()) }
-        }
-    }
-}
-
-/// Restores up to two zeros that a spreadsheet has removed from a numeric postal code.
-fn with_leading_zeros(code: String, country: Option<&Country>, warnings: &mut Vec<String>) -> String {
-    let Some(country) = country else { return code };
-    let is_numeric = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let width = country.postal_code_example.len();
-    let is_short = (1..=2).contains(&width.saturating_sub(code.len()));
-    if !is_short || !is_numeric(&code) || !is_numeric(country.postal_code_example) {
-        return code;
-    }
-    let padded = format!("{code:0>width$}");
-    if country.accepts_postal_code(&code) || !country.accepts_postal_code(&padded) {
-        return code;
-    }
-    warnings.push(format!("the postal code {code} was read as {padded}"));
-    padded
 }
 
 /// Checks the VAT category and exemption reason of a tax rate or a zone, and fills in the default category.

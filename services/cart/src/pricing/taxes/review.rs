@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 
 use cart_client::Region;
+use cart_client::places::Pattern;
 use cart_client::taxes::{Place, TaxRate};
 use events::Percent;
 
 use super::TaxTable;
 use super::model::scope;
-use super::places::Pattern;
 
 /// Returns the sum of all rates that apply in the first place of this one.
 pub fn resulting_percent(table: &TaxTable, rate: &TaxRate) -> Option<Percent> {

@@ -62,6 +62,15 @@ fn the_most_specific_rate_of_a_priority_wins() {
 }
 
 #[test]
+fn a_british_district_is_not_a_sector_of_another() {
+    let table = TaxTable::new(
+        read("GB,,PH42*,,1,,1,0,1,\nGB,,PH4 2*,,2,,1,0,1,\nGB,,PH4*,,3,,1,0,1,\nGB,,PH4 *,,4,,1,0,1,").rates,
+    );
+    let found = ["PH42 4RL", "PH42AA", "PH43 4RN", "PH4 3AA"].map(|code| percent(&table, &format!("GB//{code}"), None));
+    assert_eq!(found, ["1", "2", "3", "4"]);
+}
+
+#[test]
 fn priorities_add_up_and_may_leave_shipping_untaxed() {
     let table = TaxTable::new(read("CA,,,,5,GST,1,0,1,\nCA,QC,,,9.9750,QST,2,0,0,\nUS,,,,6,,1,0,0,").rates);
     let (goods, shipping) = table.rates(&place("CA/QC"), None, Percent::ZERO);

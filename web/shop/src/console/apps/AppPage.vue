@@ -7,7 +7,7 @@ import AppActions from './AppActions.vue'
 import AppCalls from './AppCalls.vue'
 import AppHealth from './AppHealth.vue'
 import AppNotices from './AppNotices.vue'
-import { useApp } from './useApps'
+import { mayHide, useApp } from './useApps'
 
 const props = defineProps<{ id: string }>()
 const { full } = useTimes()
@@ -32,6 +32,10 @@ const { app, error, refresh } = useApp(() => props.id)
       <template v-if="app.capabilities.includes('CHECKOUT_RULES')">
         <dt>{{ $t('consoleApps.onFailure.name') }}</dt>
         <dd>{{ $t(`consoleApps.onFailure.${app.allowOnFailure ? 'allow' : 'refuse'}`) }}</dd>
+      </template>
+      <template v-if="mayHide(app)">
+        <dt>{{ $t('consoleApps.hiding.name') }}</dt>
+        <dd>{{ $t(`consoleApps.hiding.${app.allowOnFailure ? 'allow' : 'refuse'}`) }}</dd>
       </template>
       <template v-if="app.paymentMethod">
         <dt>{{ $t('consoleApps.paymentMethod') }}</dt>

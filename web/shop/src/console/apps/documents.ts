@@ -9,6 +9,7 @@ export const AppFields = graphql(`
     enabled
     testMode
     allowOnFailure
+    hidesMethods
     pending
     failing
   }

@@ -39,12 +39,48 @@ pub async fn cases(desk: &Desk) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let url = format!("http://{}", listener.local_addr().expect("an address"));
     tokio::spawn(axum::serve(listener, Router::new().route("/", post(app))).into_future());
+    an_island_has_its_own_method(desk).await;
     let input = json!({"name": "All", "url": url, "capabilities": ["TAX", "SHIPPING_RATES", "CHECKOUT_RULES"]});
     desk.admin.mutate("CreateApp", "", input).await;
     added_units_are_taxed_at_their_own_price(desk).await;
     a_new_address_keeps_the_rules_the_tax_and_the_rate(desk).await;
     a_draft_is_completed_on_its_saved_terms(desk).await;
     a_quote_needs_exactly_one_country(desk).await;
+}
+
+/// Runs without the app, and leaves the zone as it was.
+async fn an_island_has_its_own_method(desk: &Desk) {
+    let (Desk { admin, shopper }, [product]) = (desk, desk.variants(["50.00"]).await);
+    let (cart, island) = (shopper.cart_with(&product, 1).await, address("Insel 1", "7141"));
+    let options = async |to: Value| {
+        let query =
+            "query($id: ID!, $to: QuoteAddressInput) { cart(id: $id) { shippingOptions(address: $to) { id } } }";
+        shopper.graphql(query, json!({"id": cart, "to": to})).await["cart"]["shippingOptions"].take()
+    };
+    let default = options(island.clone()).await[0]["id"].take();
+    admin.mutate("UpdateShippingMethod", "", json!({"id": default, "excludedPostalCodes": ["714*"]})).await;
+    let ferry = json!({"countryCode": "AT", "name": "Ferry", "price": eur("19"), "postalCodes": ["714*"]});
+    let ferry = admin.mutate("CreateShippingMethod", "shippingMethod { id }", ferry).await["shippingMethod"].take();
+    assert_eq!(options(island.clone()).await, json!([ferry]));
+    assert_eq!(options(json!({"countryCode": "AT"})).await, json!([{"id": default}]));
+
+    let input = |to: &Value| json!({"cartId": cart, "paymentMethod": "pm_card_visa", "shippingAddress": to});
+    assert_refused(shopper, "Checkout", input(&island), "SHIPPING_METHOD_UNAVAILABLE").await;
+    let order = shopper.mutate("Checkout", "order { id }", input(&address("Ring 1", "1010"))).await["order"].take();
+    shopper.order_in(text(&order["id"]), &["CONFIRMED"], SOON).await;
+    let to = |line1, postal_code| json!({"id": order["id"], "shippingAddress": address(line1, postal_code)});
+    assert_refused(shopper, "CorrectOrderAddress", to("Insel 1", "7141"), "SHIPPING_METHOD_UNAVAILABLE").await;
+    shopper.mutate("CorrectOrderAddress", "", to("Ring 2", "1020")).await;
+    admin.mutate("CorrectOrderAddress", "", to("Insel 1", "7141")).await;
+    shopper.mutate("CorrectOrderAddress", "", to("Insel 2", "7141")).await;
+
+    let draft = draft_input("ines@example.com", json!({"items": [units(&product, 1)], "shippingAddress": island}));
+    let fields = "draftOrder { prices { shippingMethod { id } shippingMethods { id } } }";
+    let prices = admin.mutate("CreateDraftOrder", fields, draft).await["draftOrder"]["prices"].take();
+    assert_eq!(prices, json!({"shippingMethod": ferry, "shippingMethods": [ferry]}));
+
+    admin.mutate("DeleteShippingMethod", "", ferry).await;
+    admin.mutate("UpdateShippingMethod", "", json!({"id": default, "excludedPostalCodes": []})).await;
 }
 
 async fn a_quote_needs_exactly_one_country(desk: &Desk) {

@@ -15,7 +15,7 @@ use crate::pricing::apps::{Inquiry, Pending, app_methods, purchase};
 use crate::pricing::shipping::tariff::AppTerms;
 
 impl<'a> Pricer<'a> {
-    /// Returns the apps' shipping rates. The zones decide where the shop ships.
+    /// Returns the apps' shipping rates, and the methods that they hide. The zones decide where the shop ships.
     pub fn app_shipping(&self, place: &Place) -> Result<AppTerms, Error> {
         let (rules, country) = (self.sources.rules, place.country_code);
         let is_asked = rules.has_app(Capability::ShippingRates)
@@ -26,14 +26,14 @@ impl<'a> Pricer<'a> {
             return Ok(AppTerms::default());
         };
         let goods = PriceBreakdown { tax_included: zone.destination.rate.tax_included, ..self.goods()?.breakdown };
-        let methods = app_methods(rules, self.inquiry()?.replies, self.purchase(&goods)?, country)?;
-        Ok(AppTerms { methods, ..AppTerms::default() })
+        app_methods(rules, self.inquiry()?.replies, self.purchase(&goods)?, self.tariff(AppTerms::NONE), place)
     }
 
-    /// Like [`Pricer::app_shipping`], but asks no app if the method is a stored one.
+    /// Like [`Pricer::app_shipping`], but asks no app if the method is a stored one that none may hide.
     pub fn app_shipping_for(&self, place: &Place, method_id: Option<ShippingMethodId>) -> Result<AppTerms, Error> {
         let mut stored = self.tariff(AppTerms::NONE).zones.iter().flat_map(|zone| &zone.methods);
-        match method_id.is_none_or(|id| stored.any(|method| method.id == id)) {
+        let is_stored = method_id.is_none_or(|id| stored.any(|method| method.id == id));
+        match is_stored && !self.sources.rules.has_hiding_app() {
             true => Ok(AppTerms::default()),
             false => self.app_shipping(place),
         }

@@ -4,12 +4,13 @@ use apps::Capability;
 use apps::protocol::Purchase;
 use cart_client::SendTo;
 use cart_client::order_checks::{OrderCheck, order_tax_fixed};
+use cart_client::places::{postal_key, region_of};
 use service::Error;
 
 use crate::pricing::apps::tax::TaxApp;
 use crate::pricing::apps::{Pending, Replies, app_methods, check_rules, purchase};
 use crate::pricing::rules::Rules;
-use crate::pricing::shipping::tariff::Tariff;
+use crate::pricing::shipping::tariff::{AppTerms, Tariff};
 use crate::pricing::taxes::LineRates;
 
 /// A check, with the data that it depends on.
@@ -45,11 +46,25 @@ impl Checker<'_> {
 
     fn check_shipping(&self, replies: &Replies) -> Result<(), Error> {
         let OrderCheck { order, same_shipping_as: Some(from), .. } = self.check else { return Ok(()) };
-        let prices = Pending::join([from, &order.shipping_address].map(|to| {
-            let offered = app_methods(self.rules, replies, self.sent_to(to)?, to.country_code)?;
-            Ok(offered.iter().find(|it| Some(it.method.id) == from.shipping_method_id).map(|it| it.method.terms.price))
+        let (is_rate, places) =
+            (order.shipping.app_option_id.is_some(), [from.place()?, order.shipping_address.place()?]);
+        let stored = self.tariff.methods(places[0].country_code);
+        // The zone's default stands in for a deleted method.
+        let stored = stored.iter().find(|it| Some(it.id) == from.shipping_method_id).or(stored.first());
+        let id = if is_rate { from.shipping_method_id } else { stored.map(|it| it.id) };
+        let prices = Pending::join([from, &order.shipping_address].into_iter().zip(&places).map(|(to, place)| {
+            let apps = match is_rate || self.rules.has_hiding_app() {
+                true => app_methods(self.rules, replies, self.sent_to(to)?, self.tariff, place)?,
+                false => AppTerms::default(),
+            };
+            let offered = Tariff { apps: &apps, ..self.tariff }.methods_at(place);
+            Ok(offered.iter().find(|it| Some(it.id) == id).map(|it| it.terms.price))
         }))?;
-        if prices[1].is_some_and(|new| new.minor() <= prices[0].unwrap_or(order.shipping.price).minor()) {
+        // A method that was not on offer at the old address either, as staff may choose, can stay within its area.
+        let [old, new] = places.map(|it| (region_of(&it), it.postal_code.map(|code| postal_key(&code, None))));
+        let stays = !is_rate && (id.is_none() || prices[0].is_none() && old == new);
+        let most = prices[0].unwrap_or(order.shipping.price);
+        if stays || prices[1].is_some_and(|price| !is_rate || price.minor() <= most.minor()) {
             return Ok(());
         }
         let message =

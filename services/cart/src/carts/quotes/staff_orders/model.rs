@@ -7,7 +7,8 @@ use cart_client::staff_orders::{ConsumerAmounts, EnteredItem, ManualDiscount, Or
 use cart_client::taxes::Place;
 use cart_client::{CheckoutCart, plain_metadata};
 use events::{
-    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, StaffLine, UserId,
+    CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, ShippingMethodId,
+    StaffLine, UserId,
 };
 use pricing::{Discount, Priced, Skipped};
 use products_client::MAX_PRICE_MINOR;
@@ -71,12 +72,16 @@ pub fn price(
 ) -> Result<PricedOrder, Error> {
     let place = Place::of(&terms.shipping_address.clone().tidy());
     let place = place.ok_or_else(|| Error::internal("a valid address has no country"))?;
-    let (mut consumer, shipping_method_id) = (cart.clone(), terms.shipping_method_id);
+    let mut consumer = cart.clone();
     consumer.cart.vat_id_check = None;
     let is_overridden =
         |it: &Discount| cart.shipping_price.is_some() && it.target == DiscountTarget::Shipping && it.code.is_none();
     let offered = &Vec::from_iter(offered.iter().copied().filter(|it| !is_overridden(it)));
     let pricer = Pricer::new(&consumer, sources, offered);
+    let shipping_method_id = match terms.shipping_method_id {
+        None if cart.shipping_price.is_none() => stand_in(&pricer, &place)?,
+        named => named,
+    };
     let as_cart = match offered.is_empty() {
         true => pricer.goods()?,
         false => pricer.price(&pricer.app_shipping_for(&place, shipping_method_id)?, &place, shipping_method_id)?,
@@ -102,7 +107,7 @@ pub fn price(
     let apps = if is_completion { AppTerms::default() } else { pricer.app_shipping(&place)? };
     let tariff = pricer.tariff(&apps);
     let is_net = tariff.zone(place.country_code).is_some_and(|it| it.destination.rate.shipping_excludes_tax.is_some());
-    let mut shipping_methods = Vec::from_iter(tariff.methods(place.country_code).into_iter().map(Cow::into_owned));
+    let mut shipping_methods = Vec::from_iter(tariff.methods_at(&place).into_iter().map(Cow::into_owned));
     for method in shipping_methods.iter_mut().filter(|method| is_net || method.terms.surcharges.is_some()) {
         let by_method = Pricer::new(&StoredCart { shipping_price: None, ..cart.clone() }, sources, &discounts);
         method.terms.price = by_method.price(&apps, &place, Some(method.id))?.breakdown.charges.shipping_total;
@@ -116,6 +121,16 @@ pub fn price(
         consumer_amounts,
         snapshot,
     })
+}
+
+/// Returns the first method that delivers to a place where the zone's default is not on offer. Without a price, staff
+/// would not see the methods that they can choose.
+fn stand_in(pricer: &Pricer<'_>, place: &Place) -> Result<Option<ShippingMethodId>, Error> {
+    let apps = pricer.app_shipping_for(place, None)?;
+    let tariff = pricer.tariff(&apps);
+    let default = tariff.zone(place.country_code).and_then(|zone| zone.methods.first());
+    let is_needed = default.is_some_and(|method| !tariff.offers(method, place));
+    Ok(tariff.methods_at(place).iter().find(|method| is_needed && !method.terms.pickup).map(|method| method.id))
 }
 
 /// Returns the discounts that the customer's cart gets, in a form that a manual discount cannot displace.

@@ -10,15 +10,16 @@ use uuid::Uuid;
 database::statements! {
     SAVE: NamedSql = "INSERT INTO shipping_methods (id, destination_id, name, pickup, description, price, free_from,
              min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, currency, pickup_place,
-             surcharges, location_id)
+             surcharges, location_id, regions, excluded_regions, postal_codes, excluded_postal_codes)
          VALUES ($id, $destination_id, $name, $pickup, $description, $price, $free_from, $min_weight_grams,
              $max_weight_grams, $min_subtotal, $max_subtotal, $min_days, $max_days, $currency, $pickup_place,
-             $surcharges, $location_id)
+             $surcharges, $location_id, $regions, $excluded_regions, $postal_codes, $excluded_postal_codes)
          ON CONFLICT (id) DO UPDATE
         SET name = $name, pickup = $pickup, description = $description, price = $price, free_from = $free_from,
             min_weight_grams = $min_weight_grams, max_weight_grams = $max_weight_grams, min_subtotal = $min_subtotal,
             max_subtotal = $max_subtotal, min_days = $min_days, max_days = $max_days, pickup_place = $pickup_place,
-            surcharges = $surcharges, location_id = $location_id";
+            surcharges = $surcharges, location_id = $location_id, regions = $regions, excluded_regions = $excluded_regions,
+            postal_codes = $postal_codes, excluded_postal_codes = $excluded_postal_codes";
     SAVE_RATE = "UPDATE destinations SET shipping = $2, free_from = $3, updated_at = now() WHERE id = $1 OR zone_id = $1";
     DELETE = "DELETE FROM shipping_methods WHERE id = $1";
 }
@@ -47,6 +48,10 @@ pub async fn save(tx: &Transaction, zone_id: Uuid, method: &ShippingMethod) -> R
         .set("currency", terms.price.currency().code())
         .set("pickup_place", terms.pickup_place.as_ref().map(Json))
         .set("location_id", terms.location_id)
+        .set("regions", &terms.regions)
+        .set("excluded_regions", &terms.excluded_regions)
+        .set("postal_codes", &terms.postal_codes)
+        .set("excluded_postal_codes", &terms.excluded_postal_codes)
         .set("surcharges", terms.surcharges.as_ref().map(Json));
     tx.run(&command).await?;
     Ok(())

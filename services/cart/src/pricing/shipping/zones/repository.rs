@@ -22,7 +22,8 @@ database::statements! {
              CASE WHEN listed.method_id = owner_id THEN d.free_from ELSE m.free_from END AS method_free_from,
              m.min_weight_grams, m.max_weight_grams, m.min_subtotal, m.max_subtotal, m.min_days, m.max_days,
              CASE WHEN m.pickup THEN m.pickup_place END AS pickup_place, exact_tax_percent,
-             shipping_excludes_tax, shipping_tax_class, m.surcharges, CASE WHEN m.pickup THEN m.location_id END AS location_id
+             shipping_excludes_tax, shipping_tax_class, m.surcharges, CASE WHEN m.pickup THEN m.location_id END AS location_id,
+             m.regions, m.excluded_regions, m.postal_codes, m.excluded_postal_codes
          FROM (SELECT id AS owner_id, id AS method_id FROM destinations
                UNION SELECT destination_id, id FROM shipping_methods) AS listed
          JOIN destinations d ON coalesce(d.zone_id, d.id) = owner_id
@@ -84,6 +85,7 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
         }
         let Some(zone) = zones.last_mut() else { continue };
         let method = method(&row, zone)?;
+        zone.destination.has_surcharges |= method.is_default && method.terms.depends_on_place();
         zone.methods.push(method);
     }
     Ok(zones)
@@ -201,6 +203,7 @@ fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
     let currency = zone.destination.rate.shipping.currency();
     let money = |amount| Money::from_decimal(amount, currency).map_err(Error::internal);
     let optional = |column: &str| row.get::<_, Option<_>>(column).map(money).transpose();
+    let list = |column: &str| row.get::<_, Option<Vec<String>>>(column).unwrap_or_default();
     let id: ShippingMethodId = row.get("method_id");
     let terms = ShippingTerms {
         name: row.get("name"),
@@ -217,6 +220,10 @@ fn method(row: &Row, zone: &Zone) -> Result<ShippingMethod, Error> {
         max_subtotal: optional("max_subtotal")?,
         min_days: row.get("min_days"),
         max_days: row.get("max_days"),
+        regions: list("regions"),
+        excluded_regions: list("excluded_regions"),
+        postal_codes: list("postal_codes"),
+        excluded_postal_codes: list("excluded_postal_codes"),
     };
     Ok(ShippingMethod { id, country_code: zone.destination.country_code, is_default: id.uuid() == zone.id, terms })
 }

@@ -1,12 +1,17 @@
-//! Postal code patterns, and the forms in which postal codes, regions and cities are compared.
+//! Postal code patterns, and the forms in which postal codes, regions and cities are compared. Tax rates and
+//! shipping methods share them.
 
 use std::fmt;
 
 use addresses::Country;
-use cart_client::taxes::Place;
 use unicode_normalization::UnicodeNormalization;
 
-/// Postal codes that a rate is limited to, in the form of [`postal_key`].
+use crate::taxes::Place;
+
+/// Postal codes in the form of [`postal_key`].
+///
+/// Only British codes have a first part of varying length, so only their patterns can need a space: `PH42*` is a
+/// district, `PH4 2*` a sector of another, and `PH4 *` that other district without PH40 to PH49.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Pattern {
     /// One code.
@@ -18,6 +23,43 @@ pub enum Pattern {
 }
 
 impl Pattern {
+    /// Checks and normalises a pattern. Adds to `warnings` where it corrects a code, or where none can match.
+    pub fn parse(text: &str, country: Option<&Country>, warnings: &mut Vec<String>) -> Result<Pattern, String> {
+        let malformed = || {
+            format!(
+                "`{text}` is not a postal code (90210), a prefix (902*) or a rising range whose ends have the same \
+                 length (90210...90215)"
+            )
+        };
+        let key = |part: &str| {
+            let is_plain = part.chars().all(|c| c.is_ascii_alphanumeric() || c.is_whitespace() || c == '-');
+            Some(pattern_key(part, country)).filter(|key| is_plain && !key.is_empty()).ok_or_else(malformed)
+        };
+        // Spreadsheets turn three dots into an ellipsis.
+        match Pattern::split(&text.replace('…', "...")) {
+            Pattern::Prefix(prefix) => Ok(Pattern::Prefix(key(&prefix)?)),
+            Pattern::Exact(code) => {
+                let code = with_leading_zeros(key(&code)?, country, warnings);
+                if let Some(country) = country.filter(|country| !country.accepts_postal_code(&code)) {
+                    warnings.push(format!(
+                        "`{text}` is not a complete postal code of {}, so no address matches it; end a prefix with *, \
+                         and write a range with three dots",
+                        country.name
+                    ));
+                }
+                Ok(Pattern::Exact(code))
+            }
+            Pattern::Range(from, to) => {
+                let mut end = |part: &str| match part.trim().strip_suffix('*') {
+                    Some(prefix) => key(prefix),
+                    None => key(part.trim()).map(|code| with_leading_zeros(code, country, warnings)),
+                };
+                let (from, to) = (end(&from)?, end(&to)?);
+                if from.len() == to.len() && from <= to { Ok(Pattern::Range(from, to)) } else { Err(malformed()) }
+            }
+        }
+    }
+
     /// Splits a pattern into its parts, without checking or normalising them.
     pub fn split(text: &str) -> Pattern {
         match (text.split_once("..."), text.strip_suffix('*')) {
@@ -29,6 +71,10 @@ impl Pattern {
 
     /// Returns the beginning that all matching codes share.
     pub fn stem(&self) -> &str {
+        self.fixed().split(' ').next().unwrap_or_default()
+    }
+
+    fn fixed(&self) -> &str {
         match self {
             Pattern::Exact(code) | Pattern::Prefix(code) => code,
             Pattern::Range(from, to) => {
@@ -46,16 +92,24 @@ impl Pattern {
 
     /// Checks a code in the form of [`postal_key`]. A five-digit ZIP code also matches its ZIP+4 codes.
     pub fn matches(&self, code: &str, country: Option<&Country>) -> bool {
-        match self {
+        let (from, to) = match self {
             Pattern::Exact(exact) => {
                 let has_zip_codes = country.is_some_and(|it| it.label(addresses::Field::PostalCode) == "zip");
-                code == exact || (has_zip_codes && code.len() == 9 && code.get(..5) == Some(exact.as_str()))
+                return code == exact || (has_zip_codes && code.len() == 9 && code.get(..5) == Some(exact.as_str()));
             }
-            Pattern::Prefix(prefix) => code.starts_with(prefix.as_str()),
-            Pattern::Range(from, to) => {
-                code.get(..from.len()).is_some_and(|start| (from.as_str()..=to.as_str()).contains(&start))
-            }
+            Pattern::Prefix(prefix) => (prefix.as_str(), prefix.as_str()),
+            Pattern::Range(from, to) => (from.as_str(), to.as_str()),
+        };
+        let begins = |code: &str| code.get(..from.len()).is_some_and(|start| (from..=to).contains(&start));
+        let Some(outward) = outward_code(code).filter(|_| country.is_some_and(is_british)) else { return begins(code) };
+        // SW1A is a part of the district SW1.
+        let district = outward.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+        if from.contains(' ') {
+            return is_short_district(district) && begins(&format!("{district} {}", &code[district.len()..]));
         }
+        let takes_sector_for_district = is_short_district(outward) && from.len() == outward.len() + 1;
+        let is_beyond_range = from != to && is_short_district(from) && !is_short_district(district);
+        begins(code) && !takes_sector_for_district && !is_beyond_range
     }
 
     /// Ranks patterns that match the same code: a longer stem wins, then a code, then a range.
@@ -65,7 +119,7 @@ impl Pattern {
             Pattern::Range(..) => 1,
             Pattern::Prefix(_) => 0,
         };
-        (self.stem().len(), kind)
+        (self.fixed().len(), kind)
     }
 }
 
@@ -87,6 +141,50 @@ pub fn postal_key(text: &str, country: Option<&Country>) -> String {
     let letters = &code[..code.len() - rest.len()];
     let is_prefix = country.is_some_and(|it| starts_with_digit(it.postal_code_example) || letters == it.code);
     if is_prefix && !rest.is_empty() { rest.to_owned() } else { code }
+}
+
+/// Like [`postal_key`], but keeps the space of a British pattern that has another meaning without it.
+fn pattern_key(text: &str, country: Option<&Country>) -> String {
+    let (first, second) = text.trim_start().split_once(char::is_whitespace).unwrap_or_default();
+    let (district, sector) = (postal_key(first, country), second.trim());
+    let may_be_british = country.map_or(district.len() > 1, is_british);
+    let is_sector = matches!(sector.as_bytes(), [] | [b'0'..=b'9']);
+    match may_be_british && is_short_district(&district) && is_sector {
+        true => format!("{district} {sector}"),
+        false => postal_key(text, country),
+    }
+}
+
+fn is_british(country: &Country) -> bool {
+    matches!(country.code, "GB" | "GG" | "IM" | "JE")
+}
+
+/// Returns the first part of a complete British code, whose second is always a digit and two letters.
+fn outward_code(code: &str) -> Option<&str> {
+    let (outward, inward) = code.split_at_checked(code.len().checked_sub(3)?)?;
+    matches!(inward.as_bytes(), [b'0'..=b'9', b'A'..=b'Z', b'A'..=b'Z']).then_some(outward)
+}
+
+/// Returns whether a text is a district with one digit, such as PH4.
+fn is_short_district(text: &str) -> bool {
+    matches!(text.trim_start_matches(|c: char| c.is_ascii_alphabetic()).as_bytes(), [b'0'..=b'9'])
+}
+
+/// Restores up to two zeros that a spreadsheet has removed from a numeric postal code.
+fn with_leading_zeros(code: String, country: Option<&Country>, warnings: &mut Vec<String>) -> String {
+    let Some(country) = country else { return code };
+    let is_numeric = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let width = country.postal_code_example.len();
+    let is_short = (1..=2).contains(&width.saturating_sub(code.len()));
+    if !is_short || !is_numeric(&code) || !is_numeric(country.postal_code_example) {
+        return code;
+    }
+    let padded = format!("{code:0>width$}");
+    if country.accepts_postal_code(&code) || !country.accepts_postal_code(&padded) {
+        return code;
+    }
+    warnings.push(format!("the postal code {code} was read as {padded}"));
+    padded
 }
 
 /// Returns the code of a region; `None` if the country has a list of regions and this one is not on it.
