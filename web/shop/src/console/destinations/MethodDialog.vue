@@ -12,13 +12,17 @@ import { splitErrors, useProblemTexts } from '../parts/forms/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
 import type { Method } from './methodForm'
+import PlaceFields from './PlaceFields.vue'
+import PlaceGaps from './PlaceGaps.vue'
+import { avoids, exclusionsOf, isLimited } from './places'
 import SurchargeFields from './SurchargeFields.vue'
 import { amountsOf, surchargeFormOf, surchargeProblemsOf, surchargesOf } from './surchargeForm'
 import { useDestinationNames } from './useDestinationNames'
+import { useZonePlaces } from './useZonePlaces'
 import type { Zone } from './zones'
 
 /** Edits a shipping method, or adds one to the zone. */
-const props = defineProps<{ zone: Zone; method: Method | null }>()
+const props = defineProps<{ zone: Zone; method: Method | null; methods: readonly Method[] }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 
 const LIMITS = ['minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal'] as const
@@ -30,7 +34,10 @@ const { labelOf, options: zones } = useDestinationNames()
 const translate = useProblemTexts('consoleDestinations')
 const creation = useAction(CreateShippingMethodMutation)
 const update = useAction(UpdateShippingMethodMutation)
-const { pending, userErrors, fault } = props.method ? update : creation
+/** A new method has an id once it is saved, so that a retry for the other methods does not add it again. */
+const id = ref(props.method?.id)
+const action = computed(() => (id.value ? update : creation))
+const { textOf } = useZonePlaces(() => props.zone)
 
 const form = reactive(methodFormOf(props.method, locale.value))
 const surcharges = ref(surchargeFormOf(props.method?.surcharges, locale.value))
@@ -50,11 +57,36 @@ const inForm = (field: readonly string[] | null) =>
     : field && [...field]
 const errors = computed(() =>
   splitErrors(
-    userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })),
+    action.value.userErrors.value.map((error) => ({ ...error, field: inForm(error.field) })),
     Object.keys(form).filter((name) => name !== 'locationId'),
   ),
 )
 
+const input = computed(() => methodInputOf(form, currency.value))
+const others = computed(() => props.methods.filter((other) => other.id !== id.value && !other.pickup))
+/** The methods that customers in this method's places could choose instead. */
+const rivals = computed(() =>
+  isLimited(input.value) && !input.value.pickup ? others.value.filter((it) => !isLimited(it)) : [],
+)
+const ticked = reactive<Record<string, boolean>>({})
+
+/** By default, saved exclusions follow this method's places, and new places are closed to cheaper methods. */
+function isClosed(other: Method) {
+  const isCheaper = Number(other.freeFrom ? 0 : other.price.amount) < Number(input.value.price?.amount)
+  return ticked[other.id] ?? (props.method && isLimited(props.method) ? avoids(other, props.method) : isCheaper)
+}
+
+/** The other methods with the exclusions that saving gives them. */
+const planned = computed(() =>
+  others.value.map((other) => {
+    const dropped =
+      props.method && !isLimited(other) && !props.method.pickup && avoids(other, props.method) ? props.method : null
+    const added = rivals.value.includes(other) && isClosed(other) ? input.value : null
+    return { ...other, ...exclusionsOf(other, dropped, added, others.value) }
+  }),
+)
+
+const hadPlaces = Boolean(isLimited(input.value) || form.excludedRegions.length || form.excludedPostalCodes)
 const limits = useTemplateRef('limits')
 const surchargeDetails = useTemplateRef('surchargeDetails')
 const hadLimits = LIMITS.some((name) => form[name] !== '')
@@ -76,15 +108,17 @@ function rules() {
 }
 
 async function submit() {
-  const { name, price, ...rest } = {
-    ...methodInputOf(form, currency.value),
-    surcharges: surchargesOf(surcharges.value, currency.value),
-  }
+  const { name, price, ...rest } = { ...input.value, surcharges: surchargesOf(surcharges.value, currency.value) }
   if (!price) return
-  const payload = props.method
-    ? await update.run({ id: props.method.id, name, price, ...rest })
+  const changed = planned.value.filter((plan, at) => JSON.stringify(plan) !== JSON.stringify(others.value[at]))
+  const payload = id.value
+    ? await update.run({ id: id.value, name, price, ...rest })
     : await creation.run({ countryCode: props.zone.countryCode, name: name ?? '', price, ...rest })
   if (!payload) return
+  id.value ??= creation.payload.value?.shippingMethod?.id
+  for (const { id, excludedRegions, excludedPostalCodes } of changed) {
+    if (!(await update.run({ id, excludedRegions, excludedPostalCodes }))) return
+  }
   toast.add({ title: t('consoleDestinations.method.saved'), icon: 'i-lucide-check' })
   emit('done')
 }
@@ -100,7 +134,7 @@ async function submit() {
   >
     <template #body>
       <FieldForm
-        :state="{ ...form, ...amountsOf(surcharges) }"
+        :state="{ ...form, ...amountsOf(surcharges), regions: '', excludedRegions: '' }"
         domain="console"
         :errors="errors.atFields"
         :rules="rules"
@@ -179,6 +213,24 @@ async function submit() {
             />
           </div>
         </template>
+        <details :open="hadPlaces" class="open:space-y-3">
+          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+            {{ $t('consoleDestinations.places.title') }}
+          </summary>
+          <p class="text-sm text-muted">
+            {{ $t(`consoleDestinations.places.${zone.countries[1] || !zone.countryCode ? 'shared' : 'help'}`) }}
+          </p>
+          <PlaceFields :model-value="form" :zone list="regions" codes="postalCodes" />
+          <UCheckbox
+            v-for="other in rivals"
+            :key="other.id"
+            :model-value="isClosed(other)"
+            :label="$t('consoleDestinations.places.close', [other.name ?? $t('consoleDestinations.method.standard')])"
+            @update:model-value="ticked[other.id] = $event === true"
+          />
+          <PlaceFields :model-value="form" :zone list="excludedRegions" codes="excludedPostalCodes" />
+          <PlaceGaps :methods="[...planned, input]" :text-of />
+        </details>
         <details ref="surchargeDetails" :open="Boolean(method?.surcharges)">
           <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
             {{ $t('consoleDestinations.surcharges.title') }}
@@ -202,10 +254,10 @@ async function submit() {
             />
           </div>
         </details>
-        <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
+        <ActionErrors domain="console" :errors="errors.general" :fault="action.fault.value" />
         <div class="flex justify-end gap-2">
           <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
+          <UButton type="submit" :loading="action.pending.value">{{ $t('console.save') }}</UButton>
         </div>
       </FieldForm>
     </template>

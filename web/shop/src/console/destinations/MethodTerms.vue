@@ -5,8 +5,8 @@ import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import type { Method } from './methodForm'
 
-/** A shipping method's estimate, free shipping threshold, limits and description. */
-const props = defineProps<{ method: Method }>()
+/** A shipping method's estimate, free shipping threshold, limits, places and description. */
+const props = defineProps<{ method: Method; textOf: (places: string[]) => string }>()
 const { t } = useI18n()
 const { money, number } = useFormat()
 
@@ -35,6 +35,8 @@ const terms = computed(() => {
     days: range(minDays, maxDays, number),
     weight: range(minWeightGrams, maxWeightGrams, (grams) => number(grams / 1000)),
     subtotal: range(minSubtotal, maxSubtotal, money),
+    only: props.textOf([...props.method.regions, ...props.method.postalCodes]),
+    except: props.textOf([...props.method.excludedRegions, ...props.method.excludedPostalCodes]),
   }
   return [
     pickup && t('consoleDestinations.method.pickup'),

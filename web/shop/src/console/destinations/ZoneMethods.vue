@@ -12,6 +12,8 @@ import MethodDialog from './MethodDialog.vue'
 import { MAX_METHODS } from './methodForm'
 import type { Method } from './methodForm'
 import MethodTerms from './MethodTerms.vue'
+import PlaceGaps from './PlaceGaps.vue'
+import { useZonePlaces } from './useZonePlaces'
 import type { Zone } from './zones'
 
 /** A zone's shipping methods, with dialogs to add, edit and delete them. */
@@ -22,6 +24,8 @@ const { t } = useI18n()
 const toast = useToast()
 const { money } = useFormat()
 const { run, pending, userErrors, fault } = useAction(DeleteShippingMethodMutation)
+const hasRegions = () => props.methods.some((it) => it.regions.length + it.excludedRegions.length > 0)
+const { textOf } = useZonePlaces(() => props.zone, hasRegions)
 
 /** Null for a new method. */
 const editing = shallowRef<Method | null>()
@@ -60,7 +64,7 @@ async function remove() {
             {{ $t('consoleDestinations.method.default') }}
           </span>
         </p>
-        <MethodTerms :method="method" />
+        <MethodTerms :method="method" :text-of="textOf" />
       </div>
       <span class="font-medium whitespace-nowrap text-highlighted">
         {{
@@ -90,6 +94,7 @@ async function remove() {
       </div>
     </li>
   </ul>
+  <PlaceGaps :methods="methods" :text-of="textOf" />
   <p v-if="isFull" class="text-sm text-muted">{{ $t('consoleDestinations.method.full', { max: MAX_METHODS }) }}</p>
   <UButton
     v-else-if="can('SETTINGS_WRITE')"
@@ -101,7 +106,7 @@ async function remove() {
   >
     {{ $t('consoleDestinations.method.add') }}
   </UButton>
-  <MethodDialog v-if="editing !== undefined" :zone="zone" :method="editing" @done="finish" @close="close" />
+  <MethodDialog v-if="editing !== undefined" :zone :methods :method="editing" @done="finish" @close="close" />
   <ActionDialog
     v-if="deleting"
     open

@@ -32,6 +32,10 @@ export const DestinationTableQuery = graphql(
         maxDays
         minWeightGrams
         maxWeightGrams
+        regions
+        excludedRegions
+        postalCodes
+        excludedPostalCodes
         price { ...MoneyFields }
         surcharges {
           itemPrice { ...MoneyFields }
@@ -91,6 +95,7 @@ export const RemoveDestinationsMutation = graphql(`
 export const CreateShippingMethodMutation = graphql(`
   mutation CreateShippingMethod($input: CreateShippingMethodInput!) {
     createShippingMethod(input: $input) {
+      shippingMethod { id }
       userErrors { ...UserErrorFields }
     }
   }

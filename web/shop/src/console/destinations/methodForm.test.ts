@@ -23,6 +23,10 @@ const terms = {
   maxWeightGrams: 2500,
   minSubtotal: euros('20.00'),
   maxSubtotal: null,
+  regions: [],
+  excludedRegions: ['PM'],
+  postalCodes: ['07*', '35000...35999'],
+  excludedPostalCodes: [],
 }
 const method: Method = { id: 'express', countryCode: 'DE', isDefault: false, surcharges: null, ...terms }
 const form = methodFormOf(method, 'de')
@@ -68,7 +72,7 @@ describe('a shipping method', () => {
   it('is listed with its threshold, estimate and limits', () => {
     setShop({ locale: 'en-GB' })
     const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: texts } as never })
-    const page = mount(MethodTerms, { props: { method }, global: { plugins: [i18n] } })
-    expect(page.get('p').text()).toBe('Free over €100.00 · Business days: 0–2 · Weight: up to 2.5 kg · Subtotal: from €20.00')
+    const page = mount(MethodTerms, { props: { method, textOf: (places) => places.join(', ') }, global: { plugins: [i18n] } })
+    expect(page.get('p').text()).toBe('Free over €100.00 · Business days: 0–2 · Weight: up to 2.5 kg · Subtotal: from €20.00 · Only: 07*, 35000...35999 · Except: PM')
   })
 })

@@ -4,6 +4,7 @@ import { readInteger, readMoney, typedIn } from '../parts/forms/numbers'
 import { integerProblem, isBlank, lengthProblem } from '../parts/forms/problems'
 import type { Problem } from '../parts/forms/problems'
 import type { DestinationTableQuery } from './documents'
+import { patternsOf } from './places'
 
 export type Method = ResultOf<typeof DestinationTableQuery>['shippingMethods'][number]
 
@@ -33,6 +34,10 @@ export function methodFormOf(method: Method | null, locale: string) {
     maxWeightGrams: String(method?.maxWeightGrams ?? ''),
     minSubtotal: typedIn(locale, method?.minSubtotal?.amount),
     maxSubtotal: typedIn(locale, method?.maxSubtotal?.amount),
+    regions: method?.regions ?? [],
+    excludedRegions: method?.excludedRegions ?? [],
+    postalCodes: method?.postalCodes.join('; ') ?? '',
+    excludedPostalCodes: method?.excludedPostalCodes.join('; ') ?? '',
   }
 }
 
@@ -59,6 +64,10 @@ export function methodInputOf(form: MethodForm, currencyCode: string) {
     maxWeightGrams: readInteger(form.maxWeightGrams, 0, MAX_GRAMS),
     minSubtotal: readMoney(form.minSubtotal, currencyCode),
     maxSubtotal: readMoney(form.maxSubtotal, currencyCode),
+    regions: form.regions,
+    excludedRegions: form.excludedRegions,
+    postalCodes: patternsOf(form.postalCodes),
+    excludedPostalCodes: patternsOf(form.excludedPostalCodes),
   }
 }
 

@@ -32,7 +32,7 @@ export function formOf(rate: TaxRate | null) {
 
 export const readPriority = (text: string) => readInteger(text, 0, HIGHEST_PRIORITY)
 
-const listOf = (text: string, separator: RegExp) =>
+export const listOf = (text: string, separator: RegExp) =>
   text
     .split(separator)
     .map((item) => item.trim())
