@@ -45,6 +45,7 @@ const { saved, canSave } = props.checkout.addresses
 
 const errorAt = (name: string) => errors.value.filter(({ field }) => field?.[0] === name).map(errorText)[0]
 const unavailableText = computed(() => {
+  if (props.checkout.unserved.value === 'notHere') return t('checkout.delivery.notHere')
   if (!isUnavailable.value) return undefined
   return t(
     options.value.some(({ available }) => available)
@@ -150,13 +151,14 @@ const preventSubmit = (event: KeyboardEvent) =>
       </section>
 
       <ShippingChoice
-        v-if="options.length > 0"
+        v-if="options.length > 0 || unavailableText"
         :model-value="chosen?.id ?? null"
         :options="options"
         :error="unavailableText ?? errorAt('shippingMethodId')"
         @update:model-value="methodId = $event"
         @reload="checkout.refreshQuote"
       />
+      <p v-else-if="checkout.unserved.value" class="text-muted">{{ $t('checkout.delivery.needsAddress') }}</p>
       <PaymentChoice
         v-model="paymentMethod"
         :digital="form.isDigital"

@@ -13,7 +13,7 @@ const errorId = useId()
     :aria-invalid="Boolean(error)"
     :aria-describedby="error && errorId"
     :tabindex="error ? -1 : undefined"
-    class="mt-4 divide-y divide-default overflow-hidden rounded-lg border border-accented *:flex *:items-start *:gap-3 *:px-4 *:py-3 *:-outline-offset-2 *:outline-primary *:has-checked:bg-elevated *:has-focus-visible:outline-2 aria-invalid:border-error"
+    class="mt-4 divide-y divide-default overflow-hidden rounded-lg border border-accented *:flex *:items-start *:gap-3 *:px-4 *:py-3 *:-outline-offset-2 *:outline-primary *:has-checked:bg-elevated *:has-focus-visible:outline-2 empty:border-0 aria-invalid:border-error"
   >
     <slot />
   </div>

@@ -6,7 +6,7 @@ import { hasCode } from '@/graphql/errors'
 import { isCartMoving } from '@/markets/useCartMarket'
 import { market } from '@/shop/market'
 import { emptyAddress, toInput } from '../address/address'
-import { destinationOf, taxKindOf } from './destinations'
+import { destinationOf, shipsNothing, taxKindOf } from './destinations'
 import type { AddressFormState } from '../address/useAddressForm'
 import { useCharges } from '../prices/useCharges'
 import type { useCheckoutForm } from '../useCheckoutForm'
@@ -66,6 +66,7 @@ export function useDelivery(cart: Ref<Cart | null>, options: CheckoutOptions, fo
   // A tax service may need more of the address than has been entered.
   const awaitsAddress = computed(() => chargesError.value && hasCode(chargesError.value, 'TAX_UNAVAILABLE') && address.faults().length > 0)
   const chargesFault = computed(() => (awaitsAddress.value ? undefined : chargesError.value))
+  const hasNoMethod = computed(() => currentOptions.value?.length === 0 && quote.charges.value === null && !shipsNothing(cart.value) && reach.value.isServed(countryCode.value))
 
   return {
     ...quote,
@@ -73,7 +74,8 @@ export function useDelivery(cart: Ref<Cart | null>, options: CheckoutOptions, fo
     newCurrency,
     reach,
     isReachKnown,
-    shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay),
+    shipping: useShippingChoice(entered, countryCode, currentOptions, isUnderWay, settled),
+    unserved: computed(() => hasNoMethod.value && (settled.value === '{}' ? 'needsAddress' : 'notHere')),
     taxKind: computed(() => taxKindOf(destinationOf(usable.value, currencyCode.value, countryCode.value))),
     quoteFault: computed(() => (destinations.value && !options.isOutdated.value ? chargesFault.value : options.error.value)),
     refreshQuote: () => Promise.all([options.refresh(), refreshCharges()]).then(followCountry),

@@ -6,9 +6,9 @@ import { useShippingChoice } from './useShippingChoice'
 
 const option = (id: string, available = true) => ({ id, available, isDefault: id === 'standard' }) as ShippingOption
 
-function choosing() {
+function choosing(address = ref('')) {
   const options = ref<ShippingOption[]>()
-  const choice = useShippingChoice(ref<Entered>({ address: null, paymentMethod: null }), ref('DE'), options, ref(false))
+  const choice = useShippingChoice(ref<Entered>({ address: null, paymentMethod: null }), ref('DE'), options, ref(false), address)
   return async (...offered: ShippingOption[]) => {
     options.value = offered
     await nextTick()
@@ -36,6 +36,16 @@ it('needs no second quote for a preselected default, and never swaps that either
   const offer = choosing()
   expect(await offer(option('standard'), option('express'))).toEqual({ methodId: null, isUnavailable: false })
   expect(await offer(option('standard', false), option('express'))).toEqual({ methodId: 'standard', isUnavailable: true })
+})
+
+it('chooses again when the address gets other methods', async () => {
+  const address = ref('')
+  const offer = choosing(address)
+  await offer(option('standard'), option('pickup'))
+  address.value = 'Helgoland'
+  expect(await offer(option('islands'), option('pickup'))).toEqual({ methodId: 'islands', isUnavailable: false })
+  address.value = 'Hamburg'
+  expect(await offer(option('standard'), option('pickup'))).toEqual({ methodId: null, isUnavailable: false })
 })
 
 it('forgets the choice if nothing is shipped', async () => {
