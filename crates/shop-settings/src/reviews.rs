@@ -12,7 +12,7 @@ pub struct ReviewSettings {
     pub enabled: bool,
     /// The customers who get an email that asks for a review.
     pub invite: ReviewInvitees,
-    /// Number of days from delivery to the invitation.
+    /// Number of days to the invitation, from delivery or else from shipping.
     pub invitation_days: u32,
 }
 

@@ -355,7 +355,7 @@ struct ReviewSettingsInput {
     enabled: Option<bool>,
     /// The customers who get an email that asks for a review; NOBODY by default.
     invite: Option<ReviewInvitees>,
-    /// Number of days from delivery to the invitation, 0 to 30; 3 by default.
+    /// Number of days to the invitation, from delivery or else from shipping: 0 to 30; 3 by default.
     invitation_days: Option<i32>,
 }
 

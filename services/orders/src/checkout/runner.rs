@@ -50,7 +50,7 @@ struct Changes {
     completed: Vec<(OrderId, &'static str)>,
     confirmed: Vec<OrderId>,
     shipped_at_confirmation: Vec<OrderId>,
-    delivered: Vec<OrderId>,
+    shipped_or_delivered: Vec<OrderId>,
     released: Vec<OrderId>,
     balances: Vec<(OrderId, Money)>,
     delayed: Vec<(OrderId, DateTime<Utc>)>,
@@ -170,8 +170,8 @@ impl Decided {
         commands.extend(invoice_queue::queue(config, &changes.shipped_at_confirmation, Reason::Shipment));
         commands.extend(mail::recording(&changes.emails));
         let reviews = config.shop.get().reviews;
-        if reviews.invites() && config.sends_email.get() && !changes.delivered.is_empty() {
-            reminder_queue::invite(tx, &changes.delivered, reviews.invitation_days.cast_signed()).await?;
+        if reviews.invites() && config.sends_email.get() && !changes.shipped_or_delivered.is_empty() {
+            reminder_queue::invite(tx, &changes.shipped_or_delivered, reviews.invitation_days.cast_signed()).await?;
         }
         Box::pin(outbox::record_with(tx, commands, &changes.drafts)).await?;
         for (order_id, state) in &changes.reached {
@@ -228,8 +228,8 @@ impl Changes {
                 ));
             }
         }
-        if commands.contains(&Command::Deliver) {
-            self.delivered.push(saga.order_id);
+        if commands.contains(&Command::Ship) || commands.contains(&Command::Deliver) {
+            self.shipped_or_delivered.push(saga.order_id);
         }
         self.log_completion(saga, &to);
         if matches!(to, State::Stuck(..)) {

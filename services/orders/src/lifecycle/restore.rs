@@ -45,6 +45,18 @@ pub(super) const ERASED_ORDERS: Keep = Keep {
     ),
 };
 
+/// A label has cost money, and its parcel may have left.
+pub(super) const LABELS: Keep = Keep {
+    subject: "shipping labels",
+    source: Source::SameShop,
+    save: "CREATE TEMP TABLE former_labels (saved jsonb, has_parcel boolean);
+        DO $$ BEGIN IF to_regclass('labels') IS NOT NULL THEN
+            INSERT INTO former_labels SELECT to_jsonb(l), f.id IS NOT NULL
+                FROM labels l LEFT JOIN fulfillments f ON f.id = l.fulfillment_id AND f.cancelled_at IS NULL;
+        END IF; END $$",
+    merge: include_str!("restore/labels.sql"),
+};
+
 /// The audit entry of `prost erase invoices` has the first day to keep as its reason.
 pub(super) const ERASED_INVOICES: Keep = Keep {
     subject: "deleted invoices",
@@ -85,24 +97,31 @@ pub(super) const STOCK_REQUESTS: Keep = Keep {
 };
 
 /// A shopper may have bought or been reminded since the backup, so unsent reminders are cancelled. Stock requests go on
-/// waiting.
+/// waiting. A review invitation leaves a stopped row, so that shipping or delivering its order sends no second one.
 pub(super) const REMINDERS: Keep = Keep {
     subject: "reminders",
     source: Source::AnyShop,
     save: "CREATE TEMP TABLE former_suppressions (mailbox uuid, unsubscribed_at timestamptz);
+        CREATE TEMP TABLE former_invitations (subject_id uuid, expires_at timestamptz);
         DO $$ BEGIN IF to_regclass('suppressions') IS NOT NULL THEN
             INSERT INTO former_suppressions SELECT mailbox, unsubscribed_at FROM suppressions;
+            INSERT INTO former_invitations SELECT subject_id, expires_at FROM reminders
+                WHERE kind = 'review_invitation' AND (mail_id IS NOT NULL OR stopped IS NOT NULL);
         END IF; END $$",
     merge: "INSERT INTO suppressions TABLE former_suppressions
             ON CONFLICT (mailbox) DO UPDATE SET unsubscribed_at = excluded.unsubscribed_at;
         DELETE FROM mails WHERE sent_at IS NULL AND data ? 'reminder_id';
         DELETE FROM reminders WHERE id IN (TABLE erased_rows);
+        INSERT INTO former_invitations SELECT subject_id, expires_at FROM reminders WHERE kind = 'review_invitation';
         WITH dropped AS (
             DELETE FROM reminders
             WHERE (kind <> 'back_in_stock' OR mail_id IS NOT NULL) AND NOT EXISTS (SELECT FROM mails WHERE id = mail_id)
             RETURNING mail_id, stopped)
         SELECT format('Reminders that are cancelled, because they may be out of date: %s', count(*))
-            FROM dropped WHERE mail_id IS NULL AND stopped IS NULL HAVING count(*) > 0",
+            FROM dropped WHERE mail_id IS NULL AND stopped IS NULL HAVING count(*) > 0;
+        INSERT INTO reminders (id, kind, subject_id, expires_at, stopped)
+            SELECT gen_random_uuid(), 'review_invitation', subject_id, max(expires_at), 'not_sent'
+            FROM former_invitations GROUP BY subject_id ON CONFLICT DO NOTHING",
 };
 
 pub(super) const ERASED_IMPORTS: Keep = Keep {

@@ -66,6 +66,18 @@ database::statements! {
     SUPPRESSION = "SELECT mailbox_of($1), (SELECT unsubscribed_at FROM suppressions WHERE mailbox = mailbox_of($1))";
     AWAITED_VARIANTS = "SELECT DISTINCT subject_id FROM reminders
         WHERE kind = 'back_in_stock' AND ready_at IS NOT NULL AND mail_id IS NULL AND stopped IS NULL";
+    /// Postpones the due invitations of orders whose goods have not arrived. Nobody may ever record a pickup, or scan a
+    /// label, so those count as arrived after a week. An unpaid pickup does not.
+    POSTPONE_INVITATIONS = "UPDATE reminders r SET ready_at = now() + interval '1 hour'
+        WHERE kind = 'review_invitation' AND ready_at <= now() AND mail_id IS NULL AND stopped IS NULL AND (
+            SELECT o.status NOT IN ('SHIPPED', 'DELIVERED')
+                OR o.status = 'SHIPPED' AND o.price_details #> '{shipping_method,pickup}' = 'true'
+                    AND (o.balance_due IS NOT NULL OR o.shipped_at > now() - interval '7 days')
+                OR (SELECT bool_or(coalesce(l.delivery_status <> 'DELIVERED',
+                        o.status = 'SHIPPED' AND f.created_at > now() - interval '7 days'))
+                    FROM labels l JOIN fulfillments f ON f.id = l.fulfillment_id
+                    WHERE l.order_id = o.id AND f.order_id = o.id AND f.cancelled_at IS NULL)
+            FROM orders o WHERE o.id = r.subject_id)";
     /// Keeps at most 50 emails due, so that a large restock causes no backlog.
     QUEUE_REMINDERS = "UPDATE reminders SET mail_id = gen_random_uuid() WHERE id = ANY (ARRAY(
             SELECT id FROM reminders
@@ -191,6 +203,9 @@ pub(super) async fn queue(
     variants: Option<Vec<ProductId>>,
 ) -> Result<(), Error> {
     tx.execute(LOCK_REMINDERS, &[]).await?;
+    if kind == Kind::ReviewInvitation {
+        tx.execute(POSTPONE_INVITATIONS, &[]).await?;
+    }
     let email = |row: &Row| {
         let (mut data, mut user_id) = (json!({ REMINDER: row.get::<_, Uuid>("id") }), UserId(Uuid::nil()));
         if kind == Kind::ReviewInvitation {

@@ -13,6 +13,7 @@ use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 use orders::after_sale::downloads::Downloads;
 use orders::after_sale::links::Links;
+use orders::reminders::Reminders;
 use products_client::ProductsClient;
 use service::jobs::Jobs;
 use shop_settings::CurrentShop;
@@ -55,6 +56,7 @@ async fn a_shopper_gets_one_email_per_order_event() {
         let found: Vec<&str> = found.iter().map(|email| email.template.as_str()).collect();
         assert_eq!(found, written, "{status}");
     }
+    Box::pin(crate::invitations::each_arrived_order_is_invited_once(&shop)).await;
 }
 
 #[tokio::test]
@@ -116,6 +118,15 @@ async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
     (shop, payments, server)
 }
 
+/// `url` stands for the products and payments services.
+pub async fn reminders(shop: &Shop, keys: service::TokenKeys, url: &str) -> Arc<Reminders> {
+    let (users, products) = (crate::returns::users().await, Arc::new(ProductsClient::http(url).unwrap()));
+    let erasures = Arc::new(payments_client::PaymentsClient::http(url).unwrap());
+    let customers =
+        orders::customers::Customers::new(shop.orders.clone(), keys, users.clone(), users, erasures, products.clone());
+    Reminders::new(customers, products)
+}
+
 /// Delivers emails to the returned server. The shop has no pages, and every request for products fails.
 pub async fn deliver(
     shop: &Shop,
@@ -129,13 +140,10 @@ pub async fn deliver(
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
     let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
-    let users = crate::returns::users().await;
-    let downloads = Downloads::new(Links::new(shop.orders.clone(), users.clone(), keys.clone()), products.clone());
-    let erasures = Arc::new(payments_client::PaymentsClient::http(&url).unwrap());
-    let customers =
-        orders::customers::Customers::new(shop.orders.clone(), keys, users.clone(), users, erasures, products.clone());
+    let links = Links::new(shop.orders.clone(), crate::returns::users().await, keys.clone());
+    let downloads = Downloads::new(links, products.clone());
     tokio::spawn(orders::deliver_emails(
-        orders::reminders::Reminders::new(customers, products.clone()),
+        reminders(shop, keys, &url).await,
         payments,
         products,
         downloads,

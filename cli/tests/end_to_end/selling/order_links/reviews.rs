@@ -46,15 +46,16 @@ pub async fn a_buyer_reviews_a_shipped_product_once(shop: &Shop, mail: &mut Mail
     .await;
 
     let ((ida_again, second), (ben, third)) = (buy("IDA@reader.test").await, buy("ben@reader.test").await);
-    for order in [&first, &second, &third] {
-        admin.mutate("ShipOrder", "", json!({"id": order})).await;
-    }
-    admin.mutate("DeliverOrder", "", json!({"id": first})).await;
+    admin.mutate("ShipOrder", "", json!({"id": first})).await;
     let mut invitation = String::new();
     while !invitation.contains("Write a review") {
         invitation = mail.next_email().await.text;
     }
     assert!(invitation.contains("Sencha") && invitation.contains("/unsubscribe/"), "{invitation}");
+    admin.mutate("UpdateShop", "", json!({"reviews": {"invitationDays": 30}})).await;
+    for order in [&second, &third] {
+        admin.mutate("ShipOrder", "", json!({"id": order})).await;
+    }
     assert_refused(&ben, review(&first, 5), "ORDER_NOT_FOUND").await;
     ben.try_mutate("CreateReview", "", review(&third, 0)).await.expect_err("no stars");
     let mut linked = review(&first, 5);
