@@ -1,5 +1,6 @@
 //! `prost apps check`: sends an app sample requests, and validates its replies with the shop's own code.
 
+mod labels;
 mod payments;
 mod refunds;
 mod report;
@@ -17,7 +18,8 @@ use reqwest::Url;
 use service::{Token, signature};
 use tokio::net::TcpListener;
 
-use self::{report::Report, samples::Samples, target::Target};
+use self::report::{Checked, Report};
+use self::{samples::Samples, target::Target};
 use crate::{
     error::{Error, Result},
     terminal::{self, Paint},
@@ -32,7 +34,7 @@ pub struct Options {
     /// The secret that the app verifies signatures with [default: APP_SECRET]
     #[arg(long)]
     secret: Option<String>,
-    /// CHECKOUT_RULES, SHIPPING_RATES, TAX or PAYMENT; repeatable [default: all that the app does not refuse]
+    /// CHECKOUT_RULES, SHIPPING_RATES, TAX, PAYMENT or LABELS; repeatable [default: all that the app does not refuse]
     #[arg(long = "capability", value_name = "NAME", value_delimiter = ',')]
     capabilities: Vec<Capability>,
     /// Currency of the sample requests
@@ -91,7 +93,8 @@ impl Run<'_> {
     async fn all(&mut self, samples: &Samples, wait: Duration) -> Result<()> {
         let (full, sparse) = (|| samples.purchase(), || samples.sparse_purchase());
         self.checkout(&samples.validation(), &samples.sparse_validation()).await?;
-        self.checkout(&GetShippingRates { purchase: full() }, &GetShippingRates { purchase: sparse() }).await?;
+        let rates = |purchase| GetShippingRates { purchase, methods: Vec::new() };
+        self.checkout(&rates(full()), &rates(sparse())).await?;
         self.checkout(&samples.tax(), &samples.sparse_tax()).await?;
         let payment = samples.payment();
         if self.begin(&payment).await? {
@@ -101,7 +104,7 @@ impl Run<'_> {
                 self.report.require(refunds::ONCE);
             }
         }
-        Ok(())
+        labels::check(self, samples).await
     }
 
     async fn checkout<R: Request>(&mut self, full: &R, sparse: &R) -> Result<()> {
@@ -114,8 +117,18 @@ impl Run<'_> {
 
     /// Runs the checks that all capabilities share. Returns whether the capability's own checks should follow.
     async fn begin<R: Request>(&mut self, request: &R) -> Result<bool> {
+        let Some(reply) = self.open(request).await? else { return Ok(false) };
+        let has_replied = self.report.record(&format!("Replies to {}", R::TYPE), reply).is_some();
+        if has_replied {
+            self.app.check_signatures(request, &mut self.report).await;
+        }
+        Ok(has_replied)
+    }
+
+    /// Starts a capability's section with its first request. Returns `None` if the capability is skipped.
+    async fn open<R: Request>(&mut self, request: &R) -> Result<Option<Checked<R::Reply>>> {
         if !self.named.is_empty() && !self.named.contains(&R::CAPABILITY) {
-            return Ok(false);
+            return Ok(None);
         }
         let reply = match self.app.send(request).await {
             Err(error @ CallError::Unreachable(_)) if self.report.is_empty() => {
@@ -123,17 +136,12 @@ impl Run<'_> {
             }
             Err(CallError::Status(status @ (400..=499 | 501))) if self.named.is_empty() => {
                 self.report.heading(format!("{}: skipped, as {} got status {status}", R::CAPABILITY.as_str(), R::TYPE));
-                return Ok(false);
+                return Ok(None);
             }
             reply => reply.map_err(|error| self.explain(&error)),
         };
         self.report.heading(R::CAPABILITY.as_str().to_owned());
-        if self.report.record(&format!("Replies to {}", R::TYPE), reply).is_none() {
-            return Ok(false);
-        }
-        self.report.record("Refuses missing, wrong and old signatures", self.app.refuses_forgeries(request).await);
-        self.report.record("Accepts either signature during a rotation", self.app.accepts_rotation(request).await);
-        Ok(true)
+        Ok(Some(reply))
     }
 
     fn explain(&self, error: &CallError) -> String {

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use apps::protocol::{
-    CreatePayment, GetPayment, GetShippingRates, GetTaxRates, RefundPayment, Request, ValidateCheckout, VoidPayment,
+    BuyLabel, CreatePayment, GetPayment, GetShippingRates, GetTaxRates, ReadTracking, RefundPayment, Request,
+    ValidateCheckout, VoidLabel, VoidPayment,
 };
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
@@ -25,6 +26,9 @@ pub fn document() -> String {
         operation::<GetPayment>(&mut schemas),
         operation::<VoidPayment>(&mut schemas),
         operation::<RefundPayment>(&mut schemas),
+        operation::<BuyLabel>(&mut schemas),
+        operation::<VoidLabel>(&mut schemas),
+        operation::<ReadTracking>(&mut schemas),
     ]);
     let description =
         "The requests that Prost posts to an app's URL. Ignore unknown fields: later releases may add some.";
@@ -46,6 +50,7 @@ fn operation<R: Request<Reply: ToSchema> + ToSchema>(schemas: &mut BTreeMap<Stri
         "required": ["type", "data"],
         "properties": {"type": {"type": "string", "const": R::TYPE}, "data": reference::<R>(schemas)},
     });
+    let (max_kib, timeout_s) = (R::CAPABILITY.max_reply_kib(), R::CAPABILITY.timeout().as_secs());
     let post = json!({
         "operationId": R::TYPE,
         "tags": [R::CAPABILITY],
@@ -54,7 +59,7 @@ fn operation<R: Request<Reply: ToSchema> + ToSchema>(schemas: &mut BTreeMap<Stri
         "requestBody": {"required": true, "content": {"application/json": {"schema": body}}},
         "responses": {
             "200": {
-                "description": format!("At most 256 KiB, within {} s.", R::CAPABILITY.timeout().as_secs()),
+                "description": format!("At most {max_kib} KiB, within {timeout_s} s."),
                 "content": {"application/json": {"schema": reference::<R::Reply>(schemas)}},
             },
             "401": {"description": "The signature is missing, wrong or more than five minutes old."},

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use apps::protocol::{
-    Address, CreatePayment, Customer, GetTaxRates, Line, Purchase, Shipping, Source, ValidateCheckout,
+    Address, BuyLabel, CreatePayment, Customer, GetTaxRates, LabelItem, Line, Purchase, Shipping, Source,
+    ValidateCheckout,
 };
 use chrono::{TimeDelta, Utc};
-use events::{Currency, Language, Money, OrderId, PaymentId, ProductId, UserId};
+use events::{Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
 
 /// The amount of every sample payment, in minor units.
 pub const PAYMENT_MINOR: u16 = 5000;
@@ -120,6 +121,37 @@ impl Samples {
             language: None,
             shipping_address: None,
             ..self.payment()
+        }
+    }
+
+    /// A test label with a new key.
+    pub fn label(&self) -> BuyLabel {
+        let (label, shipping_method_name) = (self.undeliverable_label(), Some("Standard".to_owned()));
+        let callback_url = Some(format!("{}/webhooks/labels/{}", self.shop_url, label.key));
+        BuyLabel { shipping_method_name, recipient: address(), email: Some(EMAIL.to_owned()), callback_url, ..label }
+    }
+
+    /// A sparse test label, for an address without a house number or a valid postal code.
+    pub fn undeliverable_label(&self) -> BuyLabel {
+        let (name, unit_value) = ("Gift box".to_owned(), self.money(1000));
+        let (sku, weight_grams, tariff_code, origin_country) = (None, None, None, None);
+        BuyLabel {
+            key: LabelId::new(),
+            test: true,
+            order_id: OrderId::new(),
+            order_number: "P-100001".to_owned(),
+            language: Language::English,
+            shipping_method_id: None,
+            shipping_method_name: None,
+            shipping_option_id: None,
+            sender: address(),
+            recipient: Address { line1: Some("Am Hof".to_owned()), postal_code: Some("0".to_owned()), ..address() },
+            email: None,
+            weight_grams: 800,
+            items: vec![LabelItem { name, sku, quantity: 2, unit_value, weight_grams, tariff_code, origin_country }],
+            needs_customs: false,
+            amount_to_collect: None,
+            callback_url: None,
         }
     }
 

@@ -4,7 +4,7 @@ use apps::{CallError, Message, Sender, protocol::Request};
 use chrono::{TimeDelta, Utc};
 use service::{Token, guarded_client::Hosts, signature::new_secret};
 
-use super::report::Checked;
+use super::report::{Checked, Report};
 
 /// The app under test.
 pub struct Target {
@@ -29,8 +29,14 @@ impl Target {
         self.send(request).await.map_err(|error| format!("{}: {error}", R::TYPE))
     }
 
+    /// Runs the checks of signatures.
+    pub async fn check_signatures<R: Request>(&self, request: &R, report: &mut Report) {
+        report.record("Refuses missing, wrong and old signatures", self.refuses_forgeries(request).await);
+        report.record("Accepts either signature during a rotation", self.accepts_rotation(request).await);
+    }
+
     /// Checks that each way of forging or replaying the request gets a 4xx status.
-    pub async fn refuses_forgeries<R: Request>(&self, request: &R) -> Checked {
+    async fn refuses_forgeries<R: Request>(&self, request: &R) -> Checked {
         let sign = |secret: &Token, age_min| {
             Message::signed(request, std::slice::from_ref(secret), Utc::now() - TimeDelta::minutes(age_min))
                 .map_err(|error| error.to_string())
@@ -54,7 +60,7 @@ impl Target {
     }
 
     /// Checks that the app finds its signature before and after that of another secret.
-    pub async fn accepts_rotation<R: Request>(&self, request: &R) -> Checked {
+    async fn accepts_rotation<R: Request>(&self, request: &R) -> Checked {
         for secrets in [[new_secret(), self.secret.clone()], [self.secret.clone(), new_secret()]] {
             let reply = self.sender.send(&self.url, &secrets, request).await;
             reply.map_err(|error| format!("with two signatures in webhook-signature, {error}"))?;

@@ -1,4 +1,4 @@
-//! The check against a payment and tax app with one defect at a time.
+//! The check against a payment, tax and label app with one defect at a time.
 
 use std::sync::{Arc, Mutex};
 
@@ -25,6 +25,13 @@ enum Quirk {
     EchoesRefundKey,
     ListsNoKeys,
     IsNeverPaid,
+    BuysRealLabels,
+    BuysTwice,
+    ValidatesFirst,
+    KeepsFailures,
+    BuysVoidedKey,
+    LosesFirstLabel,
+    RefusesVoids,
 }
 use Quirk::*;
 
@@ -34,6 +41,8 @@ struct App {
     /// Each payment's key and status. Its reference is its index.
     payments: Vec<(Value, &'static str)>,
     refunds: Vec<Value>,
+    /// The same for labels.
+    labels: Vec<(Value, &'static str)>,
 }
 
 impl App {
@@ -76,7 +85,37 @@ impl App {
                 if self.has(ForgetsVoid) || self.has(VoidsPaid) { json!({"status": "voided"}) } else { state }
             }
             ("payment.refund", _) => self.refund(data),
+            ("label.buy", _) if self.has(LosesFirstLabel) && self.labels.is_empty() => {
+                self.buy(data);
+                return Err(StatusCode::INTERNAL_SERVER_ERROR);
+            }
+            ("label.buy", _) => self.buy(data),
+            ("label.void", _) if self.has(RefusesVoids) => json!({"status": "refused", "message": "Too late"}),
+            ("label.void", Some(index)) => {
+                self.labels[index].1 = "voided";
+                json!({"status": "voided"})
+            }
+            ("tracking.read", _) => json!({"status": "pending"}),
             _ => return Err(StatusCode::BAD_REQUEST),
+        })
+    }
+
+    fn buy(&mut self, data: &Value) -> Value {
+        assert_eq!(data["test"], true);
+        let is_valid = data["recipient"]["postalCode"] != "0";
+        let lasts = |status: &str| match status {
+            "bought" => !self.has(BuysTwice) && (is_valid || !self.has(ValidatesFirst)),
+            "voided" => !self.has(BuysVoidedKey),
+            _ => self.has(KeepsFailures),
+        };
+        let known = self.labels.iter().position(|(key, status)| *key == data["key"] && lasts(status));
+        let index = known.unwrap_or_else(|| {
+            self.labels.push((data["key"].clone(), if is_valid { "bought" } else { "failed" }));
+            self.labels.len() - 1
+        });
+        json!({
+            "status": self.labels[index].1, "reference": index.to_string(), "test": !self.has(BuysRealLabels),
+            "tracking": {"carrier": "DHL", "number": "1"}, "pdf": "JVBERi0x", "message": "No house number",
         })
     }
 
@@ -122,23 +161,30 @@ impl App {
 
 /// Starts an app, and returns the options that check it.
 async fn start(quirks: &'static [Quirk]) -> Options {
+    start_shared(quirks).await.0
+}
+
+async fn start_shared(quirks: &'static [Quirk]) -> (Options, Arc<Mutex<App>>) {
     // An error means that another test has installed it.
     drop(rustls::crypto::ring::default_provider().install_default());
     let secret = signature::new_secret();
-    let app = Arc::new(Mutex::new(App { quirks, secret: secret.clone(), payments: Vec::new(), refunds: Vec::new() }));
+    let app = App { quirks, secret: secret.clone(), payments: Vec::new(), refunds: Vec::new(), labels: Vec::new() };
+    let shared = Arc::new(Mutex::new(app));
+    let app = Arc::clone(&shared);
     let router = axum::Router::new().fallback(move |headers: HeaderMap, body: String| {
         std::future::ready(app.lock().unwrap().reply(&headers, &body).map(axum::Json))
     });
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/", listener.local_addr().unwrap());
     tokio::spawn(axum::serve(listener, router).into_future());
-    Options {
+    let options = Options {
         url,
         secret: Some(secret.reveal().to_owned()),
         capabilities: Vec::new(),
         currency: Currency::EUR,
         wait_s: 0,
-    }
+    };
+    (options, shared)
 }
 
 /// Returns the output, as an error if the command fails.
@@ -154,7 +200,7 @@ async fn a_correct_app_passes_in_any_currency() {
     for code in ["EUR", "JPY", "KWD"] {
         let text = output(Options { currency: code.parse().unwrap(), ..start(&[]).await }).await.unwrap();
         assert!(
-            text.contains("SHIPPING_RATES: skipped") && text.ends_with("15 passed, 0 failed, 0 not checked\n"),
+            text.contains("SHIPPING_RATES: skipped") && text.ends_with("25 passed, 0 failed, 0 not checked\n"),
             "{text}"
         );
     }
@@ -183,6 +229,27 @@ async fn each_defect_fails_with_its_cause() {
     for (quirks, cause) in cases {
         let result = output(start(quirks).await).await;
         assert!(result.as_ref().is_err_and(|text| text.contains(cause)), "{quirks:?}: {result:?}");
+    }
+}
+
+#[tokio::test]
+async fn each_defect_of_labels_fails_and_leaves_no_label() {
+    let cases: [(&[Quirk], &str); 8] = [
+        (&[AcceptsAnySignature, BuysTwice], "with no signature must get a 4xx status"),
+        (&[BuysRealLabels], "a test order got a real label"),
+        (&[BuysTwice], "one key bought two labels"),
+        (&[ValidatesFirst], "FAILED  Returns a key's label"),
+        (&[KeepsFailures], "FAILED  Buys with a failed key"),
+        (&[BuysVoidedKey], "must reply voided"),
+        (&[LosesFirstLabel], "FAILED  Replies to label.buy"),
+        (&[RefusesVoids], r#"void these labels at the provider: "0""#),
+    ];
+    for (quirks, cause) in cases {
+        let (options, app) = start_shared(quirks).await;
+        let result = output(Options { capabilities: vec![Capability::Labels], ..options }).await;
+        assert!(result.as_ref().is_err_and(|text| text.contains(cause)), "{quirks:?}: {result:?}");
+        let has_label = app.lock().unwrap().labels.iter().any(|(_, status)| *status == "bought");
+        assert_eq!(has_label, quirks == [RefusesVoids], "{quirks:?}");
     }
 }
 
