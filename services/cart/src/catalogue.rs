@@ -88,6 +88,16 @@ impl Catalogue {
         Ok(found.into_iter().filter(|product| !product.draft).map(|product| (product.id, copy_of(product))).collect())
     }
 
+    /// Asks the products service for the details of these products. An admin `caller` also gets those of drafts.
+    pub async fn details(
+        &self,
+        caller: &Caller,
+        ids: &[ProductId],
+    ) -> Result<HashMap<ProductId, ProductDetails>, Error> {
+        let found = if ids.is_empty() { Vec::new() } else { self.api.products_by_ids(caller, ids).await? };
+        Ok(found.into_iter().map(|product| (product.id, copy_of(product).1)).collect())
+    }
+
     /// Fetches products in a language. A failure returns none, because it must not stop a checkout.
     pub async fn translated(
         &self,

@@ -123,11 +123,12 @@ fn messages_of(kind: EventType, envelope: &Envelope) -> Result<Vec<Message>, Dec
                 .map(|line| about(line.product_id.uuid()))
                 .collect());
         }
-        // Without lines or a refund, the event only repeats the total for the payments service.
+        // Without lines, shipping or a refund, the event only repeats the total for the payments service.
         OrderEdited::TYPE => {
-            let OrderEdited { lines, refund_id, .. } = envelope.decode::<OrderEdited>()?;
+            let OrderEdited { lines, added, refund_id, .. } = envelope.decode::<OrderEdited>()?;
             return Ok(Vec::from_iter(
-                (!lines.is_empty() || refund_id.is_some()).then(|| Message::of_order(kind, envelope)),
+                (!lines.is_empty() || !added.is_zero() || refund_id.is_some())
+                    .then(|| Message::of_order(kind, envelope)),
             ));
         }
         // A warehouse must stop now, but `OrderCancelled` waits for the refund, which can take days.
@@ -240,7 +241,9 @@ mod tests {
         let (order_id, total) = (OrderId::new(), events::Money::parse("5.00", events::Currency::EUR).unwrap());
         let edit_id = events::OrderEditId::new();
         let edited = OrderEdited { order_id, edit_id, lines: Vec::new(), added: total, total, refund_id: None };
-        assert!(sent(&[envelope(&edited)], DateTime::UNIX_EPOCH).is_empty());
+        assert_eq!(sent(&[envelope(&edited)], DateTime::UNIX_EPOCH), ["order.edited"], "only shipping");
+        let repeated = OrderEdited { added: events::Money::zero(total.currency()), ..edited.clone() };
+        assert!(sent(&[envelope(&repeated)], DateTime::UNIX_EPOCH).is_empty());
         let line = json!({"product_id": ProductId::new(), "name": "Tea", "quantity": 1, "unit_price": total});
         let edited = OrderEdited { lines: vec![serde_json::from_value(line).unwrap()], ..edited };
         let part = || PaymentRefunded {

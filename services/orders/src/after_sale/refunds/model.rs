@@ -163,7 +163,9 @@ pub(super) fn shown(order: &Order, refund: &Refund, audience: Audience) -> Order
         failure_reason: refund.failure_reason.clone().filter(|_| is_staff),
         return_id: refund.return_id,
         edit_id: refund.edit_id,
-        exchange: refund.edit_id.is_some() && order.items.iter().any(|item| item.edit_id == refund.edit_id),
+        exchange: refund.edit_id.is_some()
+            && refund.parts.iter().any(|it| it.product_id.is_some())
+            && order.items.iter().any(|item| item.edit_id == refund.edit_id),
         offset: unless_zero(refund.offset),
         store_credit: refund.is_store_credit(),
         created_at: refund.created_at,

@@ -72,6 +72,20 @@ fn a_balance_closes_only_the_files_that_it_is_due_for() {
 }
 
 #[test]
+fn the_shipping_of_an_earlier_edit_does_not_pay_for_a_file() {
+    let mut world = book_and_mug(1005);
+    let [mug, book] = [(1, 500), (0, 300)].map(|(line, cents)| Action::Edit(Edit::Add, line, cents));
+    for action in [mug, Action::EditArrives(0), Action::PayBalance, ReadPayment, Sync, book] {
+        world.apply(action).unwrap();
+    }
+    let mut sale = world.sale;
+    sale.order.items[3].download = true;
+    sale.shipping.push(sale.shipping[0].clone());
+    sale.shipping_edits.extend(sale.order.items[2].edit_id);
+    assert_eq!(sale.downloadable(), [&sale.order.items[0]]);
+}
+
+#[test]
 fn an_edit_does_not_open_the_files_of_an_unpaid_order() {
     let mut world = book_and_mug(1000);
     world.sale.order.balance_due = Some(world.sale.order.total);
