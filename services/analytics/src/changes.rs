@@ -132,11 +132,12 @@ impl BatchChanges {
             }
             OrderEdited::TYPE => {
                 let event: OrderEdited = envelope.decode()?;
-                // A repeated event has no lines.
-                if !event.lines.is_empty() {
+                // A repeated event adds nothing.
+                if !event.lines.is_empty() || !event.added.is_zero() {
+                    let exchanged = event.refund_id.filter(|_| !event.lines.is_empty());
                     let added = Sale { at, total: event.added, lines: event.lines };
                     self.order(event.order_id, OrderChange::Edited { id: event.edit_id.uuid(), added });
-                    if let Some(refund) = event.refund_id {
+                    if let Some(refund) = exchanged {
                         self.order(
                             event.order_id,
                             OrderChange::Exchanged { edit: event.edit_id.uuid(), refund: refund.uuid() },

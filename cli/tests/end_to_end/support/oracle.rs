@@ -91,6 +91,7 @@ const RULES: &[(&str, &str)] = &[
         "SELECT o.id::text FROM orders.orders o LEFT JOIN cart.saga_states agreed ON agreed.order_id = o.id
          WHERE o.subtotal <> (SELECT sum(price * quantity - discount) FROM orders.order_items i WHERE i.order_id = o.id)
             OR o.total - (SELECT coalesce(sum(gross), 0) FROM orders.order_items WHERE order_id = o.id AND edit_id IS NOT NULL)
+               - (SELECT coalesce(sum(shipping), 0) FROM orders.sale_additions WHERE order_id = o.id)
                > (agreed.payload #>> '{total,amount}')::numeric",
     ),
     (
@@ -280,6 +281,13 @@ const RULES: &[(&str, &str)] = &[
                     ELSE o.status NOT IN ('SHIPPED', 'DELIVERED') AND (units.differs OR units.shipped > 0) END",
     ),
     (
+        "a bought label has a live parcel or needs attention, and a voided one has no live parcel",
+        "SELECT l.id || ' ' || l.status FROM orders.labels l
+         LEFT JOIN orders.fulfillments live ON live.id = l.fulfillment_id AND live.cancelled_at IS NULL
+         WHERE CASE l.status WHEN 'BOUGHT' THEN live.id IS NULL AND NOT l.needs_attention
+                             WHEN 'VOIDED' THEN live.id IS NOT NULL END",
+    ),
+    (
         "an order's returns have its returning and returned units",
         "SELECT i.order_id::text FROM orders.order_items i,
          LATERAL (SELECT coalesce(sum(unit.quantity) FILTER (WHERE r.status IN ('REQUESTED', 'APPROVED')), 0) AS expected,
@@ -296,6 +304,18 @@ const RULES: &[(&str, &str)] = &[
          WHERE CASE WHEN EXISTS (SELECT FROM orders.timeline WHERE order_id = o.id AND event = 'OrderConfirmed')
              THEN (s.total + added.total, s.tax + added.tax) IS DISTINCT FROM (o.total, o.tax_total + o.included_tax)
              ELSE s.order_id IS NOT NULL END",
+    ),
+    (
+        "the shipping of each edit is in its order, and no shipping part is refunded for more than was paid",
+        "SELECT a.edit_id::text FROM orders.sale_additions a JOIN orders.orders o ON o.id = a.order_id
+         WHERE a.shipping <> (SELECT coalesce(sum((o.price_details -> 'shipping_parts' -> part #>> '{gross,amount}')::numeric), 0)
+                              FROM unnest(a.shipping_parts) AS part)
+         UNION ALL
+         SELECT o.id::text FROM orders.orders o JOIN orders.order_refunds r ON r.order_id = o.id AND r.status <> 'failed'
+         JOIN orders.order_refund_parts p ON p.refund_id = r.id AND p.product_id IS NULL
+         WHERE o.priced_subtotal = o.subtotal GROUP BY o.id, p.position
+         HAVING sum(p.gross) > (o.price_details -> 'shipping_parts'
+             -> (p.position - (SELECT count(*)::int FROM orders.order_items WHERE order_id = o.id)) #>> '{gross,amount}')::numeric",
     ),
     (
         "each series of invoices is numbered from 1 to its counter",

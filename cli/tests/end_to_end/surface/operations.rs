@@ -1015,6 +1015,11 @@ fn daily_work() -> Vec<Rule> {
             .responds(204),
         post("cart", "/edit-prices", ADMIN)
             .body(json!({"context": {}, "variants": [{"product_id": "$product", "ordered": 1, "quantity": 2}]})),
+        post("cart", "/edit-shipping", ADMIN).body({
+            let order = json!({"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
+                "shipping": {"price": price}, "tax_included": true, "total": price});
+            json!({"context": {}, "before": order, "after": order, "discount_ids": [], "shipping_discount_ids": []})
+        }),
         post("cart", "/draft-prices", staff(OrdersWrite)).body(draft.clone()),
         post("cart", "/redemptions", ADMIN)
             .body(json!({"order_id": "$uuid", "user_id": "$user", "total": price, "discounts": []}))

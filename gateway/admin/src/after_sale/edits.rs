@@ -48,6 +48,11 @@ pub struct OrderEditPreviewInput {
     remove: Option<Vec<OrderItemQuantityInput>>,
     /// The id of a RECEIVED return to exchange for the added products. Not together with `remove`.
     return_id: Option<ID>,
+    /// Whether the shipping cost changes by the preview's `proposedShippingChange`. By default it stays as it is.
+    adjust_shipping: Option<bool>,
+    /// Changes the shipping cost by this amount instead of the proposed one; a negative amount is refunded. It includes
+    /// tax if the order's unit prices do.
+    shipping_change: Option<MoneyInput>,
 }
 
 /// Input for `editOrder`.
@@ -61,6 +66,11 @@ pub struct EditOrderInput {
     remove: Option<Vec<OrderItemQuantityInput>>,
     /// The id of a RECEIVED return to exchange for the added products. Not together with `remove`.
     return_id: Option<ID>,
+    /// Whether the shipping cost changes by the preview's `proposedShippingChange`. By default it stays as it is.
+    adjust_shipping: Option<bool>,
+    /// Changes the shipping cost by this amount instead of the proposed one; a negative amount is refunded. It includes
+    /// tax if the order's unit prices do.
+    shipping_change: Option<MoneyInput>,
     /// The difference of `orderEditPreview`. If it has changed, nothing is edited and the userError is
     /// EDIT_AMOUNT_CHANGED.
     expected_difference: Option<MoneyInput>,
@@ -98,6 +108,8 @@ fn changes(
     add: Option<Vec<OrderEditAddInput>>,
     remove: Option<Vec<OrderItemQuantityInput>>,
     return_id: Option<ID>,
+    adjust_shipping: Option<bool>,
+    shipping_change: Option<MoneyInput>,
 ) -> Result<EditOrder, Error> {
     let added = |(at, item): (usize, OrderEditAddInput)| {
         let negative = |_| Error::invalid(format!("add[{at}].quantity"), "invalid", "must not be negative");
@@ -116,6 +128,8 @@ fn changes(
         add: add.into_iter().flatten().enumerate().map(added).collect::<Result<_, Error>>()?,
         remove: item_quantities(remove.unwrap_or_default(), "remove")?,
         return_id: return_id.map(|id| id_of(&id, "return_id")).transpose()?,
+        adjust_shipping: adjust_shipping.unwrap_or_default(),
+        shipping_change: shipping_change.map(|it| it.money("shipping_change")).transpose()?,
         ..EditOrder::default()
     })
 }
@@ -156,7 +170,8 @@ impl EditQueries {
         let scope = Scope::of(ctx);
         let preview = async {
             let caller = scope.caller_for(OrdersClient::PREVIEW_EDIT, None)?;
-            let request = changes(input.add, input.remove, input.return_id)?;
+            let request =
+                changes(input.add, input.remove, input.return_id, input.adjust_shipping, input.shipping_change)?;
             scope.clients.orders.preview_edit(&caller, id_of(&input.order_id, "order_id")?, request).await
         };
         OrderEditPreviewPayload::new(preview.await)
@@ -169,9 +184,9 @@ pub struct EditMutations;
 
 #[Object]
 impl EditMutations {
-    /// Adds and removes units of a confirmed order, or exchanges a return (ORDERS_WRITE). Removing and exchanging also
-    /// need REFUNDS_WRITE. Only the difference is refunded or becomes due. If an added unit is out of stock, nothing
-    /// changes and the userError is OUT_OF_STOCK.
+    /// Adds and removes units of a confirmed order, or exchanges a return (ORDERS_WRITE). Removing, exchanging and lowering
+    /// the shipping cost also need REFUNDS_WRITE. Only the difference is refunded or becomes due. If an added unit is out
+    /// of stock, nothing changes and the userError is OUT_OF_STOCK.
     async fn edit_order(
         &self,
         ctx: &Context<'_>,
@@ -185,7 +200,7 @@ impl EditMutations {
                 destination: input.destination,
                 record_later: input.record_later.unwrap_or_default(),
                 notify_customer: input.notify_customer,
-                ..changes(input.add, input.remove, input.return_id)?
+                ..changes(input.add, input.remove, input.return_id, input.adjust_shipping, input.shipping_change)?
             };
             let done = scope.clients.orders.edit_order(&caller, id_of(&input.order_id, "order_id")?, request).await?;
             await_billing(scope, &done.order).await;

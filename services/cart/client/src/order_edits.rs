@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, Utc};
 use events::{
-    AppliedDiscount, AppliedRate, Money, Percent, PricingContext, ProductGroupId, ProductId, ProductInput,
-    ShippingMethodId,
+    AppliedDiscount, AppliedRate, DiscountId, Money, Percent, PricingContext, ProductGroupId, ProductId, ProductInput,
+    ShippingMethodId, ShippingPart,
 };
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
@@ -157,10 +157,50 @@ pub struct VariantOffer {
     pub inputs: Vec<ProductInput>,
 }
 
-/// Prices the variants of order edits.
+/// An order before and after an edit, whose shipping is to be quoted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct EditShippingTerms {
+    /// The order's market and customer group.
+    #[garde(dive)]
+    pub context: PricingContext,
+    /// The order before the edit.
+    #[garde(dive)]
+    pub before: OrderSummary,
+    /// The order after the edit.
+    #[garde(dive)]
+    pub after: OrderSummary,
+    /// The order's shipping method, which may no longer exist; null for the zone's default.
+    pub method_id: Option<ShippingMethodId>,
+    /// The order's discounts on goods.
+    #[garde(length(max = 1000))]
+    pub discount_ids: Vec<DiscountId>,
+    /// The order's discounts on shipping.
+    #[garde(length(max = 1000))]
+    pub shipping_discount_ids: Vec<DiscountId>,
+    /// An amount that staff add to the shipping cost.
+    pub entered: Option<Money>,
+}
+
+/// Today's shipping quotes for an edit, compared.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct EditShipping {
+    /// The quote after the edit less the one before it, with tax if the order's prices include it. Null if the method
+    /// has no price for one of them, or one of the order's shipping discounts or shipped products was deleted.
+    pub change: Option<Money>,
+    /// The entered amount, or else the quote after the edit, by tax rate.
+    pub parts: Vec<ShippingPart>,
+}
+
+/// Prices the variants and the shipping of order edits.
 #[service::api(client = CartClient)]
 pub trait EditPricesApi: Send + Sync {
     /// Prices variants in the context of an order (ADMIN role). Stores nothing. For the orders service only.
     #[post("/edit-prices", admin, ignores_key, idempotent, errors(409))]
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error>;
+
+    /// Quotes an order's shipping before and after an edit (ADMIN role). Stores nothing. For the orders service only.
+    #[post("/edit-shipping", admin, ignores_key, idempotent, errors(409))]
+    async fn edit_shipping(&self, caller: &Caller, terms: EditShippingTerms) -> Result<EditShipping, Error>;
 }

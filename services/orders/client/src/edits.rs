@@ -59,6 +59,13 @@ pub struct EditOrder {
     /// A received return to exchange for the added products. Not together with `remove`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
+    /// Whether the shipping cost changes as the preview proposes. By default it stays as it is.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub adjust_shipping: bool,
+    /// Changes the shipping cost by this amount instead; a negative one is refunded. It includes tax if the order's unit
+    /// prices do.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping_change: Option<Money>,
     /// The difference of the preview. If it differs now, the request fails with 409 `edit_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_difference: Option<Money>,
@@ -106,7 +113,10 @@ pub struct OrderEdit {
     pub added: Vec<OrderEditLine>,
     /// The removed or returned units.
     pub removed: Vec<OrderEditLine>,
-    /// The added amount less the removed one; negative if the order became cheaper.
+    /// The change in the shipping cost, including tax; null if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping: Option<Money>,
+    /// The added amount less the removed one, with the change in shipping; negative if the order became cheaper.
     pub difference: Money,
     /// The id of the return, if the edit is an exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -122,7 +132,15 @@ pub struct OrderEditPreview {
     pub added: Vec<OrderEditLine>,
     /// The removed or returned units.
     pub removed: Vec<OrderEditLine>,
-    /// The added amount less the removed one; negative if the order becomes cheaper.
+    /// The change in the shipping cost, including tax; null if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shipping: Option<Money>,
+    /// Today's shipping quote after the edit less today's quote before it, with tax if the order's unit prices include
+    /// it. It refunds at most the remaining shipping cost. Null if the request leaves shipping alone, for an exchange or
+    /// a shipping price that staff set, after an edit that did not apply its proposal, and if there is no quote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposed_shipping_change: Option<Money>,
+    /// The added amount less the removed one, with the change in shipping; negative if the order becomes cheaper.
     pub difference: Money,
     /// The amount that is paid out to the customer.
     pub refund: Money,
@@ -155,7 +173,8 @@ pub trait OrderEditsApi: Send + Sync {
         errors(409 = "the order's status or its units do not allow this edit"))]
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error>;
 
-    /// Edit an order, or exchange a return ({access}). Removing or exchanging units also needs REFUNDS_WRITE.
+    /// Edit an order, or exchange a return ({access}). Removing or exchanging units, and lowering the shipping cost,
+    /// also need REFUNDS_WRITE.
     #[post("/orders/{id}/edits", staff(OrdersWrite), status = 201,
         errors(409 = "`out_of_stock`, `order_not_editable`, `quantity_unavailable` or `edit_amount_changed`"))]
     async fn edit_order(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<EditedOrder, Error>;

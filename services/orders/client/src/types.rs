@@ -332,7 +332,7 @@ pub struct Order {
     pub requires_shipping: bool,
     /// The sum of the line totals, after product and order discounts.
     pub subtotal: Money,
-    /// The shipping cost after discounts; zero if shipping was free.
+    /// The shipping cost after discounts, with any that edits added; zero if shipping was free.
     pub shipping_total: Money,
     /// Tax added on top of the prices; zero if prices include tax.
     pub tax_total: Money,

@@ -3,6 +3,7 @@
 mod model;
 mod price;
 pub(crate) mod repository;
+mod shipping;
 mod stock;
 mod swaps;
 mod terms;
@@ -10,7 +11,7 @@ mod terms;
 use std::sync::Arc;
 
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
-use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, OrderTax};
+use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
 use database::audit::Action;
 use database::{Connection, Transaction};
 use events::{Market, OrderEditId, OrderId};
@@ -23,7 +24,7 @@ use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys, async_methods};
 
 use super::sale::{PaymentView, Removal, Sale};
-use super::{addresses, apps, fulfillments, returns};
+use super::{addresses, apps, fulfillments, returns, stockroom};
 use crate::record::invoicing::Reason;
 use crate::record::repository::invoice_queue;
 use crate::record::updates::record_audit_entry;
@@ -53,7 +54,11 @@ impl OrderEditsApi for Edits {
 
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {
         model::check(&input)?;
-        let active = if input.add.is_empty() { ActiveApps::default() } else { self.orders.active_apps().await? };
+        let active = if input.add.is_empty() && !asks_shipping(&input) {
+            ActiveApps::default()
+        } else {
+            self.orders.active_apps().await?
+        };
         let (_, preview, _) = Box::pin(self.plan(caller, id, OrderEditId::new(), input, active)).await?;
         Ok(preview)
     }
@@ -107,6 +112,9 @@ impl Edits {
     ) -> Result<Plan, Error> {
         let active = self.orders.active_apps().await?;
         let (plan, _, check) = Box::pin(self.plan(caller, order_id, id, input, active)).await?;
+        if plan.shipping.refunded.is_some() {
+            caller.require(Permission::RefundsWrite)?;
+        }
         if let Some(check) = check {
             self.orders.check_with_apps(check).await?;
         }
@@ -131,14 +139,14 @@ impl Edits {
         let stored = repository::stored(&db, &sale).await?;
         let checkout = addresses::repository::snapshot(&db, order_id).await?.ok_or_else(record::model::not_found)?;
         drop(db);
-        let email = match active.tax || active.checkout_rules {
+        let email = match active.tax || active.checkout_rules || active.shipping_rates && asks_shipping(&input) {
             true => self.orders.email_for_apps(sale.order.user_id).await?,
             false => None,
         };
         let summary = |sale: &Sale| apps::summary(sale, &checkout, email.as_deref());
         let (units, prices) = (model::added_units(&sale.order, &input.add), EditPrices::default());
         let removed = record::units::per_product(&sale.order, |item| item.quantity_in(&input.remove));
-        let (own_prices, bundles) = Default::default();
+        let (own_prices, bundles, shipping) = Default::default();
         let mut plan = Plan {
             id,
             order_id,
@@ -148,6 +156,8 @@ impl Edits {
             prices,
             own_prices,
             taxed_by_app: active.tax,
+            shipping,
+            revision: model::revision(&sale),
             units,
             removed,
             bundles,
@@ -178,12 +188,32 @@ impl Edits {
                 plan.prices = self.pricing.edit_prices(&in_language, terms).await?;
             }
         }
+        if asks_shipping(&plan.input) {
+            let (mut edited, addition) = (sale.clone(), plan.addition(&sale.order, &stored, &credit)?);
+            edited.edit(id, addition.as_ref(), &removal, plan.refund_options())?;
+            let versions = [summary(&sale)?, summary(&edited)?];
+            let terms = shipping::terms(&sale.order, checkout.pricing_context(), versions, plan.input.shipping_change)?;
+            let needs_tax = terms.entered.is_some();
+            let quoted = match self.pricing.edit_shipping(&service, terms).await {
+                Err(error) if !needs_tax => {
+                    tracing::warn!(%error, "could not quote the shipping of an edit; no change is proposed");
+                    Ok(EditShipping { change: None, parts: Vec::new() })
+                }
+                Err(error) if stockroom::is_unknown_route(&error) => Err(Error::unavailable(error)),
+                quoted => quoted,
+            };
+            plan.shipping = shipping::decide(&sale, &stored, &plan.input, &quoted?)?;
+        }
         let addition = plan.addition(&sale.order, &stored, &credit)?;
         let preview = plan.apply(&mut sale, addition.as_ref(), &removal)?;
         let order = active.checkout_rules.then(|| summary(&sale)).transpose()?;
         let check = |order| OrderCheck { source: OrderSource::Edit, order, same_tax_as: None, same_shipping_as: None };
         Ok((plan, preview, order.map(check)))
     }
+}
+
+fn asks_shipping(input: &EditOrder) -> bool {
+    input.adjust_shipping || input.shipping_change.is_some()
 }
 
 async fn removal(db: &Connection, order_id: OrderId, input: &EditOrder) -> Result<Removal, Error> {
@@ -198,6 +228,10 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
     let mut sale = Box::pin(Sale::lock(tx, order_id)).await?;
     let removal = removal(tx, order_id, &plan.input).await?;
     let credit = model::credit(&mut sale, &plan.view, &removal, plan.admin)?;
+    let applies_proposal = plan.shipping.proposed.is_some() && plan.input.shipping_change.is_none();
+    if applies_proposal && plan.revision != model::revision(&sale) {
+        return Err(Error::conflict("edit_amount_changed", "the order was edited meanwhile; check it and try again"));
+    }
     let stored = repository::stored(tx, &sale).await?;
     let addition = plan.addition(&sale.order, &stored, &credit)?;
     let preview = plan.apply(&mut sale, addition.as_ref(), &removal)?;
@@ -206,17 +240,16 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
     } else if config.sends_email.get() {
         mail::record(tx, &[plan.email(&sale, &preview, &config.shop.get())]).await?;
     }
-    let OrderEditPreview { added, removed, difference, .. } = preview;
-    let edit = OrderEdit { id, order_id, added, removed, difference, return_id, created_at: sale.now };
-    repository::insert(tx, &edit).await?;
+    let OrderEditPreview { added, removed, shipping, difference, .. } = preview;
+    let edit = OrderEdit { id, order_id, added, removed, shipping, difference, return_id, created_at: sale.now };
+    repository::insert(tx, &edit, plan.follows_quote()).await?;
     if let Some(addition) = &addition {
-        if !repository::keep_stock(tx, id).await? {
+        if !addition.lines.is_empty() && !repository::keep_stock(tx, id).await? {
             return Err(Error::unavailable("the edit took too long, and its stock was given back"));
         }
         fulfillments::store_implicit(tx, &mut sale).await?;
         repository::add_lines(tx, &sale.order, stored.details, id, addition).await?;
-        let mut commands =
-            vec![repository::record_addition(&sale, id, &addition.tax_lines().map_err(Error::internal)?)];
+        let mut commands = vec![repository::record_addition(&sale, id, addition).map_err(Error::internal)?];
         commands.extend(checkout::repository::store_bundles(order_id, &plan.bundles));
         commands.extend(invoice_queue::queue(config, &[order_id], Reason::Refund));
         tx.all(&commands).await?;

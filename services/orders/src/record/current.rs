@@ -76,7 +76,7 @@ pub fn derive(order: &Order, shipping: &[ShippingPart], ledger: &Ledger) -> Curr
             units(order, item, quantity, Value::of(item).share(quantity.into(), item.quantity.into()))
         });
         current.removed_items = removed.collect();
-        current.exchanged = ledger.refunds.iter().any(|refund| refund.exchange);
+        current.exchanged = (0..lines.len()).any(|at| ledger.parts(at, |refund| refund.exchange).next().is_some());
         if stands {
             let shipping = shipping.iter().zip(lines.len()..).map(|(part, at)| ledger.kept_shipping(at, part));
             add_up(&mut current, order, &lines, &Vec::from_iter(shipping));
@@ -103,7 +103,7 @@ fn add_up(current: &mut CurrentOrder, order: &Order, lines: &[Kept<'_>], shippin
     current.tax_lines = tax_lines(order, parts());
     current.total = money(order, parts().map(|part| part.charged.gross).sum());
     current.discounts = discounts(order, &saved);
-    if current.items.is_empty() || current.shipping_total != order.shipping_total {
+    if current.items.is_empty() || current.shipping_total.is_zero() && !order.shipping_total.is_zero() {
         current.shipping_discount = money(order, 0);
     } else {
         current.discounts.extend(order.discounts.iter().filter(|it| it.target == DiscountTarget::Shipping).cloned());
@@ -217,9 +217,9 @@ impl Ledger {
 
     fn kept_shipping<'a>(&self, position: usize, part: &'a ShippingPart) -> Kept<'a> {
         let whole = Value { gross: part.gross.minor(), tax: part.tax.minor() };
-        let is_refunded = self.parts(position, |refund| refund.by_item).next().is_some();
-        let (price, charged) =
-            if is_refunded { Default::default() } else { (whole, whole.less(self.parts(position, |_| true))) };
+        let price = whole.less(self.parts(position, |refund| refund.by_item));
+        let charged = whole.less(self.parts(position, |_| true));
+        let price = if charged.gross == 0 && price.gross < whole.gross { charged } else { price };
         Kept { quantity: 0, price, charged, rate: part.rate.as_ref() }
     }
 }

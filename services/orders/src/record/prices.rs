@@ -223,6 +223,19 @@ pub fn mark_added(item: &mut OrderItem, order_id: OrderId, edit_id: OrderEditId)
     item.id = Some(OrderItemId::of(order_id, item.line_key()));
 }
 
+/// Returns the edit that added each line and then each of `parts` shipping parts; `None` for those of the checkout.
+/// `shipping_edits` are those of the last parts.
+pub fn origins(order: &Order, parts: usize, shipping_edits: &[OrderEditId]) -> Vec<Option<OrderEditId>> {
+    let of_checkout = std::iter::repeat_n(None, parts.saturating_sub(shipping_edits.len()));
+    order
+        .items
+        .iter()
+        .map(|item| item.edit_id)
+        .chain(of_checkout)
+        .chain(shipping_edits.iter().copied().map(Some))
+        .collect()
+}
+
 /// Returns each discount on goods with its share of each line, in minor units. A discount is split among its lines by
 /// their amounts after the earlier discounts.
 pub fn savings_by_line(order: &Order) -> Vec<(&AppliedDiscount, Vec<i64>)> {

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::sync::{Arc, Mutex};
 
-use cart_client::order_edits::{EditPrices, EditPricesApi, EditTerms, EditedVariant, VariantOffer, VariantPrice};
+use cart_client::order_edits::{
+    EditPrices, EditPricesApi, EditShipping, EditShippingTerms, EditTerms, EditedVariant, VariantOffer, VariantPrice,
+};
 use events::{
     AppliedRate, OrderEditId, OrderId, OrderStatus, Percent, ProductGroupId, ProductId, RefundDestination,
-    ReverseCharge, SoldBundle, TaxCategory,
+    ReverseCharge, ShippingPart, SoldBundle, TaxCategory,
 };
 use orders::OrdersConfig;
 use orders::after_sale::edits::Edits;
@@ -81,6 +83,14 @@ impl EditPricesApi for Catalogue {
             offer: Some(offer.clone()),
         };
         Ok(EditPrices { variants: terms.variants.iter().map(variant).collect(), ..EditPrices::default() })
+    }
+
+    /// Each unit ships for 2.00.
+    async fn edit_shipping(&self, _: &Caller, terms: EditShippingTerms) -> Result<EditShipping, Error> {
+        let [before, after] = [terms.before, terms.after]
+            .map(|it| eur("2").times(it.lines.iter().map(|line| line.quantity).sum()).unwrap());
+        let part = ShippingPart { rate: Some(AppliedRate::plain("10".parse().unwrap())), gross: after, tax: eur("0") };
+        Ok(EditShipping { change: after.minus(before).ok(), parts: vec![part] })
     }
 }
 
@@ -225,6 +235,32 @@ async fn an_added_line_has_the_tax_mode_of_its_order_and_no_share_of_earlier_ref
         let undo = desk.edits.preview_edit(admin, it.id(), desk.swap(&it, 0, &[0, 0, 1]).await).await.unwrap();
         assert_eq!([undo.refund, undo.balance_due, undo.removed[0].tax], ["0", "0", "1"].map(eur));
     }
+}
+
+#[tokio::test]
+async fn shipping_changes_only_on_request_and_never_falls_below_zero() {
+    let desk = Desk::open().await;
+    let (it, admin) = (desk.order().await, &desk.shop.admin);
+    let adjusted = |input| EditOrder { adjust_shipping: true, ..input };
+    let entered = |amount| EditOrder { shipping_change: Some(eur(amount)), ..EditOrder::default() };
+    let released = desk.swap(&it, 0, &[3]).await;
+    assert!(!json!(released).to_string().contains("shipping"), "a retry hashes as before");
+    let preview = desk.edits.preview_edit(admin, it.id(), released.clone()).await.unwrap();
+    assert_eq!((preview.shipping, preview.proposed_shipping_change, preview.refund), (None, None, eur("26.97")));
+    let preview = desk.edits.preview_edit(admin, it.id(), adjusted(released)).await.unwrap();
+    assert_eq!((preview.proposed_shipping_change, preview.refund), (Some(eur("-4.90")), eur("31.87")));
+    assert_eq!(refusal(desk.edit(&it, entered("-4.91")).await), "validation_failed");
+
+    let order = desk.edit(&it, entered("11")).await.unwrap().order;
+    assert_eq!((order.total, order.balance_due, order.tax_lines[1].amount), (eur("54.12"), Some(eur("11")), eur("1")));
+    let EditedOrder { order, edit } = desk.edit(&it, adjusted(desk.swap(&it, 1, &[]).await)).await.unwrap();
+    assert_eq!((edit.shipping, edit.difference, order.shipping_total), (Some(eur("2")), eur("13"), eur("17.90")));
+    let order = desk.edit(&it, entered("-14")).await.unwrap().order;
+    assert_eq!((order.current().shipping_total, order.balance_due), (eur("3.90"), Some(eur("10"))));
+    assert!(order.current().tax_lines.iter().any(|line| line.net == eur("10") && line.amount == eur("1")));
+    let rest = RefundOrderItems { refund_shipping: true, ..RefundOrderItems::default() };
+    desk.payments.feature().refund_items(admin, it.id(), rest).await.unwrap();
+    assert_eq!(desk.shop.order(&it).await.balance_due, Some(eur("6.10")));
 }
 
 #[tokio::test]

@@ -16,6 +16,7 @@ use crate::surface::{Response, World};
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/edit-prices"),
+    ("cart", Method::POST, "/edit-shipping"),
     ("cart", Method::POST, "/purchase-rules/refresh"),
     ("cart", Method::POST, "/order-checks"),
     ("cart", Method::POST, "/order-prices"),

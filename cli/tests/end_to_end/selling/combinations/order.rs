@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::cases::{Afterwards, Case};
+use super::cases::{Afterwards, Book, Case, Discount, Shipping};
 use super::purchase::TOTALS;
 use super::store::{Shelf, Store};
 use super::{amounts, get, list, minor, sum, until, with};
@@ -102,6 +102,19 @@ impl Order<'_> {
                     minor(&self.settled().await["current"]["due"]),
                     minor(&order["current"]["due"]) + difference
                 );
+                let [before, after] = [&order, &self.settled().await].map(|it| minor(&it["current"]["shippingTotal"]));
+                match (self.case.shipping, self.case.book, self.case.discount) {
+                    (Shipping::FreeOver, ..) => assert!(after == 0 || after == before),
+                    (Shipping::ByItemAndClass, Book::Paper, it) if it != Discount::FreeShipping => {
+                        assert!(after > before)
+                    }
+                    (Shipping::ByApp, ..) => {}
+                    _ => assert_eq!(after, before, "the shipping cost"),
+                }
+                for amount in ["7", "-3"] {
+                    let change = json!({"amount": amount, "currencyCode": self.case.currency.code()});
+                    self.edit(json!({"shippingChange": change})).await;
+                }
             }
             Afterwards::Exchange => {
                 let before = self.deliver().await;
@@ -139,9 +152,11 @@ impl Order<'_> {
         }
     }
 
-    /// Returns the edit's difference.
+    /// Returns the edit's difference, with the proposed change in shipping.
     async fn edit(&self, input: Value) -> i64 {
-        let input = with(input, json!({"orderId": self.id}));
+        // Shipping that is refunded and charged again has its tax rounded again, so it would not be even to the cent.
+        let adjusts = (self.case.shipping, self.case.afterwards) != (Shipping::FreeOver, Afterwards::EvenEdits);
+        let input = with(input, json!({"orderId": self.id, "adjustShipping": adjusts}));
         minor(
             &self.store.admin.mutate("EditOrder", "edit { difference { amount } }", input).await["edit"]["difference"],
         )

@@ -1,5 +1,6 @@
 //! The prices of swapped and added units.
 
+mod shipping;
 mod surcharges;
 mod with_app;
 
@@ -31,6 +32,7 @@ async fn edits_are_priced_in_the_context_of_their_order() {
     added_units_get_the_best_percentages(&desk).await;
     engravings_follow_their_units(&desk).await;
     Box::pin(surcharges::cases(&desk)).await;
+    Box::pin(shipping::cases(&desk)).await;
     a_later_sale_leaves_a_swap_even_and_tiers_count_the_order(&desk).await;
     the_percentage_of_a_deleted_list_reduces_each_difference(&desk).await;
     Box::pin(with_app::cases(&desk)).await;

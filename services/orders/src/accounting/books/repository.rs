@@ -34,7 +34,7 @@ macro_rules! is_revenue {
 }
 pub(crate) use is_revenue;
 
-/// The subquery `sold`: the sales of `$1..$2` without their gift cards, and the lines that edits added in it.
+/// The subquery `sold`: the sales of `$1..$2` without their gift cards, and what edits added in it.
 macro_rules! sold {
     () => {
         concat!(
@@ -43,7 +43,7 @@ macro_rules! sold {
             FROM sales WHERE sold_at >= $1 AND sold_at < $2 AND ",
             is_counted!(),
             " UNION ALL
-            SELECT currency, country_code, region_code, 0, total - tax, discounts, tax, total, 0, tax_lines
+            SELECT currency, country_code, region_code, 0, total - tax - (shipping - shipping_tax), discounts, tax, total, 0, tax_lines
             FROM sale_additions AS added CROSS JOIN LATERAL (
                 SELECT country_code, region_code FROM sales WHERE order_id = added.order_id AND ",
             is_counted!(),
@@ -77,9 +77,12 @@ pub(crate) use refund_movements;
 macro_rules! exchanged_for {
     ($id:literal) => {
         concat!(
-            " LEFT JOIN LATERAL (SELECT total AS added_total, tax AS added_tax FROM sale_additions WHERE edit_id = (
+            " LEFT JOIN LATERAL (SELECT total - shipping AS added_total, tax - shipping_tax AS added_tax
+                FROM sale_additions WHERE edit_id = (
                 SELECT coalesce(edit_id, (SELECT edit_id FROM order_refunds WHERE id = own.part_of AND own.offset_amount > 0))
-                FROM order_refunds AS own WHERE own.id = ", $id, ") LIMIT 1) AS added ON true "
+                FROM order_refunds AS own WHERE own.id = ", $id, ")
+                AND (SELECT true FROM order_refund_parts WHERE refund_id = ", $id, " AND product_id IS NOT NULL LIMIT 1)
+                LIMIT 1) AS added ON true "
         )
     };
 }
@@ -200,7 +203,7 @@ pub async fn sums(db: &Connection, period: &Period) -> Result<Vec<Sums>, Error> 
     rows.iter().map(sums).collect()
 }
 
-/// Reads a page of the orders that were confirmed, and the edits that added lines, in a period.
+/// Reads a page of the orders that were confirmed, and the edits that added lines or shipping, in a period.
 pub async fn orders(db: &Connection, period: &Period, after: Option<Uuid>) -> Result<Page, Error> {
     const COLUMNS: &[&str] = &[
         "date",

@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use events::{
-    Address, AppliedRate, Language, LineDetail, LineInput, Money, Percent, RefundDestination, ShippingPart,
-    TaxCategory, payment_method,
+    Address, AppliedRate, Language, LineDetail, LineInput, Money, OrderEditId, Percent, RefundDestination, TaxCategory,
+    payment_method,
 };
 use invoice::{BuyerReference, Invoice, Kind, Line, Party, PaymentMeans, Settlement, Shipping};
 use orders_client::{Order, OrderItem, PaymentMethodKind};
@@ -24,15 +24,12 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
     let order = &books.order;
     let day = |at: DateTime<Utc>| at.with_timezone(&shop.time_zone).date_naive();
     let (language, payment) = (shop.language(order.language), means(order));
-    let (items, added) = order.items.split_at(order.items.partition_point(|item| item.edit_id.is_none()));
-    let total = order.total.minus(sum(order, added)?).ok()?;
+    let ((lines, shipping), added) = (entries(books, None, language)?, added_after(books, None)?);
+    let total = order.total.minus(added).ok()?;
     let (gift_cards, due) = (order.gift_card_total.unwrap_or(Money::zero(total.currency())), due(order, total, added)?);
     // Offsets beyond the added lines have paid for some of these.
     let offsets: i64 = books.refunds.iter().map(|refund| refund.offset.minor()).sum();
-    let is_prepaid = due.is_zero() && offsets <= sum(order, added)?.minor() && !is_paid_later(payment);
-    let shipping = |part: &ShippingPart| {
-        Some(Shipping { gross: part.gross, tax: part.tax, rate: rate(part.rate.as_ref(), part.tax)? })
-    };
+    let is_prepaid = due.is_zero() && offsets <= added.minor() && !is_paid_later(payment);
     let is_sent = order.requires_shipping && !order.shipping_method.as_ref().is_some_and(|method| method.pickup);
     Some(Invoice {
         version: invoice::VERSION,
@@ -57,8 +54,8 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
         },
         buyer_reference: buyer_reference(books, shop, language),
         ship_to: order.shipping_address.as_ref().filter(|_| is_sent).map(party),
-        lines: items.iter().map(|item| line(books, item, language)).collect::<Option<_>>()?,
-        shipping: books.shipping.iter().map(shipping).collect::<Option<_>>()?,
+        lines,
+        shipping,
         payment,
         settlement: match is_prepaid {
             true => (!gift_cards.is_zero()).then_some(Settlement::GiftCards(gift_cards)),
@@ -70,16 +67,18 @@ pub fn invoice_of(books: &Books, shop: &Shop, today: NaiveDate) -> Option<Invoic
     })
 }
 
-/// Builds the invoice of the lines that one edit added. `None` if one has tax without a recorded rate.
-pub fn supplement(books: &Books, first: &Invoice, added: &[OrderItem], shop: &Shop) -> Option<Invoice> {
+/// Builds the invoice of the lines and shipping that one edit added. `None` if they have tax without a recorded rate.
+pub fn supplement(books: &Books, first: &Invoice, edit: OrderEditId, shop: &Shop) -> Option<Invoice> {
     let order = &books.order;
-    let end = order.items.iter().rposition(|item| item.edit_id == added[0].edit_id)? + 1;
-    let due = due(order, sum(order, added)?, &order.items[end..])?;
+    let (lines, shipping) = entries(books, Some(edit), first.language)?;
+    let amounts = lines.iter().map(|line| line.gross).chain(shipping.iter().map(|part| part.gross));
+    let due = due(order, Money::sum(first.currency, amounts).ok()?, added_after(books, Some(edit))?)?;
     Some(Invoice {
         kind: Kind::Supplement,
         delivered_on: order.shipped_at.map(|at| at.with_timezone(&shop.time_zone).date_naive()),
         paid_on: None,
-        lines: added.iter().map(|item| line(books, item, first.language)).collect::<Option<_>>()?,
+        lines,
+        shipping,
         payment: if is_paid_later(first.payment) { first.payment } else { PaymentMeans::None },
         settlement: Some(Settlement::Balance { gift_cards: Money::zero(first.currency), due }),
         ..following(first, shop)
@@ -111,13 +110,29 @@ fn is_plain_reference(text: &str) -> bool {
         || is_short && text.contains(char::is_numeric) && !has_iban && mail::defang(text) == text
 }
 
-fn sum(order: &Order, items: &[OrderItem]) -> Option<Money> {
-    Money::sum(order.total.currency(), items.iter().filter_map(|item| item.total)).ok()
+/// Returns the lines and shipping of an edit, or of the checkout.
+fn entries(books: &Books, edit: Option<OrderEditId>, language: Language) -> Option<(Vec<Line>, Vec<Shipping>)> {
+    let items = &books.order.items;
+    let lines = items.iter().filter(|item| item.edit_id == edit).map(|item| line(books, item, language));
+    let parts = (0..books.shipping.len()).filter(|at| books.origins[items.len() + at] == edit);
+    Some((lines.collect::<Option<_>>()?, parts.map(|at| shipping_part(books, at)).collect::<Option<_>>()?))
 }
 
-/// Returns an invoice's share of the balance due. Money pays the oldest invoice first, so `later` lines stay due longest.
-fn due(order: &Order, total: Money, later: &[OrderItem]) -> Option<Money> {
-    let rest = order.balance_due.map_or(0, Money::minor) - sum(order, later)?.minor();
+fn shipping_part(books: &Books, at: usize) -> Option<Shipping> {
+    let part = books.shipping.get(at)?;
+    Some(Shipping { gross: part.gross, tax: part.tax, rate: rate(part.rate.as_ref(), part.tax)? })
+}
+
+/// Returns the amount that was added after an edit, or after the checkout.
+fn added_after(books: &Books, edit: Option<OrderEditId>) -> Option<Money> {
+    let amounts = books.order.items.iter().map(|item| item.total).chain(books.shipping.iter().map(|it| Some(it.gross)));
+    let later = amounts.zip(&books.origins).filter(|(_, origin)| **origin > edit);
+    Money::sum(books.order.total.currency(), later.filter_map(|(amount, _)| amount)).ok()
+}
+
+/// Returns an invoice's share of the balance due. Money pays the oldest invoice first, so `later` amounts stay due longest.
+fn due(order: &Order, total: Money, later: Money) -> Option<Money> {
+    let rest = order.balance_due.map_or(0, Money::minor) - later.minor();
     Money::from_minor(rest.min(total.minor()).max(0), total.currency()).ok()
 }
 
@@ -272,7 +287,8 @@ pub fn credit_note(books: &Books, first: &Invoice, refund: &Refund, shop: &Shop)
             // Added lines were not supplied with the others.
             note.delivered_on.take_if(|_| item.edit_id.is_some());
         } else {
-            let rate = first.shipping.get(part.position - items.len())?.rate.clone();
+            let at = part.position - items.len();
+            let rate = first.shipping.get(at).cloned().or_else(|| shipping_part(books, at))?.rate;
             note.shipping.push(Shipping { gross, tax, rate });
         }
     }
@@ -297,10 +313,11 @@ pub fn annulment(books: &Books, first: &Invoice, shop: &Shop) -> Option<Invoice>
             note.lines.extend(credited_lines(line, Share { quantity, gross, tax }, &earlier));
         }
     }
-    for (position, part) in (items.len()..).zip(&first.shipping) {
-        let taken = Share::sum(first.currency, credited(position));
+    for at in 0..books.shipping.len() {
+        let part = first.shipping.get(at).cloned().or_else(|| shipping_part(books, at))?;
+        let taken = Share::sum(first.currency, credited(items.len() + at));
         let (gross, tax) = (part.gross.minus(taken.gross).ok()?, part.tax.minus(taken.tax).ok()?);
-        note.shipping.push(Shipping { gross, tax, rate: part.rate.clone() });
+        note.shipping.push(Shipping { gross, tax, rate: part.rate });
     }
     note.shipping.retain(|part| !part.gross.is_zero());
     note.settlement = Some(Settlement::Credit { offset: note.totals().ok()?.total, store_credit: zero });

@@ -6,7 +6,7 @@ use chrono::{DateTime, Datelike, NaiveDate, Utc};
 use events::{InvoiceId, OrderEditId, OrderId, RefundId, SellerRate, ShippingPart, UserId};
 use invoice::{Invoice, Kind, Reference};
 use orders_client::invoices::InvoiceFilter;
-use orders_client::{Order, OrderItem, OrderNumber};
+use orders_client::{Order, OrderNumber};
 use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;
@@ -32,6 +32,8 @@ pub struct Books {
     pub is_entered: bool,
     /// Its shipping cost by tax rate.
     pub shipping: Vec<ShippingPart>,
+    /// The edit that added each line and then each shipping part; `None` for those of the checkout.
+    pub origins: Vec<Option<OrderEditId>>,
     /// Its refunds, oldest first.
     pub refunds: Vec<Refund>,
     /// Its first invoice.
@@ -52,9 +54,9 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// Returns the subject of the invoice that has this line.
-    fn of(item: &OrderItem) -> Subject {
-        item.edit_id.map_or(Subject::Checkout, Subject::Edit)
+    /// Returns the subject of the invoice for one of [`Books::origins`].
+    fn of(origin: Option<OrderEditId>) -> Subject {
+        origin.map_or(Subject::Checkout, Subject::Edit)
     }
 }
 
@@ -118,11 +120,11 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
     };
     let is_issued = |subject: Subject| books.issued.contains_key(&subject);
     let mismatch = |subject: Subject| Error::internal(format!("{subject:?} has a part without a line or tax rate"));
-    let (items, mut further) = (&books.order.items, Vec::new());
-    for added in items.chunk_by(|one, other| one.edit_id == other.edit_id).skip(1) {
-        let subject = Subject::of(&added[0]);
+    let (origins, mut further) = (&books.origins, Vec::new());
+    for &edit in BTreeSet::from_iter(origins.iter().flatten()) {
+        let subject = Subject::Edit(edit);
         if !is_issued(subject) {
-            let document = content::supplement(books, invoice, added, shop).ok_or_else(|| mismatch(subject))?;
+            let document = content::supplement(books, invoice, edit, shop).ok_or_else(|| mismatch(subject))?;
             further.push(draft(subject, &[Subject::Checkout], document));
         }
     }
@@ -130,11 +132,8 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
         let (credit, reversal) = (Subject::Refund(refund.id), Subject::Reversal(refund.id));
         let note = || content::credit_note(books, invoice, refund, shop).ok_or_else(|| mismatch(credit));
         if refund.failed_at.is_none() && !is_issued(credit) {
-            let invoices: BTreeSet<Subject> = refund
-                .parts
-                .iter()
-                .map(|part| items.get(part.position).map_or(Subject::Checkout, Subject::of))
-                .collect();
+            let invoices: BTreeSet<Subject> =
+                refund.parts.iter().map(|part| Subject::of(origins.get(part.position).copied().flatten())).collect();
             further.push(draft(credit, &Vec::from_iter(invoices), note()?));
         } else if refund.failed_at.is_some() && is_issued(credit) && !is_issued(reversal) {
             further.push(draft(reversal, &[credit], Invoice { kind: Kind::Correction, settlement: None, ..note()? }));
@@ -143,7 +142,7 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
     if reasons.contains(&Reason::Test) && !invoice.test {
         let note = content::annulment(books, invoice, shop).ok_or_else(|| mismatch(Subject::Annulment))?;
         if !note.lines.is_empty() || !note.shipping.is_empty() {
-            let invoices: BTreeSet<Subject> = items.iter().map(Subject::of).collect();
+            let invoices: BTreeSet<Subject> = origins.iter().copied().map(Subject::of).collect();
             further.push(draft(Subject::Annulment, &Vec::from_iter(invoices), note));
         }
     }

@@ -14,6 +14,7 @@ use service::Error;
 use super::model::{Books, Draft, Reserved, Selection, Subject};
 use crate::after_sale::sale::repository::{refunds_of, shipping_parts};
 use crate::record::invoicing::Reason;
+use crate::record::prices::origins;
 use crate::record::repository::{by_id, money};
 
 macro_rules! columns {
@@ -32,6 +33,7 @@ database::statements! {
         RETURNING order_id, reasons";
     POSTPONE_INVOICE = "UPDATE invoices_due SET next_attempt_at = now() + interval '1 minute' WHERE order_id = $1";
     INVOICE_FACTS = "SELECT o.id, o.price_details, o.entered_by IS NOT NULL AS is_entered,
+            edits_of_shipping(o.id) AS shipping_edits,
             s.payload #> '{vat,exchange_rate}' AS exchange_rate,
             o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced,
             coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included,
@@ -101,12 +103,14 @@ pub async fn books(db: &Connection, ids: &[OrderId]) -> Result<HashMap<OrderId, 
     for row in &rows[0] {
         let id: OrderId = row.get("id");
         let Some(order) = orders.remove(&id) else { continue };
+        let shipping = shipping_parts(row, &order);
         let books = Books {
             tax_included: row.get("tax_included"),
             paid_at: row.get("paid_at"),
             is_entered: row.get("is_entered"),
             exchange_rate: row.get::<_, Option<Json<_>>>("exchange_rate").map(|Json(rate)| rate),
-            shipping: shipping_parts(row, &order),
+            origins: origins(&order, shipping.len(), &row.get::<_, Vec<_>>("shipping_edits")),
+            shipping,
             refunds: refunds.remove(&id).unwrap_or_default(),
             invoice: None,
             issued: BTreeMap::new(),

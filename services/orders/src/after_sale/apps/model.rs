@@ -1,6 +1,6 @@
 //! The description of an existing order for apps. No I/O.
 
-use cart_client::order_checks::{LineSummary, OrderSummary};
+use cart_client::order_checks::{LineSummary, OrderSummary, ShippingSummary};
 use events::{CartCheckoutInitiated, Money, MoneyError};
 use service::Error;
 
@@ -38,7 +38,9 @@ fn with_current_lines(
             metadata: item.metadata.items().to_vec(),
         });
     }
+    let price = if sale.order.edited { sale.shipping_left() } else { placed.shipping.price };
     Ok(OrderSummary {
+        shipping: ShippingSummary { price, ..placed.shipping },
         user_id: sale.order.user_id,
         lines,
         total,

@@ -16,6 +16,7 @@ use service::{Error, validate};
 use shop_settings::Shop;
 
 use super::price::{Origin, Origins, Pricing, Stored};
+use super::shipping::ShippingChange;
 use crate::after_sale::sale::{Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};
 use crate::record::occasions::{self, Occasion};
 
@@ -31,6 +32,9 @@ pub struct Plan {
     pub own_prices: HashMap<Origin, VariantPrice>,
     /// Whether the tax rates in `prices` are an app's.
     pub taxed_by_app: bool,
+    pub shipping: ShippingChange,
+    /// The [`revision`] that it was made for.
+    pub revision: usize,
     /// The stock to take.
     pub units: Vec<AddedUnits>,
     /// The unshipped units that go back into stock.
@@ -45,13 +49,19 @@ pub fn check(input: &EditOrder) -> Result<(), Error> {
     if input.return_id.is_some() && !input.remove.is_empty() {
         return Err(Error::invalid("remove", "invalid", "cannot be combined with a return"));
     }
-    if input.add.is_empty() && input.remove.is_empty() {
+    let changes_shipping = input.return_id.is_none() && input.shipping_change.is_some_and(|it| !it.is_zero());
+    if input.add.is_empty() && input.remove.is_empty() && !changes_shipping {
         return Err(Error::invalid("add", "missing", "name at least one item to add or remove"));
     }
     if input.add.iter().any(|item| units_of(&input.add, item.product_id) > MAX_QUANTITY.unsigned_abs()) {
         return Err(Error::invalid("add", "too_many", format!("add at most {MAX_QUANTITY} units of one product")));
     }
     Ok(())
+}
+
+/// Returns a number that every edit of the sale raises.
+pub fn revision(sale: &Sale) -> usize {
+    sale.lines.len() + sale.shipping_edits.len() + sale.refunds.iter().filter(|it| it.edit_id.is_some()).count()
 }
 
 fn units_of(add: &[AddedItem], product_id: ProductId) -> u32 {
@@ -79,10 +89,13 @@ pub fn credit(sale: &mut Sale, view: &PaymentView, removal: &Removal, admin: Use
 }
 
 impl Plan {
-    /// Prices the added units, if there are any.
+    /// Prices the added units, and adds the further shipping cost. `None` if there is neither.
     pub fn addition(&self, order: &Order, stored: &Stored, credit: &[RefundPart]) -> Result<Option<Addition>, Error> {
-        let add = &self.input.add;
-        (!add.is_empty()).then(|| Ok(self.pricing(order, stored).addition(add, credit)?.0)).transpose()
+        let (add, shipping) = (&self.input.add, self.shipping.added.clone());
+        if add.is_empty() && shipping.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Addition { shipping, ..self.pricing(order, stored).addition(add, credit)?.0 }))
     }
 
     /// Returns the order with the plan's prices.
@@ -109,15 +122,24 @@ impl Plan {
             let offer = self.prices.variants.iter().find(|it| it.product_id == item.product_id)?.offer.as_ref()?;
             Some(format!("{} × {} at {}", item.quantity, offer.sku, item.unit_price?))
         };
-        let set = Vec::from_iter(self.input.add.iter().filter_map(describe));
+        let shipping = self.input.shipping_change.map(|change| format!("shipping changed by {change}"));
+        let set = Vec::from_iter(self.input.add.iter().filter_map(describe).chain(shipping));
         (!set.is_empty()).then(|| format!("Prices set by staff: {}", set.join(", ")))
+    }
+
+    /// Returns whether the shipping cost keeps up with the units. If not, undoing the edit would propose a wrong change.
+    pub fn follows_quote(&self) -> bool {
+        let EditOrder { add, remove, shipping_change, .. } = &self.input;
+        (add.is_empty() && remove.is_empty())
+            || self.shipping.proposed.is_some_and(|proposed| shipping_change.is_none_or(|it| it == proposed))
     }
 
     /// Returns the options of the refund for the removed units.
     pub fn refund_options(&self) -> RefundOptions {
         let EditOrder { return_id, destination, record_later, .. } = self.input;
         let reason = Some(if return_id.is_some() { "Exchange" } else { "Order edit" }.to_owned());
-        RefundOptions { reason, return_id, destination, record_later, ..RefundOptions::by(self.admin) }
+        let shipping_amount = self.shipping.refunded;
+        RefundOptions { reason, return_id, destination, record_later, shipping_amount, ..RefundOptions::by(self.admin) }
     }
 
     /// Edits a sale in memory.
@@ -151,7 +173,11 @@ impl Plan {
                 discount,
             })
         };
+        let charged = Money::sum(zero.currency(), self.shipping.added.iter().map(|part| part.gross));
+        let shipping = charged.and_then(|it| it.minus(refund.as_ref().map_or(zero, Refund::shipping)));
         Ok(OrderEditPreview {
+            shipping: Some(shipping.map_err(Error::internal)?).filter(|change| !change.is_zero()),
+            proposed_shipping_change: self.shipping.proposed,
             added: sale.balances().iter().enumerate().skip(earlier).filter_map(|(at, it)| line(at, it.paid)).collect(),
             removed: refund.iter().flat_map(|it| &it.parts).filter_map(|it| line(it.position, it.share)).collect(),
             difference,
@@ -172,6 +198,7 @@ impl Plan {
         let edit = json!({
             "added": effect.added,
             "removed": effect.removed,
+            "shipping": effect.shipping,
             "difference": effect.difference,
             "refund": refund,
             "balance_due": sale.order.balance_due,

@@ -22,6 +22,8 @@ use crate::record::prices::OrderDetails;
 pub struct Stored {
     pub details: OrderDetails,
     pub private_metadata: MetadataWithLines,
+    /// Whether staff set the shipping price in the order's draft, or an edit changed units without its proposal.
+    pub has_staff_shipping: bool,
 }
 
 /// An order with today's prices.
@@ -74,7 +76,7 @@ impl Pricing<'_> {
         }
         self.add_tax(&mut parts)?;
         let (origins, lines) = self.lines(parts).map_err(Error::internal)?.into_iter().unzip();
-        Ok((Addition { lines, tax_included: self.stored.details.tax_included }, origins))
+        Ok((Addition { lines, shipping: Vec::new(), tax_included: self.stored.details.tax_included }, origins))
     }
 
     /// `None` for a custom line, which is not in the catalogue.

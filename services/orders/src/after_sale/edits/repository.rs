@@ -1,7 +1,7 @@
 //! SQL for edits. A row in `pending_edits` is either deleted with the edit's transaction or marked abandoned, never both.
 
 use database::{Command, Connection, Error, Transaction};
-use events::{Money, OrderEditId, OrderId, TaxLine, UserId};
+use events::{Money, MoneyError, OrderEditId, OrderId, UserId};
 use json::Json;
 use orders_client::edits::OrderEdit;
 use orders_client::{Order, OrderItem};
@@ -17,8 +17,10 @@ database::statements! {
     EDITS_OF_ORDERS = "SELECT edit FROM order_edits e WHERE order_id = ANY ($1)
         AND ($2::uuid IS NULL OR (SELECT user_id FROM orders WHERE id = e.order_id) = $2) ORDER BY order_id, id";
     INSERT_EDIT = "WITH marked AS (UPDATE orders SET edited = true WHERE id = $2)
-        INSERT INTO order_edits (id, order_id, edit) VALUES ($1, $2, $3)";
+        INSERT INTO order_edits (id, order_id, edit, follows_quote) VALUES ($1, $2, $3, $4)";
     PRICE_DETAILS = "SELECT coalesce(price_details, '{}') FROM orders WHERE id = $1 AND priced_subtotal = subtotal";
+    HAS_STAFF_SHIPPING = "SELECT FROM draft_orders WHERE order_id = $1 AND content #>> '{terms,shipping_price}' IS NOT NULL
+        UNION ALL SELECT FROM order_edits WHERE order_id = $1 AND NOT follows_quote LIMIT 1";
     /// Stores the allocated tax of an order that has no breakdown, so that new lines do not change it.
     STORE_ALLOCATED = "UPDATE order_items i SET discount = 0, gross = line.gross, tax = line.tax, tax_percent = NULL,
             tax_category = NULL
@@ -27,7 +29,7 @@ database::statements! {
             AND (SELECT priced_subtotal IS DISTINCT FROM subtotal FROM orders WHERE id = $1)";
     ADD_LINES: NamedSql = "WITH totals AS (
             UPDATE orders SET subtotal = $subtotal, priced_subtotal = $subtotal, tax_total = $tax_total,
-                included_tax = $included_tax, total = $total, price_details = $price_details
+                shipping_total = $shipping_total, included_tax = $included_tax, total = $total, price_details = $price_details
             WHERE id = $order_id RETURNING id, currency)
         INSERT INTO order_items (order_id, currency, edit_id, line_key, product_id, name, sku, quantity, price,
             discount, gross, tax, tax_percent, tax_category, price_details, compare_at_price, metadata, private_metadata, download)
@@ -48,10 +50,11 @@ database::statements! {
     ABANDON_EDIT = "UPDATE pending_edits SET abandoned = true, due_at = now() + interval '5 seconds'
         WHERE id = $1 RETURNING order_id";
     FORGET_EDIT = "DELETE FROM pending_edits WHERE id = $1";
-    RECORD_ADDITION = "INSERT INTO sale_additions (edit_id, order_id, currency, tax, total, tax_lines, discounts)
-        SELECT edit_id, order_id, (SELECT currency FROM orders WHERE id = $1), sum(tax), sum(gross), nullif($3::jsonb, '[]'),
-               $4::numeric
-        FROM order_items WHERE order_id = $1 AND edit_id = $2 GROUP BY edit_id, order_id";
+    RECORD_ADDITION = "INSERT INTO sale_additions (edit_id, order_id, currency, tax, total, tax_lines, discounts,
+            shipping, shipping_tax, shipping_parts)
+        SELECT $2::uuid, $1::uuid, (SELECT currency FROM orders WHERE id = $1), coalesce(sum(tax), 0) + $6::numeric,
+               coalesce(sum(gross), 0) + $5::numeric, nullif($3::jsonb, '[]'), $4::numeric, $5, $6, $7::int[]
+        FROM order_items WHERE order_id = $1 AND edit_id = $2";
 }
 
 /// Lists the edits of these orders, each order's oldest first. With an `owner`, omits other users' orders.
@@ -60,8 +63,8 @@ pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) 
     rows.iter().map(|row| Ok(row.try_get::<_, Json<OrderEdit>>("edit")?.0)).collect()
 }
 
-pub(super) async fn insert(tx: &Transaction, edit: &OrderEdit) -> Result<(), Error> {
-    tx.execute(INSERT_EDIT, &[&edit.id, &edit.order_id, &Json(edit)]).await?;
+pub(super) async fn insert(tx: &Transaction, edit: &OrderEdit, follows_quote: bool) -> Result<(), Error> {
+    tx.execute(INSERT_EDIT, &[&edit.id, &edit.order_id, &Json(edit), &follows_quote]).await?;
     Ok(())
 }
 
@@ -72,7 +75,8 @@ pub(super) async fn stored(db: &Connection, sale: &Sale) -> Result<Stored, Error
         None => OrderDetails::allocated(&sale.order, sale.shipping.clone()),
     };
     let private_metadata = metadata::repository::private(db, &[id]).await?.remove(&id).unwrap_or_default();
-    Ok(Stored { details, private_metadata })
+    let has_staff_shipping = db.query_opt(HAS_STAFF_SHIPPING, &[&id]).await?.is_some();
+    Ok(Stored { details, private_metadata, has_staff_shipping })
 }
 
 /// Stores the lines and totals that an addition has given to a locked order.
@@ -90,6 +94,7 @@ pub(super) async fn add_lines(
         .tax_lines()
         .and_then(|taxes| details.extend(&order.discounts, &taxes))
         .map_err(service::Error::internal)?;
+    details.shipping_parts.extend_from_slice(&addition.shipping);
     for (position, line) in (earlier.len()..).zip(&addition.lines) {
         details.percents_off.insert(position, line.percent_off);
         details.shortfalls.extend((line.shortfall.amount > 0).then_some((position, line.shortfall)));
@@ -103,6 +108,7 @@ pub(super) async fn add_lines(
         .set("order_id", order.id)
         .set("edit_id", id)
         .set("subtotal", order.subtotal.decimal())
+        .set("shipping_total", order.shipping_total.decimal())
         .set("tax_total", order.tax_total.decimal())
         .set("included_tax", order.included_tax.map(Money::decimal))
         .set("total", order.total.decimal())
@@ -150,8 +156,12 @@ pub(super) async fn forget(tx: &Transaction, id: OrderEditId, order_id: OrderId)
     Ok(())
 }
 
-/// Builds the command that enters the stored lines of an edit in the books. `tax_lines` must cover only them.
-pub fn record_addition(sale: &Sale, edit_id: OrderEditId, tax_lines: &[TaxLine]) -> Command<'static> {
-    let discounts = sale.discounts_added_by(edit_id).round_dp(4);
-    Command::new(RECORD_ADDITION).with(sale.order.id).with(edit_id).with(Json(tax_lines.to_vec())).with(discounts)
+/// Builds the command that enters the stored lines and the shipping of an edit in the books.
+pub fn record_addition(sale: &Sale, edit_id: OrderEditId, addition: &Addition) -> Result<Command<'static>, MoneyError> {
+    let (discounts, parts) = (sale.discounts_added_by(edit_id).round_dp(4), &addition.shipping);
+    let positions: Vec<i32> = (0..).skip(sale.shipping.len() - parts.len()).take(parts.len()).collect();
+    let gross = Money::sum(sale.order.total.currency(), parts.iter().map(|part| part.gross))?;
+    let tax = Money::sum(gross.currency(), parts.iter().map(|part| part.tax))?;
+    let lines = Command::new(RECORD_ADDITION).with(sale.order.id).with(edit_id).with(Json(addition.tax_lines()?));
+    Ok(lines.with(discounts).with(gross.decimal()).with(tax.decimal()).with(positions))
 }

@@ -39,17 +39,20 @@ pub fn of(
         let filled = values.filter(|it| it.value.as_deref().is_some_and(|value| FieldType::Boolean.is_filled(value)));
         count(item.product_id, 0, item.quantity, filled.map(|it| it.key.clone()).collect());
     }
-    // An order of a shop that had no zones stays without tax.
-    let is_taxed = has_rates(order) || order.items.iter().any(|item| item.tax.is_some_and(|tax| !tax.is_zero()));
     Ok(EditTerms {
         context: checkout.pricing_context(),
         context_is_derived: checkout.pricing.is_none(),
         placed_at: Some(order.created_at),
-        tax: is_taxed.then(|| tax(order, details)).transpose()?,
+        tax: is_taxed(order).then(|| tax(order, details)).transpose()?,
         variants: variants.into_values().collect(),
         inputs,
         versions: None,
     })
+}
+
+/// An order of a shop that had no zones stays without tax.
+pub fn is_taxed(order: &Order) -> bool {
+    has_rates(order) || order.items.iter().any(|item| item.tax.is_some_and(|tax| !tax.is_zero()))
 }
 
 /// Returns whether an order's lines state their tax rates. Those of release 0.1.0 state only the tax.

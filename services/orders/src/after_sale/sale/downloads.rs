@@ -24,7 +24,10 @@ impl Sale {
         let is_open = |&at: &usize| {
             let (units, balance) = (self.lines[at].units, balances[at]);
             let later = ranks.iter().zip(&billed).filter(|(rank, _)| **rank > ranks[at]);
-            self.order.amount_due().minor() <= later.map(|(_, amount)| amount).sum::<i64>()
+            // An edit's shipping is paid after its lines, and before those of the next edit.
+            let shipping = self.shipping_edits.iter().rev().zip(billed.iter().rev());
+            let shipping = shipping.filter(|(edit, _)| Some(**edit) >= self.order.items[ranks[at]].edit_id);
+            self.order.amount_due().minor() <= later.map(|it| it.1).chain(shipping.map(|it| it.1)).sum::<i64>()
                 && units.refunded + units.refund_failed < units.ordered
                 && (balance.paid.gross.is_zero() || !balance.rest().gross.is_zero())
         };

@@ -1,8 +1,8 @@
-//! The effect of an edit on a sale: new lines, and one refund for the units that it takes out. No I/O.
+//! The effect of an edit on a sale: new lines and shipping, and one refund for what it takes out. No I/O.
 
 use events::{
-    AppliedDiscount, Metadata, Money, MoneyError, OrderEditId, OrderEdited, OrderLine, Percent, PricedLine, TaxLine,
-    UserId,
+    AppliedDiscount, Metadata, Money, MoneyError, OrderEditId, OrderEdited, OrderLine, Percent, PricedLine,
+    ShippingPart, TaxLine, UserId,
 };
 use orders_client::ItemQuantity;
 use service::Error;
@@ -14,11 +14,13 @@ use crate::record::prices::{self, Shortfall};
 /// Maximum number of lines after an edit, including removed ones.
 const MAX_LINES: usize = 100;
 
-/// The lines that an edit adds.
+/// The lines and the shipping cost that an edit adds.
 #[derive(Debug, Clone)]
 pub struct Addition {
     /// The lines, each with a different key.
     pub lines: Vec<AddedLine>,
+    /// The further shipping cost, by tax rate.
+    pub shipping: Vec<ShippingPart>,
     /// Whether their unit prices and discounts include tax.
     pub tax_included: bool,
 }
@@ -54,9 +56,9 @@ impl Addition {
     /// Returns the tax per rate.
     pub fn tax_lines(&self) -> Result<Vec<TaxLine>, MoneyError> {
         let mut taxes: Vec<TaxLine> = Vec::new();
-        for AddedLine { price, .. } in &self.lines {
-            let Some(rate) = &price.rate else { continue };
-            let (net, amount) = (price.gross.minus(price.tax)?, price.tax);
+        let lines = self.lines.iter().map(|AddedLine { price, .. }| (&price.rate, price.gross, price.tax));
+        for (rate, gross, amount) in lines.chain(self.shipping.iter().map(|part| (&part.rate, part.gross, part.tax))) {
+            let (Some(rate), net) = (rate, gross.minus(amount)?) else { continue };
             match taxes.iter_mut().find(|known| known.rate == *rate) {
                 Some(known) => (known.net, known.amount) = (known.net.plus(net)?, known.amount.plus(amount)?),
                 None => taxes.push(TaxLine { rate: rate.clone(), net, amount }),
@@ -143,7 +145,9 @@ impl Sale {
 
     fn take_out(&mut self, removal: &Removal, options: RefundOptions) -> Result<Option<Refund>, Error> {
         match removal {
-            Removal::Unshipped(items) if items.is_empty() => Ok(None),
+            Removal::Unshipped(items) if items.is_empty() => {
+                options.shipping_amount.is_some().then(|| self.add_refund(items, items, options)).transpose()
+            }
             Removal::Unshipped(items) => self.cancel_units(items, RefundOptions { restock: true, ..options }).map(Some),
             Removal::Returned(items) => self.refund_returned(items, options).map(Some),
         }
@@ -151,7 +155,7 @@ impl Sale {
 
     fn add_lines(
         &mut self,
-        Addition { lines, tax_included }: &Addition,
+        Addition { lines, shipping, tax_included }: &Addition,
         event: &mut OrderEdited,
     ) -> Result<(), MoneyError> {
         let (earlier, order) = (self.lines.len(), &mut self.order);
@@ -175,17 +179,28 @@ impl Sale {
             order.items.push(item);
             self.lines.push(Line::new(line.quantity));
         }
+        for part in shipping {
+            let on_top = if *tax_included { Money::zero(part.tax.currency()) } else { part.tax };
+            order.total = order.total.plus(part.gross)?;
+            order.shipping_total = order.shipping_total.plus(part.gross.minus(on_top)?)?;
+            order.tax_total = order.tax_total.plus(on_top)?;
+            order.included_tax = order.included_tax.map(|tax| tax.plus(part.tax.minus(on_top)?)).transpose()?;
+            (event.added, event.total) = (event.added.plus(part.gross)?, order.total);
+            self.shipping.push(part.clone());
+            self.shipping_edits.push(event.edit_id);
+        }
         let parts = self.refunds.iter_mut().flat_map(|refund| &mut refund.parts);
         parts.filter(|part| part.product_id.is_none()).for_each(|shipping| shipping.position += lines.len());
         self.changes.has_new_units = true;
-        self.changes.has_new_lines = true;
+        self.changes.has_new_lines |= !lines.is_empty();
         self.set_balance(self.order.amount_due().plus(event.added)?);
         Ok(())
     }
 
     /// Publishes the order's total again, without the lines that other consumers have counted.
     pub(super) fn repeat_total(&mut self) {
-        if let Some(id) = self.order.items.last().and_then(|item| item.edit_id) {
+        if let Some(id) = self.order.items.last().and_then(|item| item.edit_id).max(self.shipping_edits.last().copied())
+        {
             self.publish(&self.edited(id));
         }
     }

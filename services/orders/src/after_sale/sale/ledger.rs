@@ -1,5 +1,7 @@
 //! The refund ledger of an order: each refund, split by line and shipping part. No I/O.
 
+use std::cmp::Reverse;
+
 use chrono::{DateTime, Utc};
 use events::{
     AppliedRate, ItemRefundRequested, LocationId, Money, OrderEditId, OrderItemsRefunded, ProductId, RefundDestination,
@@ -9,11 +11,13 @@ use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, OrderItem, PaymentMethodKind};
 use payments_client::RefundStatus;
 use pricing::refunds::{Balance, Share, split};
+use pricing::{allocate, share};
 use rust_decimal::Decimal;
 use service::Error;
 
 use super::Sale;
 use super::model::require_items;
+use crate::record::prices;
 use crate::record::units::{RefundSource, Units};
 
 /// Maximum number of refunds after which an order takes no more refunds by line.
@@ -108,6 +112,8 @@ pub struct RefundOptions {
     pub amounts: Vec<ItemAmount>,
     /// Whether to refund what is left of the shipping cost.
     pub shipping: bool,
+    /// Otherwise, the amount of shipping to refund. It includes tax if the order's prices do.
+    pub shipping_amount: Option<Money>,
     /// Whether to put the units back into stock.
     pub restock: bool,
     /// The location at which shipped units are restocked.
@@ -133,6 +139,7 @@ impl RefundOptions {
             asked_by,
             amounts: Vec::new(),
             shipping: false,
+            shipping_amount: None,
             restock: false,
             location_id: None,
             record_later: false,
@@ -169,6 +176,46 @@ impl Sale {
         Share::sum(self.order.total.currency(), self.balances()[self.lines.len()..].iter().map(Balance::rest)).gross
     }
 
+    /// Returns the part of the shipping cost that is not refunded, with tax if the order's prices include it.
+    pub fn shipping_left(&self) -> Money {
+        let left = self.balances()[self.lines.len()..].iter().map(|part| self.as_priced(part.rest())).sum();
+        Money::from_minor(left, self.order.total.currency()).expect("at most the order's total")
+    }
+
+    fn as_priced(&self, part: Share) -> i64 {
+        part.gross.minor() - if self.order.tax_total.is_zero() { 0 } else { part.tax.minor() }
+    }
+
+    /// Groups [positions](RefundPart::position) by their invoice, newest first.
+    fn by_invoice(&self, positions: impl Iterator<Item = usize>) -> Vec<Vec<usize>> {
+        let edits = prices::origins(&self.order, self.shipping.len(), &self.shipping_edits);
+        let mut positions = Vec::from_iter(positions);
+        positions.sort_by_key(|position| Reverse(edits[*position]));
+        positions.chunk_by(|one, other| edits[*one] == edits[*other]).map(<[usize]>::to_vec).collect()
+    }
+
+    /// Returns each shipping part's share of an amount. The newest parts go first, so that undoing an edit is exact.
+    fn shipping_shares(&self, amount: Money, balances: &[Balance]) -> Result<Vec<Share>, Error> {
+        let (first, mut open, currency) = (self.lines.len(), amount.minor(), amount.currency());
+        let money = |minor| Money::from_minor(minor, currency).map_err(Error::internal);
+        let mut shares = vec![Share::zero(currency); self.shipping.len()];
+        for invoice in self.by_invoice(first..balances.len()) {
+            let left = Vec::from_iter(invoice.iter().map(|at| self.as_priced(balances[*at].rest())));
+            let taken = open.min(left.iter().sum());
+            for ((at, part), left) in invoice.iter().zip(allocate(taken, &left)).zip(&left).filter(|(it, _)| it.1 > 0) {
+                let tax = share(balances[*at].rest().tax.minor(), part, *left);
+                let gross = part + if self.order.tax_total.is_zero() { 0 } else { tax };
+                shares[at - first] = Share { quantity: 0, gross: money(gross)?, tax: money(tax)? };
+            }
+            open -= taken;
+        }
+        if open > 0 {
+            let message = format!("only {} of the shipping cost is left to refund", self.shipping_left());
+            return Err(Error::invalid("shipping_change", "out_of_range", message));
+        }
+        Ok(shares)
+    }
+
     /// Returns the part of a new refund that would be deducted from the balance due.
     pub fn offset_of(&self, amount: Money) -> Money {
         std::cmp::min_by_key(amount, self.order.amount_due(), |amount| amount.minor())
@@ -185,7 +232,8 @@ impl Sale {
         let added = || self.order.items.iter().filter(|item| item.edit_id == Some(edit));
         let given: Decimal = added().map(|item| discount(item, item.quantity)).sum();
         let Some(refund) = self.refunds.iter().find(|refund| refund.edit_id == Some(edit)) else { return given };
-        if added().filter_map(|item| item.total).map(Money::minor).sum::<i64>() <= refund.amount.minor() {
+        let removed = refund.amount.minor() - refund.shipping().minor();
+        if added().filter_map(|item| item.total).map(Money::minor).sum::<i64>() <= removed {
             return Decimal::ZERO;
         }
         let replaced = |part: &RefundPart| Some(discount(self.order.items.get(part.position)?, part.share.quantity));
@@ -273,10 +321,8 @@ impl Sale {
     fn unpaid_shares(&self, mut due: Money) -> Option<Vec<Share>> {
         let balances = self.balances();
         let mut shares = vec![Share::zero(due.currency()); balances.len()];
-        let edit_at = |position: usize| self.order.items.get(position).and_then(|item| item.edit_id);
-        let newest_first = (0..self.lines.len()).rev().chain(self.lines.len()..balances.len());
-        let positions: Vec<usize> = newest_first.filter(|position| !self.is_gift_card_at(*position)).collect();
-        for invoice in positions.chunk_by(|one, other| edit_at(*one) == edit_at(*other)) {
+        let positions = (0..self.lines.len()).rev().chain(self.lines.len()..balances.len());
+        for invoice in self.by_invoice(positions.filter(|position| !self.is_gift_card_at(*position))) {
             let parts: Vec<Balance> = invoice.iter().map(|position| balances[*position]).collect();
             let taken = split(due, &parts).unwrap_or_else(|| parts.iter().map(Balance::rest).collect());
             for (position, share) in invoice.iter().zip(taken) {
@@ -313,7 +359,7 @@ impl Sale {
         if self.state.is_sold() { Ok(()) } else { Err(Error::conflict("order_not_refundable", message)) }
     }
 
-    fn add_refund(
+    pub(super) fn add_refund(
         &mut self,
         items: &[ItemQuantity],
         restockable: &[ItemQuantity],
@@ -406,6 +452,8 @@ impl Sale {
         }
         if options.shipping {
             shares.extend(balances[self.lines.len()..].iter().map(Balance::rest));
+        } else if let Some(amount) = options.shipping_amount {
+            shares.extend(self.shipping_shares(amount, &balances)?);
         } else if options.amounts.is_empty() {
             require_items(items)?;
         }

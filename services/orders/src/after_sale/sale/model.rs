@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
 use events::{
-    Draft, Event, EventId, Language, LocationId, Money, OrderUpdated, ProductId, RefundId, RestockRequested,
-    ShippingPart, StockLine, Tracking,
+    Draft, Event, EventId, Language, LocationId, Money, OrderEditId, OrderUpdated, ProductId, RefundId,
+    RestockRequested, ShippingPart, StockLine, Tracking,
 };
 use orders_client::{ItemQuantity, Order};
 use service::Error;
@@ -46,8 +46,10 @@ pub struct Sale {
     pub language: Option<Language>,
     /// One entry per item of `order`, in the same order.
     pub lines: Vec<Line>,
-    /// The shipping cost, split by tax rate.
+    /// The shipping cost, split by tax rate: that of the checkout, and then that of each edit.
     pub shipping: Vec<ShippingPart>,
+    /// For each of the last entries of `shipping`, the edit that added it.
+    pub shipping_edits: Vec<OrderEditId>,
     /// All refunds, oldest first.
     pub refunds: Vec<Refund>,
     /// Whether the order was confirmed, even if it was cancelled later.

@@ -29,7 +29,8 @@ database::statements! {
     SALE = "SELECT s.status, s.ending, s.compensation_log, s.asked, s.payload -> 'language' AS language, o.has_parcels,
                    o.refunds_revision, o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced, o.price_details,
                    EXISTS (SELECT FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS was_confirmed,
-                   (SELECT copied_at FROM sales WHERE order_id = o.id) AS copied_at, now() AS now
+                   (SELECT copied_at FROM sales WHERE order_id = o.id) AS copied_at, now() AS now,
+                   edits_of_shipping(o.id) AS shipping_edits
         FROM orders o JOIN saga_states s ON s.order_id = o.id WHERE o.id = $1";
     UNITS = "SELECT quantity, shipped, cancelled, in_return, returned, credited, refunded, refund_failed, restocked,
                     restock_confirmed, written_off
@@ -125,6 +126,7 @@ impl Sale {
             language: row.get::<_, Option<Json<_>>>("language").and_then(|Json(language)| language),
             lines: rows[2].iter().map(line).collect::<Result<_, database::Error>>()?,
             shipping: shipping_parts(row, &order),
+            shipping_edits: row.get("shipping_edits"),
             refunds: refunds_from(&rows[1])?.remove(&id).unwrap_or_default(),
             has_implicit_parcel: is_shipped && !has_parcels,
             now: row.get("now"),

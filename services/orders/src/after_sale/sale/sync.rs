@@ -143,7 +143,8 @@ impl Sale {
             self.refunds.iter().filter(|it| it.status == RefundStatus::Pending && it.kind == RefundKind::Items);
         let unknown = requested.map(|it| it.id).filter(|id| view.refunds.iter().all(|(actual, _)| actual.id != *id));
         self.changes.unknown_refunds = unknown.collect();
-        let has_grown = self.order.items.iter().any(|item| item.edit_id.is_some() && !item.line_total.is_zero());
+        let has_grown = !self.shipping_edits.is_empty()
+            || self.order.items.iter().any(|item| item.edit_id.is_some() && !item.line_total.is_zero());
         let is_behind = view.account.as_ref().is_none_or(|account| account.billed.minor() < self.order.total.minor());
         self.changes.has_unknown_edit = has_grown && is_behind;
         let Some(account) = view.account.as_ref().filter(|_| !is_behind && self.changes.unknown_refunds.is_empty())

@@ -144,6 +144,7 @@ impl World {
             language: None,
             lines: lines.iter().map(|line| Line::new(line.quantity)).collect(),
             shipping: price.shipping_parts,
+            shipping_edits: Vec::new(),
             refunds: Vec::new(),
             was_confirmed: true,
             has_implicit_parcel: false,
@@ -285,7 +286,11 @@ impl World {
             shipping_tax: pricing::ShippingTax::Proportional,
         };
         let price = pricing::price(&basket).unwrap().breakdown.lines.remove(0);
-        let addition = Addition { lines: vec![AddedLine::new(added, price)], tax_included: self.tax_included };
+        let addition = Addition {
+            lines: vec![AddedLine::new(added, price)],
+            shipping: Vec::new(),
+            tax_included: self.tax_included,
+        };
         self.transaction(|sale| {
             sale.edit(OrderEditId::new(), Some(&addition), &removal, RefundOptions::by(UserId::new()))
         })
