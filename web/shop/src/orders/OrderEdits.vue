@@ -26,6 +26,7 @@ const SIDES = ['removed', 'added'] as const
           <MetadataList :entries="items.find(({ id }) => id === itemId)?.metadata ?? []" class="pl-6" />
         </div>
       </template>
+      <p v-if="edit.shipping">{{ $t('orders.refunds.shipping', { amount: money(edit.shipping) }) }}</p>
       <p class="mt-1">
         {{
           $t(`orders.edits.${isZero(edit.difference.amount) ? 'even' : 'difference'}`, {

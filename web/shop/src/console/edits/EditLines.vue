@@ -15,9 +15,9 @@ type Lines = readonly {
   discount?: Money | null
 }[]
 
-/** The lines that an edit adds and removes, and their difference. The order's `items` have their metadata. */
+/** The lines that an edit adds and removes, its change in shipping, and the difference. The order's `items` have their metadata. */
 defineProps<{
-  edit: { added: Lines; removed: Lines; difference: Money }
+  edit: { added: Lines; removed: Lines; shipping?: Money | null; difference: Money }
   items: readonly { id: string; metadata: readonly MetadataItem[] }[]
 }>()
 
@@ -48,6 +48,10 @@ const negated = (money: Money) => (isZero(money.amount) ? money : { ...money, am
         <MoneyText v-if="line.amount" :value="side === 'added' ? line.amount : negated(line.amount)" class="figures" />
       </li>
     </template>
+    <li v-if="edit.shipping" class="flex justify-between gap-4">
+      {{ $t('consoleEdits.shipping') }}
+      <MoneyText :value="edit.shipping" class="figures" />
+    </li>
     <li class="flex justify-between gap-4">
       {{ $t('consoleEdits.difference') }}
       <MoneyText :value="edit.difference" class="figures" />

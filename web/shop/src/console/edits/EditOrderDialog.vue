@@ -1,9 +1,11 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
+import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
+import { useFormat } from '@/ui/useFormat'
 import DestinationSelect from '../afterSale/DestinationSelect.vue'
 import type { Destination } from '../afterSale/payout'
 import PayoutNote from '../afterSale/PayoutNote.vue'
@@ -12,7 +14,6 @@ import { usePreview } from '../afterSale/usePreview'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
 import { useProductSearch } from '../drafts/useDrafts'
-import { hasShippingCost, takesAllGoods } from '../afterSale/refundKinds'
 import { hasBalance, isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
@@ -20,7 +21,7 @@ import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useReading } from '../parts/data/useReading'
 import type { ConsoleReturn } from '../returns/steps'
 import { EditOrderMutation, OrderEditPreviewQuery } from './documents'
-import { changesOf, newRow, quantityOf, removedUnits, rowsOf, withUnit } from './editForm'
+import { changesOf, newRow, quantityOf, removedUnits, rowsOf, shippingChangeOf, withUnit } from './editForm'
 import type { Row } from './editForm'
 import EditLines from './EditLines.vue'
 import EditRow from './EditRow.vue'
@@ -31,14 +32,18 @@ const emit = defineEmits<{ tried: []; close: [] }>()
 
 const finish = useFinish(emit)
 const read = useReading()
+const { money } = useFormat()
+const { can } = useSession()
 const { run, pending, userErrors, fault: actionFault } = useAction(EditOrderMutation)
 const mode = props.request ? 'exchange' : 'edit'
 const currency = props.order.balanceDue.currencyCode
-const lacksShipping = props.order.items.every((item) => !item.requiresShipping)
 
 // Read once, so that a retry after a lost response is the same request.
 const returned = props.request ? rowsOf(props.order.items, props.request) : []
 const rows = ref(props.request ? [] : rowsOf(props.order.items))
+const shipping = ref('')
+/** Whether the proposal is a refund that this user may not give. */
+const isWithheld = ref(false)
 const destination = ref<Destination>('')
 const notifyCustomer = ref(true)
 
@@ -46,21 +51,20 @@ const search = ref('')
 const { products, error: searchFault, fetching } = useProductSearch(search)
 
 const edit = computed(() => {
-  const changes = changesOf(rows.value, currency)
-  return changes && { orderId: props.order.id, returnId: props.request?.id, ...changes }
+  const changes = changesOf(rows.value, currency, shipping.value.trim() || (isWithheld.value ? '0' : ''))
+  return changes && { orderId: props.order.id, returnId: props.request?.id, adjustShipping: !props.request, ...changes }
 })
 const { preview, errors, fault, loading, reload } = usePreview(
   () => edit.value,
   async (input) => (await read(OrderEditPreviewQuery, { input })).orderEditPreview,
 )
-const keepsShipping = computed(
-  () =>
-    preview.value &&
-    edit.value?.add.length === 0 &&
-    takesAllGoods(props.order, edit.value.remove) &&
-    hasShippingCost(props.order),
-)
+const proposed = computed(() => preview.value?.proposedShippingChange)
+const lacksProposal = computed(() => !props.request && preview.value && !proposed.value)
 const refunds = computed(() => preview.value !== null && !isZero(preview.value.refund.amount))
+
+watch(preview, (loaded) => {
+  if (loaded) isWithheld.value = Number(loaded.proposedShippingChange?.amount) < 0 && !can('REFUNDS_WRITE')
+})
 
 function change(changed: Row[]) {
   rows.value = changed
@@ -139,6 +143,20 @@ async function confirm() {
         @swap="swap(row, $event)"
       />
     </div>
+    <UFormField
+      :label="$t('consoleEdits.shippingChange', { currency })"
+      :description="$t('consoleEdits.shippingHelp')"
+      :help="
+        proposed
+          ? $t(`consoleEdits.${isWithheld ? 'withheld' : 'proposed'}`, { amount: money(proposed) })
+          : lacksProposal
+            ? $t('consoleEdits.noProposal')
+            : undefined
+      "
+      :error="shippingChangeOf(shipping, currency) === null && $t('consoleEdits.invalidShipping')"
+    >
+      <UInput v-model="shipping" autocomplete="off" class="w-32" @update:model-value="userErrors = []" />
+    </UFormField>
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
     <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">
       <template v-if="preview">
@@ -155,10 +173,6 @@ async function confirm() {
       </template>
       <p v-else>{{ $t(loading ? 'consoleAfterSale.preview.loading' : `consoleEdits.${mode}.empty`) }}</p>
     </div>
-    <p v-if="lacksShipping && edit?.add.length" role="alert" class="text-sm text-warning">
-      {{ $t('consoleEdits.noShipping') }}
-    </p>
-    <p v-if="keepsShipping" role="alert" class="text-sm text-warning">{{ $t('consoleEdits.keepsShipping') }}</p>
     <DestinationSelect v-if="refunds" v-model="destination" :order="order" />
     <UCheckbox
       v-if="!lacksEmail(order)"

@@ -37,6 +37,8 @@ export const OrderEditPreviewQuery = graphql(`
           quantity
           amount { ...MoneyFields }
         }
+        shipping { ...MoneyFields }
+        proposedShippingChange { ...MoneyFields }
         difference { ...MoneyFields }
         refund { ...MoneyFields }
         balanceDue { ...MoneyFields }

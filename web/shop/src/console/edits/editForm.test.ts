@@ -63,3 +63,10 @@ it('reads a price in the order’s currency, and keeps further units apart from 
   expect(changesOf(rows, 'EUR')?.add.map(({ unitPrice }) => unitPrice?.amount)).toEqual(['7.50', undefined])
   expect(changesOf(rows, 'JPY')).toBeNull()
 })
+
+it('reads a signed change in shipping, which can be the whole edit', () => {
+  const change = (typed: string) => changesOf([newRow(mug, 1)], 'EUR', typed)?.shippingChange?.amount
+  expect(['', '0', '-0', '+4,5', '-30', '−30'].map(change)).toEqual([undefined, '0.00', '0.00', '4.50', '-30.00', '-30.00'])
+  expect([changesOf([newRow(mug, 1)], 'EUR', '--3'), changesOf([], 'EUR', '0')]).toEqual([null, null])
+  expect(changesOf([], 'EUR', '3')).toMatchObject({ add: [], remove: [] })
+})

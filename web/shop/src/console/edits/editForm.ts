@@ -1,5 +1,6 @@
 import { lineName } from '@/orders/lineName'
 import type { MetadataItem } from '@/ui/metadata'
+import { isZero } from '@/ui/money'
 import type { DraftProduct } from '../drafts/draftForm'
 import { changesOf as metadataChanges, problemOf } from '../metadata/metadataForm'
 import type { ConsoleItem } from '../orders/useOrders'
@@ -62,8 +63,17 @@ export function withUnit(rows: readonly Row[], product: DraftProduct): Row[] {
 /** Undefined for the computed price, and null while it is invalid. */
 export const priceOf = (row: Row, currency: string) => (row.price.trim() ? readMoney(row.price, currency) : undefined)
 
-/** The edit as the API takes it, or null if a row is invalid or nothing changes. */
-export function changesOf(rows: readonly Row[], currency: string) {
+/** The typed change in shipping, which may have a sign. Undefined for the proposed one, and null while it is invalid. */
+export function shippingChangeOf(typed: string, currency: string) {
+  const [, sign, digits = ''] = /^([+−-]?)(.*)$/.exec(typed.trim()) ?? []
+  const money = typed.trim() ? readMoney(digits, currency) : undefined
+  return money && sign && sign !== '+' && !isZero(money.amount) ? { ...money, amount: `-${money.amount}` } : money
+}
+
+/** The edit as the API takes it, or null if a row or the typed `shipping` is invalid, or nothing changes. */
+export function changesOf(rows: readonly Row[], currency: string, shipping = '') {
+  const shippingChange = shippingChangeOf(shipping, currency)
+  if (shippingChange === null) return null
   const add = []
   const remove = []
   for (const row of rows) {
@@ -83,5 +93,5 @@ export function changesOf(rows: readonly Row[], currency: string) {
       replacesItemId: isPutBack ? undefined : row.replaces,
     })
   }
-  return add.length + remove.length > 0 ? { add, remove } : null
+  return add.length + remove.length > 0 || (shippingChange && !isZero(shippingChange.amount)) ? { add, remove, shippingChange } : null
 }

@@ -240,6 +240,7 @@ export const OrderQuery = graphql(
           id
           returnId
           createdAt
+          shipping { ...MoneyFields }
           difference { ...MoneyFields }
           added {
             itemId
