@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::capability::Capability;
+use crate::relay::{RELAY_TIMEOUT, RelayedCall, RelayedReply};
 
 /// How long the registry waits for the cart service, well within its own callers' timeout.
 const REPLICA_TIMEOUT: Duration = Duration::from_secs(3);
@@ -36,10 +37,14 @@ pub struct AppDetails {
     pub capabilities: Vec<Capability>,
     /// Whether new purchases use the app. A disabled app still finishes and refunds its payments.
     pub enabled: bool,
-    /// Whether the app's payments are tests. A live shop does not offer those.
+    /// Whether the app's payments and labels are tests. A live shop does not offer such payments.
     pub test_mode: bool,
-    /// Whether a checkout continues if the app's checkout rules give no valid reply.
+    /// Whether a checkout continues if the app's checkout rules give no valid reply, and whether the methods that it may
+    /// hide are offered if its shipping rates give none.
     pub allow_on_failure: bool,
+    /// Whether the app's shipping rates may hide the shop's methods.
+    #[serde(default)]
+    pub hides_methods: bool,
     /// The payment method that selects the app at checkout; null without the capability PAYMENT.
     pub payment_method: Option<String>,
     /// Whether the last change does not apply to carts yet, because their service is unavailable. It is retried.
@@ -68,17 +73,20 @@ pub struct CreateApp {
     #[schema(min_length = 1, max_length = 2000, example = "https://rates.example/prost")]
     pub url: String,
     /// The requests that it handles.
-    #[schema(min_items = 1, max_items = 4)]
+    #[schema(min_items = 1, max_items = 5)]
     pub capabilities: Vec<Capability>,
     /// Whether new purchases use it. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
-    /// Whether its payments are tests. Default: true unless the shop is live.
+    /// Whether its payments and labels are tests. Default: true unless the shop is live.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub test_mode: Option<bool>,
-    /// Whether a checkout continues if its checkout rules give no valid reply. Default: false.
+    /// Whether a checkout continues if its checkout rules, or rates that may hide methods, fail. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_on_failure: Option<bool>,
+    /// Whether the app's shipping rates may hide the shop's methods. Default: false.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hides_methods: Option<bool>,
 }
 
 /// Request to change an app. Absent fields keep their value.
@@ -93,19 +101,22 @@ pub struct UpdateApp {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 2000)]
     pub url: Option<String>,
-    /// The requests that it handles. `PAYMENT` cannot be removed.
+    /// The requests that it handles. `PAYMENT` and `LABELS` cannot be removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_items = 1, max_items = 4)]
+    #[schema(min_items = 1, max_items = 5)]
     pub capabilities: Option<Vec<Capability>>,
     /// Whether new purchases use it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
-    /// Whether its payments are tests.
+    /// Whether its payments and labels are tests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub test_mode: Option<bool>,
-    /// Whether a checkout continues if its checkout rules give no valid reply.
+    /// Whether a checkout continues if its checkout rules, or rates that may hide methods, fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_on_failure: Option<bool>,
+    /// Whether the app's shipping rates may hide the shop's methods.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hides_methods: Option<bool>,
 }
 
 /// An app's recent calls.
@@ -154,11 +165,11 @@ pub trait AppsApi: Send + Sync {
     async fn list_apps(&self, caller: &Caller) -> Result<Vec<AppDetails>, Error>;
 
     /// Create an app and return its secret ({access}).
-    #[post("/apps", admin, status = 201, errors(409 = "`too_many_apps`, `tax_app_exists`"))]
+    #[post("/apps", admin, status = 201, errors(409 = "`too_many_apps`, `tax_app_exists`, `label_app_exists`"))]
     async fn create_app(&self, caller: &Caller, input: CreateApp) -> Result<AppWithSecret, Error>;
 
     /// Change an app ({access}).
-    #[patch("/apps/{id}", admin, errors(409 = "`too_many_apps`, `tax_app_exists`, `app_has_open_payments`"))]
+    #[patch("/apps/{id}", admin, errors(409 = "`too_many_apps`, `tax_app_exists`, `label_app_exists`, `app_has_open_payments`"))]
     async fn update_app(&self, caller: &Caller, id: AppId, input: UpdateApp) -> Result<AppDetails, Error>;
 
     /// Delete an app ({access}).
@@ -169,9 +180,13 @@ pub trait AppsApi: Send + Sync {
     #[post("/apps/{id}/rotate-secret", admin)]
     async fn rotate_app_secret(&self, caller: &Caller, id: AppId) -> Result<AppWithSecret, Error>;
 
-    /// Get an app's recent calls; only those about payments while the cart service is down ({access}).
+    /// Get an app's recent calls; only those about payments and labels while the cart service is down ({access}).
     #[get("/apps/{id}/activity", admin)]
     async fn app_activity(&self, caller: &Caller, id: AppId) -> Result<AppActivity, Error>;
+
+    /// Send one request about a label to an app, even a disabled one. The orders service calls this ({access}).
+    #[post("/apps/{id}/calls", admin, ignores_key, timeout = RELAY_TIMEOUT, errors(409 = "`no_label_app`"))]
+    async fn relay_call(&self, caller: &Caller, id: AppId, input: RelayedCall) -> Result<RelayedReply, Error>;
 }
 
 /// The registry's operations on its replica.

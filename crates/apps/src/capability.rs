@@ -33,6 +33,9 @@ pub enum Capability {
     Tax,
     /// Takes payments on a hosted page, and refunds them (`payment.*`).
     Payment,
+    /// Buys and voids shipping labels, and tracks their parcels (`label.*`, `tracking.read`). Only one enabled app can
+    /// have it.
+    Labels,
 }
 
 impl Capability {
@@ -41,7 +44,13 @@ impl Capability {
         match self {
             Self::CheckoutRules | Self::ShippingRates | Self::Tax => Duration::from_secs(3),
             Self::Payment => Duration::from_secs(7),
+            Self::Labels => Duration::from_secs(15),
         }
+    }
+
+    /// Returns the size limit of a reply, in KiB.
+    pub const fn max_reply_kib(self) -> usize {
+        if matches!(self, Self::Labels) { 2048 } else { 256 }
     }
 }
 

@@ -1,7 +1,7 @@
-//! Apps: HTTP services that add checkout rules, shipping rates, tax rates or a payment method. See ADR 77.
+//! Apps: HTTP services that add checkout rules, shipping rates, tax rates, a payment method or labels. See ADR 77.
 //!
 //! Payments owns the registry, and cart has a [`Replica`] of it. Both have this crate's tables, and call apps through
-//! [`Apps`].
+//! [`Apps`]. Orders has neither, and calls through the registry's [`relay`].
 
 pub mod api;
 mod app;
@@ -11,6 +11,7 @@ mod capability;
 mod gate;
 pub mod lifecycle;
 pub mod protocol;
+pub mod relay;
 mod replica;
 pub mod repository;
 mod sender;

@@ -1,6 +1,7 @@
 //! The requests that apps receive, and the validation of their replies. No I/O.
 
 mod amount;
+mod labels;
 mod payment;
 mod purchase;
 mod refund;
@@ -11,6 +12,9 @@ mod tax;
 #[cfg(test)]
 mod tests;
 
+pub use labels::{
+    BuyLabel, LabelItem, LabelPurchase, LabelVoid, Progress, ReadTracking, Standalone, TrackingReport, VoidLabel,
+};
 pub use payment::{CreatePayment, GetPayment, PaymentState, VoidPayment};
 pub use purchase::{Address, Customer, Line, Purchase, Shipping, Source};
 pub use refund::{ListedRefund, RefundPayment, RefundState, RefundStatus};
@@ -18,7 +22,7 @@ pub use reply::InvalidReply;
 pub use rules::{RuleError, ValidateCheckout, Validation};
 use serde::Serialize;
 use serde_json::Value;
-pub use shipping::{GetShippingRates, ShippingOption, ShippingRates};
+pub use shipping::{GetShippingRates, ShippingOption, ShippingRates, ShopMethod};
 pub use tax::{GetTaxRates, LineTax, ShippingTax, TaxRate, TaxRates};
 
 use crate::capability::Capability;

@@ -12,7 +12,6 @@ use uuid::Uuid;
 
 use crate::protocol::{InvalidReply, Request};
 
-const MAX_REPLY_BYTES: usize = 256 * 1024;
 const POLICY: Policy = Policy {
     allow_private_setting: "WEBHOOKS_ALLOW_PRIVATE=true",
     // Each call has a shorter limit of its own.
@@ -34,9 +33,9 @@ pub enum CallError {
     /// The HTTP status is not 2xx.
     #[error("the app replied with status {}{}", .0, hint(*.0))]
     Status(u16),
-    /// The reply exceeds the size limit.
-    #[error("the reply is larger than 256 KiB")]
-    TooLarge,
+    /// The reply exceeds this size, in KiB.
+    #[error("the reply is larger than {0} KiB")]
+    TooLarge(usize),
     /// The reply breaks the protocol.
     #[error("invalid reply: {0}")]
     Invalid(InvalidReply),
@@ -77,6 +76,8 @@ pub struct Message {
     pub signature: Option<String>,
     /// The JSON body.
     pub body: String,
+    /// The size limit of the reply, in KiB.
+    pub max_reply_kib: usize,
 }
 
 impl Message {
@@ -85,7 +86,8 @@ impl Message {
         let (id, timestamp_s) = (format!("msg_{}", Uuid::now_v7().simple()), at.timestamp());
         let body = json!({"type": R::TYPE, "data": request}).to_string();
         let signature = signature::signatures(secrets, &id, timestamp_s, &body).filter(|header| !header.is_empty());
-        Ok(Message { id, timestamp_s, signature: Some(signature.ok_or(CallError::NoSecret)?), body })
+        let signature = Some(signature.ok_or(CallError::NoSecret)?);
+        Ok(Message { id, timestamp_s, signature, body, max_reply_kib: R::CAPABILITY.max_reply_kib() })
     }
 }
 
@@ -127,6 +129,6 @@ impl Sender {
         if !response.status().is_success() {
             return Err(CallError::Status(response.status().as_u16()));
         }
-        read_body(response, MAX_REPLY_BYTES).await?.ok_or(CallError::TooLarge)
+        read_body(response, message.max_reply_kib * 1024).await?.ok_or(CallError::TooLarge(message.max_reply_kib))
     }
 }

@@ -113,6 +113,8 @@ id!(/// Id of a tax rate.
     TaxRateId, now_v7, "01994a01-9b40-7f6e-a71d-08c35e2b94f7");
 id!(/// Id of a fulfilment: one parcel of an order.
     FulfillmentId, now_v7, "01994b63-0c52-7d9e-a4f1-7b2e58c0d396");
+id!(/// Id of a shipping label, which is also the idempotency key of its purchase.
+    LabelId, new_v4, "2e8d4c71-6a05-5b93-8f2c-d14b7e90a356");
 id!(/// Id of a return.
     ReturnId, now_v7, "01994b6d-e3a8-7410-9c57-f06b1d84a2e9");
 id!(/// Id of an invoice or credit note.

@@ -7,6 +7,7 @@ pub mod downloads;
 pub mod edits;
 pub mod fulfillments;
 pub mod gift_cards;
+pub mod labels;
 pub mod links;
 pub mod refunds;
 pub mod returns;

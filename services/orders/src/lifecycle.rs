@@ -6,7 +6,7 @@ pub mod restore;
 use database::lifecycle::*;
 
 use self::restore::{
-    CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, ORDER_NUMBERS, REMINDERS,
+    CUSTOMERS, ERASED_IMPORTS, ERASED_INVOICES, ERASED_ORDERS, INVOICE_NUMBERS, LABELS, ORDER_NUMBERS, REMINDERS,
     STOCK_REQUESTS,
 };
 
@@ -30,6 +30,12 @@ pub const TABLES: &[Table] = &[
     table("timeline", Kept(&[ERASED_ORDERS]), Personal("detail", Erased, Exported("timelines")), Unaffected),
     table("parcels", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("orders")), Unaffected),
     table("fulfillments", Kept(&[ERASED_ORDERS]), Personal("tracking", Erased, Exported("fulfillments")), Unaffected),
+    table(
+        "labels",
+        Kept(&[ERASED_ORDERS, LABELS]),
+        Personal("request tracking pdf customs_pdf message", Erased, Omitted),
+        Unaffected,
+    ),
     table("order_notes", Kept(&[ERASED_ORDERS]), Personal("text author", Erased, Exported("order_notes")), Unaffected),
     table(
         "returns",

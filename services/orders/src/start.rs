@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use apps::api::AppsClient;
 use cart_client::CartClient;
 use mail::Mailer;
 use operations::problems::{Kind, Source};
@@ -16,6 +17,7 @@ use orders_client::gift_cards::OrderGiftCardsApi;
 use orders_client::history::OrderHistoryApi;
 use orders_client::imported::{ImportedApi, OrderImportApi};
 use orders_client::invoices::InvoicesApi;
+use orders_client::labels::LabelsApi;
 use orders_client::margins::MarginsApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::reminders::RemindersApi;
@@ -41,6 +43,7 @@ use crate::after_sale::downloads::pruning::prune_unsold_files;
 use crate::after_sale::edits::{self, Edits};
 use crate::after_sale::fulfillments::tracking_files::TrackingFiles;
 use crate::after_sale::gift_cards::{GiftCardDelivery, Ledger};
+use crate::after_sale::labels::{self, Labels};
 use crate::after_sale::links::Links;
 use crate::after_sale::refunds::{self, Refunds};
 use crate::after_sale::returns::Returns;
@@ -67,12 +70,14 @@ pub struct Clients {
     pub cart: Arc<CartClient>,
     /// Payments, refunds and gift cards.
     pub payments: Arc<PaymentsClient>,
+    /// The registry of apps, which relays the calls about labels.
+    pub apps: Arc<AppsClient>,
 }
 
 /// Builds the service, and starts its workers.
 pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<Mailer>) -> Started {
     let Host { database, transport, keys, jobs, tasks } = host;
-    let Clients { users, products, cart, payments } = clients;
+    let Clients { users, products, cart, payments, apps } = clients;
     let peers = Peers {
         payments: Some(payments.clone()),
         gift_cards: Some(Ledger::new(payments.clone(), keys.clone())),
@@ -87,6 +92,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
     let downloads = Downloads::new(links.clone(), products.clone());
     let refunds = Refunds::new(orders.clone(), payments.clone(), keys.clone());
+    let labels = Labels::new(orders.clone(), apps.clone(), products.clone(), users.clone(), keys.clone());
     let test_orders = Arc::new(TestOrders { orders: orders.clone(), reviews: products.clone(), keys: keys.clone() });
 
     tasks.spawn("orders", background(orders.clone(), transport.clone(), jobs.clone()));
@@ -100,6 +106,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
     tasks.spawn("delivery reports", reports);
     tasks.spawn("stock reports", stockroom::send_reports(orders.clone(), jobs.clone()));
+    tasks.spawn("labels", labels::call_apps(labels.clone(), jobs.clone()));
     tasks.spawn("invoices", invoices::issue_invoices(orders.clone(), LogoCopier::new(products.clone()), jobs.clone()));
     let emails = deliver_emails(
         reminders.clone(),
@@ -125,6 +132,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         .with::<dyn MarginsApi>(Arc::new(Margins { orders: orders.clone(), costs: products.clone() }))
         .with::<dyn OrderHistoryApi>(Arc::new(History { orders: orders.clone(), links: links.clone() }))
         .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone()))
+        .with::<dyn LabelsApi>(labels)
         .with::<dyn OrderLinksApi>(links.clone())
         .with::<dyn DownloadsApi>(downloads)
         .with::<dyn OrderGiftCardsApi>(Arc::new(GiftCardDelivery { orders: orders.clone(), links: links.clone() }))

@@ -8,6 +8,7 @@ mod repository;
 use std::sync::Arc;
 use std::time::Duration;
 
+use apps::Apps;
 use apps::api::{AppReplicaApi, SealedApp};
 use database::BoxFuture;
 use events::AppId;
@@ -25,6 +26,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 pub struct AppRegistry {
     payments: Arc<Payments>,
     cart: Arc<dyn AppReplicaApi>,
+    client: Arc<Apps>,
     keys: TokenKeys,
     has_pending: Arc<Notify>,
 }
@@ -32,7 +34,8 @@ pub struct AppRegistry {
 impl AppRegistry {
     /// Creates the registry. `keys` sign its calls of `cart`.
     pub fn new(payments: Arc<Payments>, cart: Arc<dyn AppReplicaApi>, keys: TokenKeys) -> Arc<AppRegistry> {
-        Arc::new(AppRegistry { payments, cart, keys, has_pending: Arc::default() })
+        let client = Apps::new(payments.database.clone(), payments.worker.config.apps.clone());
+        Arc::new(AppRegistry { payments, cart, client, keys, has_pending: Arc::default() })
     }
 
     /// Sends the changes that the cart service has missed, until shutdown.

@@ -51,7 +51,7 @@ pub(crate) async fn read_page(
 }
 
 /// Returns the URL of the storefront to which a payment page returns.
-fn shop_url(worker: &Worker, provider: &str) -> String {
+pub(crate) fn shop_url(worker: &Worker, provider: &str) -> String {
     let config = &worker.config;
     let providers = worker.providers();
     // An app is saved without a URL, so it uses that of any connection.

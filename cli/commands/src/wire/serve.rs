@@ -353,6 +353,7 @@ impl<'a> Process<'a> {
                     products: clients.of(ServiceName::Products),
                     cart: clients.of(ServiceName::Cart),
                     payments: clients.of(ServiceName::Payments),
+                    apps: clients.of(ServiceName::Payments),
                 };
                 if !self.has_users {
                     let source = MailSource::Service(clients.users.clone(), host.keys.clone());

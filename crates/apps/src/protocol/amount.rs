@@ -20,4 +20,11 @@ impl Amount {
     pub fn write<S: Serializer>(money: &Money, serializer: S) -> Result<S::Ok, S::Error> {
         Amount { amount: money.amount(), currency_code: money.currency().into() }.serialize(serializer)
     }
+
+    pub fn write_optional<S: Serializer>(money: &Option<Money>, serializer: S) -> Result<S::Ok, S::Error> {
+        match money {
+            Some(money) => Amount::write(money, serializer),
+            None => serializer.serialize_none(),
+        }
+    }
 }

@@ -7,6 +7,7 @@ use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody};
 
+use crate::labels::DeliveryStatus;
 use crate::{ItemQuantity, ListTimelines, Order, OrderItem, OrdersClient};
 
 /// Maximum number of fulfilments of one order, including cancelled ones.
@@ -88,6 +89,12 @@ pub struct Fulfillment {
     /// The id of the location that the goods left; null if none was named, and without ORDERS_READ.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
+    /// The carrier's latest status; null without a label from an app, or until the carrier has the parcel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delivery_status: Option<DeliveryStatus>,
+    /// When the parcel reached `deliveryStatus`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delivery_status_at: Option<DateTime<Utc>>,
     /// When the parcel was shipped.
     pub created_at: DateTime<Utc>,
     /// When the fulfilment was cancelled; null unless it was.

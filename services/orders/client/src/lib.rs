@@ -15,6 +15,7 @@ pub mod gift_cards;
 pub mod history;
 pub mod imported;
 pub mod invoices;
+pub mod labels;
 mod links;
 pub mod margins;
 pub mod metadata;

@@ -24,6 +24,8 @@ pub enum OrderView {
     Cancelled,
     /// All other failed orders, such as those with a declined card.
     FailedCheckouts,
+    /// Orders with a label that needs attention, such as that of a returned parcel.
+    ShippingProblems,
 }
 
 /// Whether an order is paid.

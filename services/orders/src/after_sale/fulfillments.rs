@@ -115,6 +115,7 @@ impl FulfillmentsApi for Fulfillments {
             Box::pin(async move { cancel(tx, &config, &caller, id).await })
         })
         .await?;
+        self.orders.labels_due.notify_one();
         self.orders.report_units(&[order.id]).await;
         Ok(order)
     }
@@ -136,11 +137,11 @@ impl FulfillmentsApi for Fulfillments {
 
     async fn ship_orders(&self, caller: &Caller, input: ShipOrders) -> Result<ShippedOrders, Error> {
         validate(&input)?;
-        model::check_distinct(&input.orders)?;
+        let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
+        model::check_distinct(&ids)?;
         let operation = Operation::new(OrdersClient::SHIP_ORDERS, caller, None, &input)?;
         let unconfirmed = Vec::from_iter(input.orders.iter().filter(|it| !it.ship_anyway).map(|it| it.order_id));
         let disputed = self.orders.disputed(caller, &unconfirmed).await?;
-        let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
         let origins = Box::pin(self.orders.origins(&ids, None, input.location_id)).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         let shipped = idempotency::write(&self.orders.database, operation, move |tx| {
@@ -185,7 +186,7 @@ pub(crate) async fn ship_order(
 
 /// Ships one parcel, if its `checks` allow it. Every client error arises before the first write, which
 /// [`ship_each`] relies on.
-async fn create(
+pub(crate) async fn create(
     tx: &Transaction,
     config: &OrdersConfig,
     caller: &Caller,
@@ -211,8 +212,15 @@ async fn create(
     Ok(CreatedFulfillment { order: finish(tx, caller, SHIP_ORDER, id).await?, fulfillment })
 }
 
-/// Saves a sale. If no goods are left to ship, it also fulfils the units that need no shipping, without an email.
+/// Saves a sale. If no goods are left to ship, it also fulfils the units that need no shipping, without an email, and
+/// delivers the order if its parcels have arrived.
 pub(crate) async fn save_and_complete(tx: &Transaction, config: &OrdersConfig, sale: Sale) -> Result<(), Error> {
+    let (id, state) = (sale.order.id, sale.state.clone());
+    Box::pin(save_with_services(tx, config, sale)).await?;
+    if state == State::PartlyShipped { super::labels::deliver_if_arrived(tx, config, id).await } else { Ok(()) }
+}
+
+async fn save_with_services(tx: &Transaction, config: &OrdersConfig, sale: Sale) -> Result<(), Error> {
     let (id, is_due) = (sale.order.id, model::has_only_services_left(&sale));
     let has_parcel_under_way = matches!(sale.state, State::PartlyShipped | State::Shipped);
     Box::pin(sale.save(tx, config)).await?;
@@ -263,7 +271,7 @@ async fn ship_each(
     Ok(ShippedOrders { results })
 }
 
-async fn cancel(tx: &Transaction, config: &OrdersConfig, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
+pub(crate) async fn cancel(tx: &Transaction, config: &OrdersConfig, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
     let (mut sale, mut parcels, position) = lock(tx, id).await?;
     let (parcel, order_id) = (parcels.remove(position), sale.order.id);
     if parcel.cancelled_at.is_some() {

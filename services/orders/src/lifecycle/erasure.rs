@@ -39,6 +39,10 @@ macro_rules! erase_orders {
         untracked AS (
             UPDATE fulfillments SET tracking = NULL FROM page
             WHERE order_id = page.id AND NOT waits AND tracking IS NOT NULL),
+        unlabelled AS (
+            UPDATE labels SET request = NULL, tracking = NULL, pdf = NULL, customs_pdf = NULL, message = NULL,
+                plan = plan - 'address_stamp', reference = CASE WHEN labels.status IN ('PENDING', 'VOIDING') THEN reference ELSE '' END
+            FROM page WHERE order_id = page.id AND NOT waits AND (plan ? 'address_stamp')),
         unnoted AS (
             DELETE FROM order_notes USING page WHERE order_id = page.id AND NOT waits),
         untagged AS (

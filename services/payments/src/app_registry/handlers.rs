@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use apps::api::{AppActivity, AppDetails, AppWithSecret, AppsApi, AppsClient, CreateApp, UpdateApp, app_not_found};
+use apps::relay::{RelayedCall, RelayedReply};
 use apps::{App, call_log};
 use chrono::Utc;
 use database::audit::{Action, Operator, Subject};
@@ -16,7 +17,9 @@ use service::{Caller, Error, async_methods};
 use super::model::{self, Change};
 use super::{AppRegistry, repository};
 use crate::app_payments::has_unfinished;
+use crate::hosted::shop_url;
 use crate::lifecycle::live;
+use crate::page::ascii_url;
 
 const CREATE: Action = Action::named("app.create");
 const UPDATE: Action = Action::named("app.update");
@@ -77,6 +80,15 @@ impl AppsApi for AppRegistry {
             Err(error) => tracing::warn!(?error, app_id = %id, "cannot read the cart service's calls of an app"),
         }
         Ok(activity)
+    }
+
+    async fn relay_call(&self, _: &Caller, id: AppId, input: RelayedCall) -> Result<RelayedReply, Error> {
+        service::validate(&input)?;
+        let app = apps::repository::find(&self.payments.database.read().await?, id).await?;
+        let app = app.filter(|app| !app.deleted).ok_or_else(app_not_found)?;
+        let worker = &self.payments.worker;
+        let base = worker.config.backend_url.clone().unwrap_or_else(|| shop_url(worker, &app.payment_method()));
+        Box::pin(self.client.relay(&app, input, &ascii_url(&base, "/webhooks/labels/"))).await
     }
 }
 

@@ -30,9 +30,9 @@ impl Change {
 }
 
 pub(super) fn create(input: CreateApp, keyring: &Keyring) -> Result<App, Error> {
-    let CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure } = input;
+    let CreateApp { name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods } = input;
     let (mut app, _) = App::new(&name, &url, &capabilities, keyring)?;
-    update(&mut app, UpdateApp { enabled, test_mode, allow_on_failure, ..UpdateApp::default() })?;
+    update(&mut app, UpdateApp { enabled, test_mode, allow_on_failure, hides_methods, ..UpdateApp::default() })?;
     Ok(app)
 }
 
@@ -44,6 +44,7 @@ fn update(app: &mut App, input: UpdateApp) -> Result<(), Error> {
     app.enabled = input.enabled.unwrap_or(app.enabled);
     app.test_mode = input.test_mode.unwrap_or(app.test_mode);
     app.allow_on_failure = input.allow_on_failure.unwrap_or(app.allow_on_failure);
+    app.hides_methods = input.hides_methods.unwrap_or(app.hides_methods);
     Ok(())
 }
 
@@ -59,11 +60,15 @@ fn checked_name(name: &str) -> Result<String, Error> {
 
 fn checked_capabilities(wanted: &[Capability], app: &App) -> Result<Vec<Capability>, Error> {
     if !(1..=Capability::ALL.len()).contains(&wanted.len()) {
-        return Err(Error::invalid("capabilities", "invalid", "capabilities must have 1 to 4 entries"));
+        return Err(Error::invalid("capabilities", "invalid", "capabilities must have 1 to 5 entries"));
     }
-    if app.capabilities.contains(&Capability::Payment) && !wanted.contains(&Capability::Payment) {
-        let message = "capabilities must keep PAYMENT, which refunds need; disable or delete the app instead";
-        return Err(Error::invalid("capabilities", "invalid", message));
+    for (kept, need) in [(Capability::Payment, "refunds"), (Capability::Labels, "parcels")] {
+        if app.capabilities.contains(&kept) && !wanted.contains(&kept) {
+            let name = kept.as_str();
+            let message =
+                format!("capabilities must keep {name}, which {need} need; disable or delete the app instead");
+            return Err(Error::invalid("capabilities", "invalid", message));
+        }
     }
     Ok(Capability::ALL.into_iter().filter(|it| wanted.contains(it)).collect())
 }
@@ -77,13 +82,16 @@ pub(super) fn check_fits(app: &App, all: &[App]) -> Result<(), Error> {
     if app.offers(Capability::Tax) && others().any(|other| other.offers(Capability::Tax)) {
         return Err(Error::conflict("tax_app_exists", "another app already provides tax rates; disable it first"));
     }
+    if app.offers(Capability::Labels) && others().any(|other| other.offers(Capability::Labels)) {
+        return Err(Error::conflict("label_app_exists", "another app already buys labels; disable it first"));
+    }
     Ok(())
 }
 
 /// Returns the app as the API shows it once the cart service has it.
 pub(super) fn details(app: App) -> AppDetails {
     let payment_method = app.capabilities.contains(&Capability::Payment).then(|| app.payment_method());
-    let App { id, name, url, capabilities, enabled, test_mode, allow_on_failure, created_at, .. } = app;
+    let App { id, name, url, capabilities, enabled, test_mode, allow_on_failure, hides_methods, created_at, .. } = app;
     AppDetails {
         id,
         name,
@@ -92,6 +100,7 @@ pub(super) fn details(app: App) -> AppDetails {
         enabled,
         test_mode,
         allow_on_failure,
+        hides_methods,
         payment_method,
         pending: false,
         created_at,

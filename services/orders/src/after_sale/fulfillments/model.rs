@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use events::{FulfillmentId, Money, OrderId};
 use mail::Mail;
-use orders_client::fulfillments::{CreateFulfillment, Fulfillment, FulfillmentItem, MAX_FULFILLMENTS, OrderToShip};
+use orders_client::fulfillments::{CreateFulfillment, Fulfillment, FulfillmentItem, MAX_FULFILLMENTS};
 use orders_client::{ItemQuantity, Order, OrderItem};
 use serde_json::{Value, json};
 use service::Error;
@@ -46,6 +46,8 @@ pub fn ship(sale: &mut Sale, earlier: usize, input: CreateFulfillment) -> Result
         amount_to_collect: amount_to_collect(sale, &items),
         tracking,
         location_id: None,
+        delivery_status: None,
+        delivery_status_at: None,
         created_at: sale.now,
         cancelled_at: None,
     };
@@ -101,9 +103,9 @@ fn is_whole_order(order: &Order, parcel: &Fulfillment) -> bool {
 }
 
 /// Rejects a bulk shipment that names an order twice.
-pub fn check_distinct(orders: &[OrderToShip]) -> Result<(), Error> {
+pub fn check_distinct(orders: &[OrderId]) -> Result<(), Error> {
     let mut seen = BTreeSet::new();
-    match orders.iter().position(|order| !seen.insert(order.order_id)) {
+    match orders.iter().position(|order| !seen.insert(order)) {
         Some(at) => Err(Error::invalid(format!("orders[{at}].order_id"), "invalid", "this order is listed twice")),
         None => Ok(()),
     }

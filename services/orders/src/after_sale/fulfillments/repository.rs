@@ -6,6 +6,7 @@ use database::{Command, Connection, Error, Row, Transaction};
 use events::{FulfillmentId, Money, OrderId, OrderItemId, Tracking, UserId};
 use json::Json;
 use orders_client::fulfillments::{Fulfillment, FulfillmentItem};
+use orders_client::labels::DeliveryStatus;
 use orders_client::{Order, OrderItem};
 use rust_decimal::Decimal;
 
@@ -15,15 +16,16 @@ database::statements! {
     /// One row per item of each fulfilment.
     FULFILLMENTS = "SELECT f.id, f.order_id, f.number, f.tracking, f.created_at, f.cancelled_at, i.id AS line, p.product_id,
                i.name, i.sku, p.quantity, o.currency, CASE WHEN f.cancelled_at IS NULL THEN f.amount_to_collect END AS amount_to_collect,
-               CASE WHEN $2::uuid IS NULL THEN f.location_id END AS location_id
+               CASE WHEN $2::uuid IS NULL THEN f.location_id END AS location_id, l.delivery_status, l.delivery_status_at
         FROM orders o JOIN fulfillments f ON f.order_id = o.id
+            LEFT JOIN labels l ON l.fulfillment_id = f.id
             JOIN fulfillment_items p ON p.fulfillment_id = f.id
             JOIN order_items i ON i.order_id = o.id AND coalesce(i.line_key, i.product_id) = p.product_id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2)
         UNION ALL
         SELECT o.id, o.id, (SELECT count(*)::int + 1 FROM fulfillments WHERE order_id = o.id),
                (SELECT tracking FROM parcels WHERE order_id = o.id), coalesce(o.shipped_at, o.updated_at), NULL, i.id, coalesce(i.line_key, i.product_id), i.name, i.sku, i.quantity - i.cancelled,
-               o.currency, NULL, NULL
+               o.currency, NULL, NULL, NULL, NULL
         FROM orders o JOIN order_items i ON i.order_id = o.id
         WHERE o.id = ANY ($1) AND ($2::uuid IS NULL OR o.user_id = $2) AND o.status IN ('SHIPPED', 'DELIVERED')
           AND NOT o.has_parcels AND i.quantity > i.cancelled
@@ -36,8 +38,18 @@ database::statements! {
             VALUES ($1::uuid, $2, $3, $4, $5, $8, $9, $10))
         INSERT INTO fulfillment_items (fulfillment_id, product_id, quantity)
         SELECT $1::uuid, item.* FROM unnest($6::uuid[], $7::int[]) AS item";
-    CANCEL_FULFILLMENT = "UPDATE fulfillments SET cancelled_at = now() WHERE id = $1";
-    TRACK_FULFILLMENT = "UPDATE fulfillments SET tracking = $2 WHERE id = $1";
+    /// Voids the parcel's label, unless the carrier has seen it.
+    CANCEL_FULFILLMENT = "WITH label AS (
+            UPDATE labels SET needs_attention = false, message = NULL, attempts = 0, due_at = now(), changed_at = now(),
+                status = CASE WHEN delivery_status IS NULL THEN 'VOIDING' ELSE status END
+            WHERE fulfillment_id = $1 AND status = 'BOUGHT')
+        UPDATE fulfillments SET cancelled_at = now() WHERE id = $1";
+    /// With another number, the parcel no longer has its label.
+    TRACK_FULFILLMENT = "WITH label AS (
+            UPDATE labels SET fulfillment_id = NULL, is_restored = false, changed_at = now(),
+                needs_attention = status = 'BOUGHT' AND delivery_status IS NULL
+            WHERE fulfillment_id = $1 AND tracking -> 'number' <> $2::jsonb -> 'number')
+        UPDATE fulfillments SET tracking = $2 WHERE id = $1";
     TRACK_ORDER = "WITH stored AS (
             INSERT INTO parcels (order_id, tracking) SELECT $1::uuid, $2::jsonb WHERE $2::jsonb IS NOT NULL
             ON CONFLICT (order_id) DO UPDATE SET tracking = excluded.tracking),
@@ -69,6 +81,8 @@ fn fulfillment(items: &[Row]) -> Result<Fulfillment, Error> {
         items: items.iter().map(item).collect(),
         tracking: row.get::<_, Option<Json<Tracking>>>("tracking").map(|Json(tracking)| tracking),
         location_id: row.get("location_id"),
+        delivery_status: row.get::<_, Option<&str>>("delivery_status").and_then(DeliveryStatus::from_name),
+        delivery_status_at: row.get("delivery_status_at"),
         created_at: row.get("created_at"),
         cancelled_at: row.get("cancelled_at"),
         amount_to_collect: amount.map(|_| money(row, "amount_to_collect")).transpose()?,

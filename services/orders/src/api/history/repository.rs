@@ -52,7 +52,7 @@ database::statements! {
             UNION ALL SELECT created_at, 'return.create', NULL, number, NULL, NULL FROM returns WHERE order_id = $1
             UNION ALL SELECT acted_at, action, actor, reason, NULL, NULL FROM acts
                 WHERE action IN ('fulfillment.update', 'order.cancel_items', 'return.approve', 'return.decline', 'return.receive', 'return.close',
-                                 'order.waive_balance', 'order.mark_as_test')
+                                 'order.waive_balance', 'order.mark_as_test', 'label.buy', 'label.void')
                    OR action = 'draft_order.save' AND reason IS NOT NULL
             UNION ALL SELECT recorded_at, 'email.' || state,
                 (SELECT min(actor) FROM acts WHERE action = 'order.resend_email' AND acted_at = recorded_at), template, NULL,

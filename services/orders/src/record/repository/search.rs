@@ -122,6 +122,7 @@ fn in_view(view: OrderView) -> String {
         OrderView::ToShip => format!("status = 'CONFIRMED' AND {HAS_UNITS}"),
         OrderView::Unpaid => format!("{} OR {HAS_BALANCE}", awaiting_payment!()),
         OrderView::Returns => "id IN (SELECT order_id FROM returns)".to_owned(),
+        OrderView::ShippingProblems => "id IN (SELECT order_id FROM labels WHERE needs_attention)".to_owned(),
         OrderView::Cancelled => format!("{CANCELLED} OR {FAILED} AND {LAPSED}"),
         OrderView::FailedCheckouts => format!("{FAILED} AND {LAPSED} IS NOT TRUE"),
     }

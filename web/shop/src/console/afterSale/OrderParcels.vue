@@ -5,7 +5,7 @@ import ParcelLink from '@/orders/ParcelLink.vue'
 import UnitList from '@/orders/UnitList.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import { hasArrived, isPrintable } from '../labels/labels'
+import { isPrintable } from '../labels/labels'
 import PrintLabels from '../labels/PrintLabels.vue'
 import VoidLabel from '../labels/VoidLabel.vue'
 import { LABEL_COLUMNS, parcelLabelRow } from '../orders/bulk/packing'
@@ -112,7 +112,7 @@ function exportLabel(parcel: ConsoleParcel) {
             {{ $t('consoleOrders.acts.track.action') }}
           </UButton>
           <VoidLabel
-            v-if="isChangeable && label?.status === 'BOUGHT' && !hasArrived(parcel)"
+            v-if="isChangeable && label?.status === 'BOUGHT' && !parcel.deliveryStatus"
             :id="label.id"
             @tried="emit('tried')"
           />
@@ -131,7 +131,7 @@ function exportLabel(parcel: ConsoleParcel) {
     <ParcelDialog
       v-if="asked"
       v-bind="asked"
-      :has-label="labelOf(asked.parcel.id)?.status === 'BOUGHT' && !hasArrived(asked.parcel)"
+      :has-label="labelOf(asked.parcel.id)?.status === 'BOUGHT' && !asked.parcel.deliveryStatus"
       @tried="emit('tried')"
       @close="asked = null"
     />

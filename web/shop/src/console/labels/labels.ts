@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import { isShippable } from '../orders/outcomes'
-import type { ConsoleOrder, ConsoleParcel } from '../orders/useOrders'
+import type { ConsoleOrder } from '../orders/useOrders'
 import { readInteger } from '../parts/forms/numbers'
 import type { LabelFields } from './documents'
 
@@ -13,16 +13,13 @@ export const hasFailed = ({ status, fulfillmentId }: Label) => status === 'FAILE
 
 export const isPrintable = ({ status, printable, fulfillmentId }: Label) => status === 'BOUGHT' && printable && fulfillmentId !== null
 
-/** Whether a parcel has reached its recipient or its sender. Its label is then spent, and cannot be voided. */
-export const hasArrived = ({ deliveryStatus }: ConsoleParcel) => deliveryStatus === 'DELIVERED' || deliveryStatus === 'RETURNED'
-
 export const readWeightGrams = (text: string) => readInteger(text, 1, 1_000_000)
 
 /** The labels of an order that staff should know of, each with the key of its notice. */
 export function noticesOf(order: Pick<ConsoleOrder, 'status' | 'fulfillmentStatus' | 'labels' | 'fulfillments'>) {
   function kindOf(label: Label) {
     const parcel = order.fulfillments.find(({ id }) => id === label.fulfillmentId)
-    const isUsed = parcel && (!parcel.cancelledAt || hasArrived(parcel))
+    const isUsed = parcel && (!parcel.cancelledAt || parcel.deliveryStatus)
     if (label.needsAttention && isUsed) return parcel.deliveryStatus === 'RETURNED' ? 'RETURNED' : 'PROBLEM'
     if (isInProgress(label)) return label.status
     if (label.needsAttention) return 'UNUSED'
