@@ -73,8 +73,8 @@ database::statements! {
             SELECT o.status NOT IN ('SHIPPED', 'DELIVERED')
                 OR o.status = 'SHIPPED' AND o.price_details #> '{shipping_method,pickup}' = 'true'
                     AND (o.balance_due IS NOT NULL OR o.shipped_at > now() - interval '7 days')
-                OR (SELECT bool_or(coalesce(l.delivery_status <> 'DELIVERED',
-                        o.status = 'SHIPPED' AND f.created_at > now() - interval '7 days'))
+                OR o.status = 'SHIPPED' AND (
+                    SELECT bool_or(coalesce(l.delivery_status <> 'DELIVERED', f.created_at > now() - interval '7 days'))
                     FROM labels l JOIN fulfillments f ON f.id = l.fulfillment_id
                     WHERE l.order_id = o.id AND f.order_id = o.id AND f.cancelled_at IS NULL)
             FROM orders o WHERE o.id = r.subject_id)";

@@ -65,7 +65,9 @@ pub async fn each_arrived_order_is_invited_once(shop: &Shop) {
         (Shipped, label("IN_TRANSIT"), false),
         (Shipped, label("READY_FOR_PICKUP"), false),
         (Shipped, format!("{}; {WEEK_AGO}", label("PROBLEM")), false),
-        (Delivered, label("RETURNED"), false),
+        (Shipped, label("RETURNED"), false),
+        (Delivered, label("IN_TRANSIT"), true),
+        (Delivered, label("PROBLEM"), true),
         (
             Shipped,
             format!("{}; UPDATE fulfillments SET cancelled_at = now() WHERE order_id = $id", label("RETURNED")),
