@@ -236,6 +236,7 @@ fn destination(country_code: Region, rate: Rate) -> Destination {
         rate,
         taxed_by_rates: false,
         has_surcharges: false,
+        is_local: false,
         zone_id: None,
         zone_name: None,
         updated_at: time(),

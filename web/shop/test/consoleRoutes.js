@@ -295,6 +295,7 @@ async function showDestinations(page) {
     taxIncluded,
     chargesTax: taxPercent !== '0',
     hasSurcharges: false,
+    isLocal: false,
     zoneId: null,
     zoneName: null,
     shippingTax: 'PROPORTIONAL',

@@ -179,6 +179,9 @@ pub struct Destination {
     /// needs a minimum subtotal, is a pickup, or is unavailable in some places.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_surcharges: bool,
+    /// Whether the default method is limited to some places, so that its price and free shipping depend on the address.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_local: bool,
     /// The id that the countries of one zone share, which is also that of its default method; null if the country was
     /// saved on its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -102,14 +102,20 @@ impl Pattern {
         };
         let begins = |code: &str| code.get(..from.len()).is_some_and(|start| (from..=to).contains(&start));
         let Some(outward) = outward_code(code).filter(|_| country.is_some_and(is_british)) else { return begins(code) };
-        // SW1A is a part of the district SW1.
-        let district = outward.trim_end_matches(|c: char| c.is_ascii_alphabetic());
         if from.contains(' ') {
+            // SW1A is a part of the district SW1.
+            let district = outward.trim_end_matches(|c: char| c.is_ascii_alphabetic());
             return is_short_district(district) && begins(&format!("{district} {}", &code[district.len()..]));
         }
         let takes_sector_for_district = is_short_district(outward) && from.len() == outward.len() + 1;
-        let is_beyond_range = from != to && is_short_district(from) && !is_short_district(district);
-        begins(code) && !takes_sector_for_district && !is_beyond_range
+        begins(code) && !takes_sector_for_district
+    }
+
+    /// Like [`Pattern::matches`], for shipping: `PA1...PA9` ends before PA10. Stored tax rates rely on including it.
+    pub fn serves(&self, code: &str, country: &Country) -> bool {
+        let is_short_range = matches!(self, Pattern::Range(from, to) if from != to && is_short_district(from));
+        let has_two_digits = outward_code(code).is_some_and(|it| it.bytes().filter(u8::is_ascii_digit).count() > 1);
+        self.matches(code, Some(country)) && !(is_british(country) && is_short_range && has_two_digits)
     }
 
     /// Ranks patterns that match the same code: a longer stem wins, then a code, then a range.

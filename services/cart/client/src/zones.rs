@@ -78,7 +78,7 @@ pub trait ZonesApi: Send + Sync {
     /// Saves countries as one zone ({access}). They leave their former zones in this currency, and a zone that is listed
     /// completely brings its shipping methods along. See `rejoin` for the exception.
     #[put("/zones", staff(SettingsWrite), list = DestinationList,
-        errors(404 = "`destination_not_found`", 409 = "`too_many_shipping_methods`"))]
+        errors(404 = "`destination_not_found`", 409 = "`too_many_shipping_methods`, `default_method_is_local`"))]
     async fn set_zone(&self, caller: &Caller, input: SetZone) -> Result<Vec<Destination>, Error>;
 
     /// Removes all countries of a zone, and its shipping methods ({access}).

@@ -2,6 +2,7 @@
 
 use cart_client::quotes::QuotesApi;
 use cart_client::shipping::{ShippingApi, UpdateShippingMethod};
+use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::taxes::TaxesApi;
 use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{Rate, Region, SendTo};
@@ -77,6 +78,52 @@ async fn merged_zones_bring_their_methods_and_a_country_that_leaves_takes_none()
     shop.pricing.set_zone(&admin, zone(&["FR", "BE", "AT"])).await.unwrap();
     shop.pricing.set_zone(&admin, zone(&["AT", "BE"])).await.unwrap();
     assert_eq!(methods(&shop).await, "AT 5.00, BE 5.00, FR 5.00, Express, Freight");
+    Box::pin(places_stay_in_their_country(&shop, &admin)).await;
+}
+
+async fn places_stay_in_their_country(shop: &Shop, admin: &Caller) {
+    let api = &shop.pricing;
+    let update = async |id: ShippingMethodId, changes: serde_json::Value| {
+        api.update_shipping_method(admin, id, from_value(changes).unwrap()).await.unwrap();
+    };
+    let mut ids = Vec::new();
+    for (country, code) in [("DE", "26465...26579"), ("IT", "80073")] {
+        let id = ShippingMethodId(api.set_zone(admin, zone(&[country])).await.unwrap()[0].zone_id.unwrap());
+        update(id, json!({"excluded_postal_codes": [code]})).await;
+        update(add_method(shop, admin, country, "Islands").await, json!({"postal_codes": [code]})).await;
+        ids.push(id);
+    }
+    let rate = Rate { shipping: eur("7"), ..zone(&[]).rate };
+    let merged = SetZone { zone_id: Some(ids[0].uuid()), rate, ..zone(&["DE", "IT"]) };
+    update(ids[1], json!({"postal_codes": ["00*"]})).await;
+    assert!(api.destinations(admin).await.unwrap().iter().any(|it| it.is_local));
+    assert_eq!(refusal(api.set_zone(admin, merged.clone()).await), "default_method_is_local");
+    update(ids[1], json!({"postal_codes": []})).await;
+    api.set_zone(admin, merged.clone()).await.unwrap();
+    let mut found = api.shipping_methods(admin).await.unwrap();
+    found.retain(|it| it.country_code.to_string() == "DE");
+    let places = ["DE-26465...26579", "IT-80073"];
+    assert_eq!(found[0].terms.price, eur("7"));
+    assert_eq!(found[0].terms.excluded_postal_codes, places);
+    assert_eq!(Vec::from_iter(found.iter().flat_map(|it| it.terms.postal_codes.clone())), places);
+
+    // No Dutch code has five digits.
+    update(ids[0], json!({"excluded_postal_codes": ["80073"]})).await;
+    api.set_zone(admin, SetZone { zone_id: merged.zone_id, ..zone(&["NL"]) }).await.unwrap();
+    update(ids[0], json!({"price": eur("8")})).await;
+
+    // The default does not serve this address, and the first other method needs a higher subtotal.
+    update(ids[0], json!({"excluded_postal_codes": ["1791*"]})).await;
+    update(add_method(shop, admin, "NL", "Large").await, json!({"min_subtotal": eur("50")})).await;
+    add_method(shop, admin, "NL", "Small").await;
+    let address = json!({"full_name": "Ada", "line1": "Street 1", "city": "Den Burg", "postal_code": "1791 AA",
+        "country_code": "NL"});
+    for (discount, expected) in [("10", "Large"), ("20", "Small")] {
+        let items = json!([{"name": "Tea", "unit_price": eur("60"), "quantity": 1}]);
+        let terms = json!({"items": items, "shipping_address": address, "discount": {"amount": eur(discount)}});
+        let priced = shop.carts.price_order(admin, None, from_value(terms).unwrap()).await.unwrap();
+        assert_eq!(priced.breakdown.shipping_method.unwrap().name.as_deref(), Some(expected));
+    }
 }
 
 #[tokio::test]

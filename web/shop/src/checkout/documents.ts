@@ -78,6 +78,7 @@ export const DestinationFields = graphql(`
     taxPercent
     chargesTax
     hasSurcharges
+    isLocal
     taxIncluded
   }
 `)

@@ -33,21 +33,50 @@ impl ShippingTerms {
         // In a zone of many countries, `JE2*` keeps the letters that are Jersey's country prefix.
         let keys = [Some(country), None].map(|it| postal_key(postal_code, it));
         let has_code = |list: &[String]| {
-            entries(list, country).map(Pattern::split).any(|it| keys.iter().any(|key| it.matches(key, Some(country))))
+            entries(list, country).map(Pattern::split).any(|it| keys.iter().any(|key| it.serves(key, country)))
         };
         let has_region = |list: &[String], code: Option<&str>| entries(list, country).any(|it| Some(it) == code);
-        // Naming another region does not avoid the exclusion of the postal code's.
+        // Naming another region neither avoids the exclusion of the postal code's, nor gets that region's methods.
         let derived = country.regions_at(postal_code);
+        let has_derived = |list: &[String]| derived.iter().all(|it| has_region(list, Some(it.code)));
+        let is_plausible = derived.is_empty() || derived.iter().any(|it| Some(it.code) == region.as_deref());
+        let is_in_regions =
+            if is_plausible { has_region(&self.regions, region.as_deref()) } else { has_derived(&self.regions) };
         let is_excluded = has_code(&self.excluded_postal_codes)
             || has_region(&self.excluded_regions, region.as_deref())
-            || !derived.is_empty() && derived.iter().all(|it| has_region(&self.excluded_regions, Some(it.code)));
+            || !derived.is_empty() && has_derived(&self.excluded_regions);
         !is_excluded
-            && (self.regions.is_empty() || has_region(&self.regions, region.as_deref()))
+            && (self.regions.is_empty() || is_in_regions)
             && (self.postal_codes.is_empty() || has_code(&self.postal_codes))
     }
 
-    /// Returns the terms with their places as a zone of these countries stores them. Errors: 422.
-    pub fn with_checked_places(mut self, zone: &[Region]) -> Result<ShippingTerms, Error> {
+    /// Limits the entries that name no country to these countries.
+    pub fn confine(&mut self, countries: &[Region]) {
+        let confined = |entry: &String| match split_country(entry) {
+            (None, _) => Vec::from_iter(countries.iter().map(|country| format!("{country}-{entry}"))),
+            _ => vec![entry.clone()],
+        };
+        let Self { regions, excluded_regions, postal_codes, excluded_postal_codes, .. } = self;
+        for list in [regions, excluded_regions, postal_codes, excluded_postal_codes] {
+            *list = list.iter().flat_map(confined).collect();
+        }
+    }
+
+    /// Adds the exclusions that another method has in a country, for that country only.
+    pub fn exclude_like(&mut self, other: &ShippingTerms, country: Region) {
+        let Some(country) = addresses::country(&country.to_string()) else { return };
+        let own = [&mut self.excluded_regions, &mut self.excluded_postal_codes];
+        for (list, others) in own.into_iter().zip([&other.excluded_regions, &other.excluded_postal_codes]) {
+            let known: std::collections::HashSet<&str> = entries(list, country).collect();
+            let new = Vec::from_iter(entries(others, country).filter(|entry| !known.contains(*entry)));
+            list.extend(new.iter().map(|entry| format!("{}-{entry}", country.code)));
+        }
+    }
+
+    /// Returns the terms with their places as a zone of these countries stores them. A list that is as `stored` is not
+    /// checked again, because the zone may have had other countries. Errors: 422.
+    pub fn with_checked_places(mut self, zone: &[Region], stored: Option<&Self>) -> Result<ShippingTerms, Error> {
+        let stored = stored.map(|it| [&it.regions, &it.excluded_regions, &it.postal_codes, &it.excluded_postal_codes]);
         let zone = Vec::from_iter(zone.iter().filter_map(|it| addresses::country(&it.to_string())));
         let lists: [(&str, &mut Vec<String>, usize, Check); 4] = [
             ("regions", &mut self.regions, MAX_REGIONS, region),
@@ -55,7 +84,10 @@ impl ShippingTerms {
             ("postal_codes", &mut self.postal_codes, MAX_POSTAL_CODES, postal_code),
             ("excluded_postal_codes", &mut self.excluded_postal_codes, MAX_POSTAL_CODES, postal_code),
         ];
-        for (field, list, max, check) in lists {
+        for (at, (field, list, max, check)) in lists.into_iter().enumerate() {
+            if stored.is_some_and(|stored| *stored[at] == *list) {
+                continue;
+            }
             if list.len() > max || list.iter().any(|text| text.chars().count() > MAX_ENTRY_CHARS) {
                 let message = format!("can have at most {max} entries of {MAX_ENTRY_CHARS} characters");
                 return Err(Error::invalid(field, "too_long", message));

@@ -68,6 +68,7 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
             rate,
             taxed_by_rates: false,
             has_surcharges: false,
+            is_local: false,
             zone_id: None,
             zone_name: None,
             updated_at: chrono::Utc::now(),

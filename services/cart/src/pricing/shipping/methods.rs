@@ -75,10 +75,11 @@ pub fn zone_for<'a>(zones: &'a [Zone], method: &ShippingMethod) -> Result<&'a Zo
     Ok(zone)
 }
 
-/// Checks a method's regions and postal codes against the countries of its zone. Errors: 422.
+/// Checks a method's new lists of regions and postal codes against the countries of its zone. Errors: 422.
 pub fn placed(method: ShippingMethod, zone: &Zone, zones: &[Zone]) -> Result<ShippingMethod, Error> {
     let countries = Vec::from_iter(zones.iter().filter(|it| it.id == zone.id).map(|it| it.destination.country_code));
-    Ok(ShippingMethod { terms: method.terms.with_checked_places(&countries)?, ..method })
+    let stored = zone.methods.iter().find(|it| it.id == method.id).map(|it| &it.terms);
+    Ok(ShippingMethod { terms: method.terms.with_checked_places(&countries, stored)?, ..method })
 }
 
 /// Checks the number of a zone's methods. Errors: 409.

@@ -9,8 +9,8 @@ use service::Error;
 fn terms(zone: &str, mut places: Value) -> Result<ShippingTerms, Error> {
     (places["pickup"], places["price"]) = (json!(false), json!(events::Money::zero("EUR".parse().unwrap())));
     let zone: Vec<Region> = zone.split(' ').map(|code| code.parse().unwrap()).collect();
-    let checked = from_value::<ShippingTerms>(places).unwrap().with_checked_places(&zone)?;
-    assert_eq!(checked.clone().with_checked_places(&zone).unwrap(), checked, "saving again changes nothing");
+    let checked = from_value::<ShippingTerms>(places).unwrap().with_checked_places(&zone, None)?;
+    assert_eq!(checked.clone().with_checked_places(&zone, None).unwrap(), checked, "saving again changes nothing");
     Ok(checked)
 }
 
@@ -69,12 +69,14 @@ fn a_region_is_named_or_follows_from_the_postal_code() {
         ("US/Hawaii", [true, false]),
         ("US//96813", [true, false]),
         ("US/HI/96720", [false, false]),
-        ("US/CA/96813", [false, false]),
+        ("US/CA/96813", [true, false]),
         ("US/CA/90210", [false, true]),
         ("US", [false, true]),
     ] {
         assert_eq!([serves(&islands, place), serves(&mainland, place)], expected, "{place}");
     }
+    let california = terms("US", json!({"regions": ["CA"]})).unwrap();
+    assert_eq!([serves(&california, "US/CA/90210"), serves(&california, "US/CA/96813")], [true, false]);
     let west = terms("AU US", json!({"regions": ["Washington"]})).unwrap();
     assert_eq!([serves(&west, "US/WA"), serves(&west, "AU/WA")], [true, false]);
 }

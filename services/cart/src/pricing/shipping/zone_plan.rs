@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use cart_client::shipping::ShippingMethod;
+use cart_client::shipping::{ShippingMethod, ShippingTerms};
 use cart_client::zones::SetZone;
 use cart_client::{Percent, Rate, Region, ShippingTax};
 use events::Currency;
@@ -24,7 +24,7 @@ pub struct Plan {
     pub moved: Vec<(Region, Uuid)>,
     /// The countries that the zone no longer has.
     pub removed: Vec<Region>,
-    /// The methods that it takes from the zones that it absorbs.
+    /// The methods that it takes from the zones that it absorbs, and those of its own whose places change.
     pub methods: Vec<ShippingMethod>,
 }
 
@@ -68,7 +68,7 @@ fn countries(regions: impl Iterator<Item = Region>, field: &str) -> Result<Vec<R
 
 /// Plans the changes to the stored zones. Without a `zone_id`, the zone continues one that is listed completely.
 ///
-/// Errors: 404 for an unknown zone, 409 for too many methods, 422 for another currency.
+/// Errors: 404 for an unknown zone, 409 for too many methods or places that would be lost, 422 for another currency.
 pub fn plan(zones: &[Zone], input: &SetZone, mut rates: Vec<(Region, Rate)>) -> Result<Plan, Error> {
     let currency = input.rate.shipping.currency();
     if !input.rejoin {
@@ -96,14 +96,24 @@ pub fn plan(zones: &[Zone], input: &SetZone, mut rates: Vec<(Region, Rate)>) -> 
         return Err(Error::invalid("shipping", "invalid", format!("must be in {own}, the currency of this zone")));
     }
     let own = target.map_or(&[][..], |zone| &zone.methods);
-    let mut methods: Vec<ShippingMethod> = Vec::new();
-    for method in absorbed().flat_map(|zone| &zone.methods).filter(|method| !method.is_default) {
-        if own.iter().chain(&methods).all(|known| known.terms != method.terms) {
-            methods.push(method.clone());
-        }
+    let (zone_id, mut methods) = (target.map(|zone| zone.id), own.to_vec());
+    let members = |id: Option<Uuid>| {
+        let rows = zones.iter().filter(|zone| Some(zone.id) == id);
+        Vec::from_iter(rows.filter_map(|zone| zone.destination.country_code.checked().ok()))
+    };
+    let former = members(zone_id);
+    if former.len() == 1 && former[0] != Region::Elsewhere && rates.iter().any(|(region, _)| *region != former[0]) {
+        methods.iter_mut().for_each(|method| method.terms.confine(&former));
     }
-    check_count(own.len() + methods.len())?;
-    let zone_id = target.map(|zone| zone.id);
+    for zone in absorbed().filter(|zone| Some(zone.id) != zone_id) {
+        absorb(&mut methods, zone, &members(Some(zone.id)))?;
+    }
+    check_count(methods.len())?;
+    methods.retain(|method| !own.contains(method));
+    // Saving a default method also sets its zone's price.
+    for method in methods.iter_mut().filter(|method| method.is_default) {
+        (method.terms.price, method.terms.free_from) = (input.rate.shipping, input.rate.free_from);
+    }
     let name = input.name.as_deref().or_else(|| target?.destination.zone_name.as_deref());
     let country = |zone: &&Zone| zone.destination.country_code;
     Ok(Plan {
@@ -115,6 +125,32 @@ pub fn plan(zones: &[Zone], input: &SetZone, mut rates: Vec<(Region, Rate)>) -> 
         removed: unlisted.iter().filter(|zone| Some(zone.id) == zone_id).map(country).collect(),
         methods,
     })
+}
+
+/// Adds the methods of one country of an absorbed zone. The default, and a method that differs from a known one only in
+/// its exclusions, pass on just those.
+fn absorb(methods: &mut Vec<ShippingMethod>, zone: &Zone, members: &[Region]) -> Result<(), Error> {
+    let country = zone.destination.country_code.checked()?;
+    let bare =
+        |it: &ShippingTerms| ShippingTerms { excluded_regions: vec![], excluded_postal_codes: vec![], ..it.clone() };
+    for method in &zone.methods {
+        let mut confined = method.clone();
+        confined.terms.confine(members);
+        let limits = |it: &ShippingTerms| [it.regions.clone(), it.postal_codes.clone()];
+        let fits = |it: &ShippingTerms, known: &ShippingMethod| match method.is_default {
+            true => known.is_default && (!it.is_local() || limits(it) == limits(&known.terms)),
+            false => bare(it) == bare(&known.terms),
+        };
+        match methods.iter().position(|known| fits(&method.terms, known) || fits(&confined.terms, known)) {
+            Some(at) => methods[at].terms.exclude_like(&method.terms, country),
+            None if method.is_default => {
+                let message = format!("the default method for {country} is limited to some places; remove that limit");
+                return Err(Error::conflict("default_method_is_local", message));
+            }
+            None => methods.push(confined),
+        }
+    }
+    Ok(())
 }
 
 /// Drops the countries that have left the saved zone and still have other terms, so that repeating an earlier request

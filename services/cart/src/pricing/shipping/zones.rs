@@ -55,6 +55,7 @@ impl Zone {
                 rate,
                 taxed_by_rates: false,
                 has_surcharges: false,
+                is_local: false,
                 zone_id: None,
                 zone_name: None,
                 updated_at,

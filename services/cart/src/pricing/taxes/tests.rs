@@ -68,6 +68,8 @@ fn a_british_district_is_not_a_sector_of_another() {
     );
     let found = ["PH42 4RL", "PH42AA", "PH43 4RN", "PH4 3AA"].map(|code| percent(&table, &format!("GB//{code}"), None));
     assert_eq!(found, ["1", "2", "3", "4"]);
+    let table = TaxTable::new(read("GB,,BT1...BT9,,5,,1,0,1,").rates);
+    assert_eq!(["BT1 5GS", "BT48 6DQ"].map(|code| percent(&table, &format!("GB//{code}"), None)), ["5", "5"]);
 }
 
 #[test]

@@ -11,6 +11,7 @@ const to = (countryCode: string | null, changes: Partial<Destination> = {}): Des
   taxPercent: '19',
   chargesTax: true,
   hasSurcharges: false,
+  isLocal: false,
   taxIncluded: true,
   ...changes,
 })
@@ -69,6 +70,7 @@ describe('a cart’s shipping note', () => {
     ['is extra if only items have a price', [{ ...free, hasSurcharges: true }], undefined, 'extra'],
     ['names the amount missing for free shipping if all zones agree', [freeFrom('50.00'), to('DE', { freeFrom: euros('50.00') })], undefined, missing('29.50')],
     ['names no amount if the zones differ', [freeFrom('50.00'), to('DE', { freeFrom: euros('90.00') })], undefined, 'extra'],
+    ['is extra if only local delivery is free', [{ ...freeFrom('20.00'), isLocal: true }], 'AT', 'extra'],
     ['follows the entered country', [free, freeFrom('50.00')], 'AT', missing('29.50')],
     ['is absent for an unserved country', [free], 'AT', undefined],
     ['is absent if no zone has its currency', [IN_FRANCS], undefined, undefined],

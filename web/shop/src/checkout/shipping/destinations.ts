@@ -78,8 +78,9 @@ export function outlookOf(destinations: readonly Destination[], subtotal: Money,
   return { shipping: isZero(missing) ? 'free' : { missing: { amount: missing, currencyCode } }, isTaxAdded }
 }
 
-/** The amount missing for free shipping; null if shipping is never free. */
-function missingOf({ shipping, freeFrom, hasSurcharges }: Destination, subtotal: Money): string | null {
+/** The amount missing for free shipping; null if shipping is never free, or only in some places. */
+function missingOf({ shipping, freeFrom, hasSurcharges, isLocal }: Destination, subtotal: Money): string | null {
+  if (isLocal) return null
   // Shipping that costs nothing has a threshold of zero.
   const from = isZero(shipping.amount) && !hasSurcharges ? shipping : freeFrom
   return from && remaining(from.amount, subtotal.amount)

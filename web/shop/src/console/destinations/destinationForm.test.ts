@@ -35,7 +35,7 @@ describe('a shipping zone', () => {
   it('round-trips through the form', () => {
     const shipping = { amount: '4.90', currencyCode: 'EUR' }
     const destination = { countryCode: null, shipping, freeFrom: null, taxPercent: '8.25', taxIncluded: false, shippingTax: 'UNTAXED' as const, shippingExcludesTax: true, shippingTaxClass: 'standard' }
-    const zone = { ...destination, chargesTax: true, hasSurcharges: false, taxCategory: null, exemptionReason: null, zoneId: null, zoneName: null, countries: [] }
+    const zone = { ...destination, chargesTax: true, hasSurcharges: false, isLocal: false, taxCategory: null, exemptionReason: null, zoneId: null, zoneName: null, countries: [] }
     expect(toInput(formOf(zone, asTyped))).toEqual({ ...destination, taxPercent: '8.2500' })
   })
 

@@ -78,10 +78,11 @@ pub fn price(
         |it: &Discount| cart.shipping_price.is_some() && it.target == DiscountTarget::Shipping && it.code.is_none();
     let offered = &Vec::from_iter(offered.iter().copied().filter(|it| !is_overridden(it)));
     let pricer = Pricer::new(&consumer, sources, offered);
-    let shipping_method_id = match terms.shipping_method_id {
-        None if cart.shipping_price.is_none() => stand_in(&pricer, &place)?,
-        named => named,
+    let method_for = |pricer: &Pricer<'_>| match terms.shipping_method_id {
+        None if cart.shipping_price.is_none() => stand_in(pricer, &place),
+        named => Ok(named),
     };
+    let shipping_method_id = method_for(&pricer)?;
     let as_cart = match offered.is_empty() {
         true => pricer.goods()?,
         false => pricer.price(&pricer.app_shipping_for(&place, shipping_method_id)?, &place, shipping_method_id)?,
@@ -89,6 +90,8 @@ pub fn price(
     let mut granted = granted(offered, &as_cart)?;
     granted.extend(terms.discount.map(|entered| manual(entered, cart, as_cart.breakdown.subtotal)).transpose()?);
     let discounts = Vec::from_iter(&granted);
+    // A manual discount changes the subtotal that limits apply to.
+    let shipping_method_id = method_for(&Pricer::new(&consumer, sources, &discounts))?;
     let consumer_amounts = match cart.cart.vat_id_check {
         Some(_) => {
             Some(ConsumerAmounts::of(&Pricer::new(&consumer, sources, &discounts).quote(&place, shipping_method_id)?)?)
@@ -123,14 +126,18 @@ pub fn price(
     })
 }
 
-/// Returns the first method that delivers to a place where the zone's default is not on offer. Without a price, staff
-/// would not see the methods that they can choose.
+/// Returns the first method that delivers to a place where the zone's default is not on offer, preferring one whose
+/// limits the cart meets. Without a price, staff would not see the methods that they can choose.
 fn stand_in(pricer: &Pricer<'_>, place: &Place) -> Result<Option<ShippingMethodId>, Error> {
     let apps = pricer.app_shipping_for(place, None)?;
     let tariff = pricer.tariff(&apps);
     let default = tariff.zone(place.country_code).and_then(|zone| zone.methods.first());
     let is_needed = default.is_some_and(|method| !tariff.offers(method, place));
-    Ok(tariff.methods_at(place).iter().find(|method| is_needed && !method.terms.pickup).map(|method| method.id))
+    let mut found = Vec::new();
+    for method in tariff.methods_at(place).iter().filter(|method| is_needed && !method.terms.pickup) {
+        found.push((method.id, pricer.price(&apps, place, Some(method.id))?.unavailable));
+    }
+    Ok(found.iter().find(|(_, limit)| limit.is_none()).or(found.first()).map(|(id, _)| *id))
 }
 
 /// Returns the discounts that the customer's cart gets, in a form that a manual discount cannot displace.

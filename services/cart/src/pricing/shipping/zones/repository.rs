@@ -86,6 +86,7 @@ pub async fn read(db: &Connection) -> Result<Vec<Zone>, Error> {
         let Some(zone) = zones.last_mut() else { continue };
         let method = method(&row, zone)?;
         zone.destination.has_surcharges |= method.is_default && method.terms.depends_on_place();
+        zone.destination.is_local |= method.is_default && method.terms.is_local();
         zone.methods.push(method);
     }
     Ok(zones)
@@ -193,6 +194,7 @@ fn destination(row: &Row) -> Result<Destination, Error> {
         has_surcharges: row.get::<_, Option<Json<Surcharges>>>("surcharges").is_some()
             || row.get::<_, Option<Decimal>>("min_subtotal").is_some()
             || row.get::<_, bool>("pickup"),
+        is_local: false,
         zone_id: row.get("zone_id"),
         zone_name: row.get("zone_name"),
         updated_at: row.get("updated_at"),
