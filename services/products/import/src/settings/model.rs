@@ -108,6 +108,10 @@ pub fn plain_method(name: Option<&str>, price: Money) -> ShippingTerms {
         max_subtotal: None,
         min_days: None,
         max_days: None,
+        regions: Vec::new(),
+        excluded_regions: Vec::new(),
+        postal_codes: Vec::new(),
+        excluded_postal_codes: Vec::new(),
     }
 }
 

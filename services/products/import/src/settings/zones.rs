@@ -226,6 +226,10 @@ fn request<T: serde::de::DeserializeOwned>(terms: &ShippingTerms, country: Optio
     if let Some(country) = country {
         fields["country_code"] = country.to_string().into();
     }
+    // The terms leave out an empty list, which an update would then keep.
+    for list in ["regions", "excluded_regions", "postal_codes", "excluded_postal_codes"] {
+        fields[list] = fields[list].as_array().cloned().unwrap_or_default().into();
+    }
     json::from_value(fields).map_err(Error::internal)
 }
 
@@ -239,6 +243,11 @@ fn codes(countries: &[Region]) -> String {
 
 /// A zone as the preview shows it.
 pub(super) fn shown(zone: &Zone) -> String {
+    let places = |word: &str, lists: [&Vec<String>; 2]| {
+        let all = Vec::from_iter(lists.into_iter().flatten().map(String::as_str));
+        let more = if all.len() > 10 { " …" } else { "" };
+        (!all.is_empty()).then(|| format!(" ({word} {}{more})", all[..all.len().min(10)].join(", ")))
+    };
     let method = |terms: &ShippingTerms| {
         let limit = terms.surcharges.as_ref().filter(|it| it.listed_classes_only);
         if limit.is_some_and(|it| it.classes.is_empty()) {
@@ -253,6 +262,8 @@ pub(super) fn shown(zone: &Zone) -> String {
         }
         text.extend(terms.pickup.then_some(" (pickup)"));
         text.extend(limit.map(|_| ", only with these classes"));
+        text.extend(places("only", [&terms.regions, &terms.postal_codes]));
+        text.extend(places("except", [&terms.excluded_regions, &terms.excluded_postal_codes]));
         text.extend(terms.min_subtotal.map(|minimum| format!(" from {minimum}")));
         text.extend(terms.max_subtotal.map(|maximum| format!(" up to {maximum}")));
         text.extend(terms.free_from.map(|minimum| format!(", free over {minimum}")));

@@ -90,6 +90,6 @@ fn cheapest_delivery(zones: &[Zone], sale: &PastSale, goods: Money) -> Option<Mo
         Some(each) => each.times(units).ok()?.plus(terms.price).ok(),
         None => Some(terms.price),
     };
-    let prices = zone.methods.iter().filter(is_offered).filter_map(price);
+    let prices = zone.methods.iter().filter(is_offered).filter(|it| it.serves(&sale.place)).filter_map(price);
     prices.filter(|price| price.currency() == goods.currency()).min_by_key(|price| price.minor())
 }

@@ -265,8 +265,7 @@ fn a_shop_whose_methods_cannot_move_delivers_nothing() {
     for (lines, zone, label) in [
         (germany(Vec::new()), "All countries", "Rest of the world"),
         (germany(vec![method("Courier", "table_rate", &json!({}))]), "Home", "Home"),
-        (shop(&place("postcode", "10115"), free(), &[]), "All countries", "Rest of the world"),
-        (shop(&place("state", "US:CA"), free(), &[]), "Home", "Home"),
+        (shop(&place("state", "DE:DE-BY"), free(), &[]), "All countries", "Rest of the world"),
     ] {
         let read = settings(&lines);
         assert_eq!(offered(&read, None), format!("{zone}: "));
@@ -274,6 +273,54 @@ fn a_shop_whose_methods_cannot_move_delivers_nothing() {
     }
     let turned_off = settings(&shop(&place("country", "DE"), Vec::new(), &[("ship_to_countries", "disabled")]));
     assert_eq!(offered(&turned_off, None), "All countries: Shipping 0.00");
+}
+
+#[test]
+fn an_address_gets_the_methods_of_the_first_zone_that_matches() {
+    let zones: [(&str, &[&str]); 9] = [
+        ("Blocked", &["country DE", "postcode 27498"]),
+        ("Islands", &["country DE", "postcode 2594*", "postcode 26465...26579", "postcode 274*", "postcode 2?9"]),
+        ("Courier", &["postcode 0...01099"]),
+        ("Catalina", &["state US:CA", "postcode 90704"]),
+        ("Pacific", &["state US:HI", "state US:CA"]),
+        ("Bavaria", &["state DE:DE-BY"]),
+        ("Europe", &["country DE", "country AT"]),
+        ("Too late", &["country DE", "postcode 10115"]),
+        ("World", &[]),
+    ];
+    let mut lines = shop(&json!({"type": "country", "code": "FR"}), Vec::new(), &[]);
+    for (id, (name, places)) in (2..).zip(zones) {
+        let place = |text: &&str| text.split_once(' ').map(|(kind, code)| json!({"type": kind, "code": code}));
+        let methods = (name != "Blocked").then(|| method(name, "flat_rate", &json!({"cost": "5"})));
+        lines += &file::lines(List::Zones, vec![json!({"id": id, "name": name, "order": id})]);
+        lines += &file::lines(List::ZoneLocations(id), places.iter().filter_map(place).collect());
+        lines += &file::lines(List::ZoneMethods(id), Vec::from_iter(methods));
+    }
+    let read = settings(&lines);
+    let zones = &read.tariff.as_ref().unwrap().zones;
+    for (country, code, expected) in [
+        ("DE", "27498", ""),
+        ("DE", "27499", "Islands"),
+        ("DE", "25946", "Islands"),
+        ("DE", "26548", "Islands"),
+        ("DE", "01067", "Courier"),
+        ("DE", "10115", "Europe"),
+        ("AT", "1010", "Europe"),
+        ("US", "90704", "Catalina"),
+        ("US", "94103", "Pacific"),
+        ("US", "10001", "World"),
+    ] {
+        let (country_code, postal_code) = (country.parse().unwrap(), Some(code.to_owned()));
+        let place = cart_client::taxes::Place { country_code, region_code: None, postal_code, city: None };
+        let zone = zones.iter().find(|zone| zone.countries.contains(&country_code)).unwrap();
+        let names = zone.methods.iter().filter(|it| it.serves(&place)).filter_map(|it| it.name.clone());
+        assert_eq!(String::from_iter(names), expected, "{code}");
+        assert!(!zone.methods[0].is_local());
+    }
+    for label in ["Places of the zone Islands in Germany", "Places of the zone Bavaria in Germany"] {
+        assert!(lists(&read, label), "{:?}", read.left_out);
+    }
+    assert!(lists(&read, "The zone Courier abroad"));
 }
 
 #[test]

@@ -1,12 +1,12 @@
 //! Shipping zones. The first of WooCommerce's zones that covers an address applies, so each country goes to the first
-//! zone that covers all of it.
+//! zone that covers all of it. A country that an earlier zone covers in part becomes a zone of its own.
 
 mod formula;
 mod methods;
 mod pickups;
+mod places;
 
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cart_client::shipping::ShippingTerms;
 use cart_client::{Rate, Region, ShippingTax};
@@ -28,10 +28,6 @@ struct Area {
     countries: BTreeSet<String>,
     /// Whether it is for all countries that earlier zones leave.
     is_rest: bool,
-    /// Whether it names states or postal codes.
-    has_parts: bool,
-    /// Whether it stands for a country of which it serves only a few states.
-    is_widened: bool,
     /// The enabled methods, in their order.
     methods: Vec<Value>,
 }
@@ -64,7 +60,8 @@ pub fn free_shipping(file: &File) -> Option<FreeShipping> {
         _ => None,
     };
     let lowest = |area: &Area| area.methods.iter().filter_map(minimum).min();
-    let (taking, others): (Vec<Area>, _) = areas(file).into_iter().partition(|area| lowest(area).is_some());
+    let (taking, others): (Vec<Area>, _) =
+        areas(file, &mut Settings::default()).into_iter().partition(|area| lowest(area).is_some());
     let is_limited = others.iter().any(|area| !area.countries.is_empty() && !area.methods.is_empty());
     are_known(file).then(|| FreeShipping {
         minimum: taking.iter().filter_map(lowest).min().unwrap_or_default(),
@@ -74,7 +71,7 @@ pub fn free_shipping(file: &File) -> Option<FreeShipping> {
 
 /// Reads the zones, and names what Prost cannot express.
 pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Settings) -> Vec<Zone> {
-    let (mut zones, mut all) = (Vec::new(), areas(file));
+    let (mut zones, mut all) = (Vec::new(), areas(file, wanted));
     // Without any zone, Prost would ship everywhere for free and without tax.
     let ships = all.iter().any(|area| !area.methods.is_empty() && !area.countries.is_empty());
     if !ships {
@@ -83,14 +80,7 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
     }
     let (home, mut covered) = (file.setting("default_country").split(':').next().unwrap_or_default(), 0);
     add_pickups(&mut all, home, pickups::read(file, wanted));
-    let at_home = all.iter().find(|area| area.countries.contains(home)).map(|area| area.name.clone());
-    let home_rates = at_home.map_or("no zone, so add one".to_owned(), |name| format!("the zone {name}"));
     for area in all {
-        if area.has_parts {
-            let reason =
-                format!("Prost's zones consist of whole countries. Every address in {home} gets {home_rates}.");
-            wanted.leave_out(format!("The states and postal codes of the zone {}", area.name), reason);
-        }
         if area.countries.is_empty() || (ships && area.methods.is_empty()) {
             continue;
         }
@@ -164,11 +154,11 @@ fn served(file: &File) -> BTreeSet<String> {
     addresses::countries().iter().map(|country| country.code).filter(is_served).map(str::to_owned).collect()
 }
 
-fn areas(file: &File) -> Vec<Area> {
+fn areas(file: &File, wanted: &mut Settings) -> Vec<Area> {
     let mut zones: Vec<Value> = file.list(List::Zones).collect();
     // The zone without an id is for all other places.
     zones.sort_by_key(|zone| (json::id(&zone["id"]).is_none(), json::id(&zone["order"])));
-    let (mut left, mut areas, mut states) = (served(file), Vec::new(), Vec::new());
+    let (mut left, mut areas, mut divided) = (served(file), Vec::new(), BTreeMap::<_, places::Divided>::new());
     for zone in zones {
         let id = json::id(&zone["id"]).unwrap_or(0);
         let mut methods: Vec<Value> =
@@ -182,27 +172,47 @@ fn areas(file: &File) -> Vec<Area> {
         for continent in locations.iter().filter_map(List::continent).flat_map(|list| file.list(list)) {
             whole.extend(json::list(&continent["countries"]).map(|country| json::raw(&country["code"])));
         }
-        // A zone with most of a country's states stands for that country.
-        let own_states = codes("state");
-        let share = |code: &str| own_states.iter().filter(|state| state.split(':').next() == Some(code)).count();
-        let has_most = |country: &&addresses::Country| 2 * share(country.code) > country.regions().count().max(1);
-        whole.extend(addresses::countries().iter().filter(has_most).map(|country| country.code.to_owned()));
-        let (is_rest, has_codes) = (locations.is_empty(), !codes("postcode").is_empty());
-        let applies = |code: &&String| !has_codes && if is_rest { !methods.is_empty() } else { whole.contains(code) };
-        let countries: BTreeSet<String> = left.iter().filter(applies).cloned().collect();
-        left.retain(|code| !countries.contains(code));
-        states.push((areas.len(), if has_codes || methods.is_empty() { Vec::new() } else { own_states.clone() }));
         let name = json::text(&zone["name"]).filter(|_| id > 0).unwrap_or_else(|| "Other countries".to_owned());
-        let has_parts = has_codes || !own_states.is_empty();
-        areas.push(Area { name, countries, is_rest, has_parts, is_widened: false, methods });
-    }
-    // A country that is served only in a few states goes to the largest of their zones.
-    states.sort_by_key(|(_, states)| Reverse(states.len()));
-    for (at, states) in states {
-        for country in states.iter().filter_map(|state| left.take(state.split(':').next()?)) {
-            areas[at].countries.insert(country);
-            areas[at].is_widened = true;
+        let (states, mut postcodes, mut countries) = (codes("state"), codes("postcode"), BTreeSet::new());
+        postcodes = if postcodes.iter().any(|code| code == "*") { Vec::new() } else { postcodes };
+        let is_rest = locations.len() == codes("postcode").len() && postcodes.is_empty();
+        if !postcodes.is_empty() && locations.len() == postcodes.len() {
+            whole.extend(file.setting("default_country").split(':').next().map(str::to_owned));
+            wanted.leave_out(format!("The zone {name} abroad"), "It names no country, so it applies only in yours.");
         }
+        for country in left.clone().iter().filter_map(|code| addresses::country(code)) {
+            let is_whole = whole.iter().any(|code| code == country.code) || (is_rest && !methods.is_empty());
+            let own = states.iter().filter_map(|it| it.strip_prefix(country.code)?.strip_prefix(':'));
+            let mut unknown = Vec::new();
+            let mut known = |text: &str, read: Option<String>| {
+                unknown.extend(read.is_none().then(|| text.to_owned()));
+                read
+            };
+            let regions =
+                Vec::from_iter(own.filter(|_| !is_whole).filter_map(|it| known(it, places::region(it, country))));
+            let own = postcodes.iter().filter(|_| is_whole || !regions.is_empty());
+            let patterns = Vec::from_iter(own.filter_map(|it| known(it, places::postal_code(it, country))));
+            if !unknown.is_empty() {
+                let reason = format!("No address in Prost matches {}, so later zones apply there.", unknown.join(", "));
+                wanted.leave_out(format!("Places of the zone {name} in {}", country.name), reason);
+            }
+            if (!is_whole && regions.is_empty()) || (patterns.is_empty() && !postcodes.is_empty()) {
+                continue;
+            }
+            if !regions.is_empty() && !patterns.is_empty() {
+                wanted.notices.push(format!("Later zones exclude the postal codes of {name} in all states."));
+            }
+            if is_whole && patterns.is_empty() && left.remove(country.code) && !divided.contains_key(country.code) {
+                countries.insert(country.code.to_owned());
+            } else {
+                divided.entry(country.code).or_default().add(country, &regions, &patterns, &methods);
+            }
+        }
+        areas.push(Area { name, countries, is_rest, methods });
     }
-    areas
+    let area = |(code, it): (&str, places::Divided)| {
+        let name = addresses::country(code)?.name.to_owned();
+        Some(Area { name, countries: [code.to_owned()].into(), is_rest: false, methods: it.methods })
+    };
+    divided.into_iter().filter_map(area).chain(areas).collect()
 }

@@ -24,10 +24,7 @@ pub(super) fn read(
     for method in &area.methods {
         let name = json::text(&method["title"]).unwrap_or_else(|| json::raw(&method["method_id"]));
         let label = format!("Shipping method {name} in {zone}");
-        match terms(file, method, &name, currency) {
-            Ok(Some(terms)) if area.is_widened && is_free(&terms) && !terms.pickup => {
-                wanted.leave_out(label, "It is free in a few states, and Prost would offer it to the whole country.")
-            }
+        match terms(file, method, &name, currency).and_then(|it| it.map(|it| limited(it, method, area)).transpose()) {
             Ok(Some(_)) if all.len() == MAX_METHODS => {
                 wanted.leave_out(label, format!("A zone can have at most {MAX_METHODS} methods."))
             }
@@ -41,6 +38,9 @@ pub(super) fn read(
                 taxed.extend((!is_free(&terms)).then(|| method["settings"]["tax_status"] != "none"));
                 all.push(terms);
             }
+            Ok(None) if method["places"].is_object() => {
+                wanted.leave_out(format!("The places of {name} in {zone}"), "Its coupons apply in the whole country.")
+            }
             Ok(None) => {}
             Err(reason) => wanted.leave_out(label, reason),
         }
@@ -49,11 +49,21 @@ pub(super) fn read(
         wanted.leave_out(format!("Untaxed shipping in {zone}"), "Prost taxes all shipping methods of a zone alike.");
     }
     let suits_all = |terms: &ShippingTerms| !terms.pickup && terms.min_subtotal.is_none() && terms.allows_classes(&[]);
+    all.sort_by_key(ShippingTerms::is_local);
     let default = all.iter().position(suits_all).unwrap_or(0);
     if default > 0 {
         all[..=default].rotate_right(1);
     }
     (all, taxed.is_empty() || taxed.contains(&true))
+}
+
+/// Adds the places that a method has in a divided country. Errors: why it is left out.
+fn limited(mut terms: ShippingTerms, method: &Value, area: &Area) -> Result<ShippingTerms, String> {
+    [terms.regions, terms.excluded_regions, terms.postal_codes, terms.excluded_postal_codes] =
+        ["regions", "excluded_regions", "postal_codes", "excluded_postal_codes"]
+            .map(|field| json::list(&method["places"][field]).map(json::raw).collect());
+    let countries = Vec::from_iter(area.countries.iter().flat_map(|code| code.parse()));
+    terms.with_checked_places(&countries, None).map_err(|_| "It has too many postal codes.".to_owned())
 }
 
 /// WooCommerce compares a minimum with the subtotal that its cart displays, and Prost with that of the stored prices,
