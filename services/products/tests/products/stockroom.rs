@@ -189,7 +189,7 @@ async fn stock_arrives_moves_and_is_valued() {
     };
     assert_eq!(at("241").await.unwrap_err().code, "validation_failed");
     at("24103").await.unwrap();
-    api.update_location(admin, store, fields(Some("Shop"), None)).await.unwrap();
+    api.update_location(admin, store, fields(Some("Store"), None)).await.unwrap();
     let address = api.locations(admin).await.unwrap().remove(1).address.unwrap();
     assert_eq!([address.full_name, address.country_code], ["Depot", "DE"]);
     api.update_location(admin, store, json::from_str(r#"{"address": null}"#).unwrap()).await.unwrap();
