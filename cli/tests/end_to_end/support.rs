@@ -7,6 +7,7 @@ pub mod discounts;
 pub mod drafts;
 pub mod hosted;
 pub mod imported;
+pub mod labels;
 pub mod oracle;
 pub mod promises;
 pub mod shop;

@@ -9,6 +9,7 @@ mod later_changes;
 mod later_customers;
 mod later_erasures;
 mod later_gift_cards;
+mod later_labels;
 mod later_payments;
 mod scheduled;
 mod secrets;
@@ -210,7 +211,8 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
 
 #[tokio::test]
 async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_orders() {
-    let (mut shop, folder) = (Shop::in_one_process(Transport::Rabbit).await, TempFolder::new());
+    let settings = [("WEBHOOKS_ALLOW_PRIVATE", "true")];
+    let (mut shop, folder) = (Shop::over(Transport::Rabbit, &settings, None).await, TempFolder::new());
     let product = shop.client().signed_in(Role::Admin).create_product("Assam", "4.50", 9000).await;
     let (shopper, owner) = (shop.client().signed_in(Role::User), shop.database.owner().await);
     let (file, unloadable) = (folder.file("shop.zip"), folder.file("unloadable.zip"));
@@ -219,6 +221,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     let customer_changes = Box::pin(later_customers::create(&shop, &admin)).await;
     let open_order = Box::pin(later_erasures::create(&shop, &admin, &product)).await;
     let gift_cards = Box::pin(later_gift_cards::Orders::place(&shop, &admin)).await;
+    let labels = Box::pin(later_labels::Orders::place(&admin, &product)).await;
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let break_rule = "ALTER TABLE orders.invoice_series DROP CONSTRAINT invoice_series_last_sequence_check;
                       INSERT INTO orders.invoice_series VALUES ('X', 0, current_date)";
@@ -232,6 +235,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     }
     Box::pin(later_erasures::erase(&shop, &admin, &open_order)).await;
     let new_codes = Box::pin(gift_cards.refund_and_spend(&shop, &admin)).await;
+    Box::pin(labels.buy_and_void(&shop, &admin)).await;
     let revoked = Box::pin(access.revoke(&shop)).await;
     let restore =
         |shop: &Shop, arguments: &[&str]| shop.command(&["restore"]).args(arguments).output().expect("run prost");
@@ -261,6 +265,7 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     Box::pin(gift_cards.assert_credited_once(&shop, &new_codes)).await;
     assert!(printed.contains("are open again"), "{printed}");
     Box::pin(later_erasures::assert_kept(&shop, &open_order)).await;
+    Box::pin(labels.assert_bought_once(&shop)).await;
     oracle::holds(&shop, 0, SOON).await;
 
     Box::pin(recovery_commands_work(&shop)).await;

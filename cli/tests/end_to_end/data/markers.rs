@@ -150,7 +150,11 @@ async fn an_erased_customer_stays_only_where_the_manual_says() {
         .await;
 
     let copy = admin.graphql("query($id: ID!) { customerData(id: $id) }", customer.clone()).await;
-    assert_declared_and_exported(&search_dump(&shop, &markers), &markers.inputs_in(&copy.to_string()));
+    let hits = search_dump(&shop, &markers);
+    assert_declared_and_exported(&hits, &markers.inputs_in(&copy.to_string()));
+    for column in ["request", "pdf", "message"] {
+        assert!(hits.iter().any(|hit| hit.table == "orders.labels" && hit.column == column), "no marked {column}");
+    }
 
     admin.mutate("EraseCustomer", "", customer).await;
     let is_overdue = |hit: &&Hit| matches!(declared(&hit.table).data, Personal(_, Erased, _)) && !hit.is_documented();

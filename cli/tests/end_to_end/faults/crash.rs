@@ -3,6 +3,7 @@
 mod discounts;
 mod hosted;
 mod invoices;
+mod labels;
 mod providers;
 mod webhooks;
 

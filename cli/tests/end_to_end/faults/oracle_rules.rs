@@ -264,6 +264,16 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "an order's parcels have its shipped units, and it is shipped once none is left",
         "UPDATE orders.orders SET status = 'CONFIRMED' WHERE status = 'SHIPPED'",
     ),
+    (
+        LABELS,
+        "INSERT INTO orders.labels (id, order_id, app_id, status, plan, reference)
+         SELECT id, order_id, id, 'BOUGHT', '{}', '1' FROM orders.fulfillments",
+    ),
+    (
+        LABELS,
+        "INSERT INTO orders.labels (id, order_id, app_id, status, plan, fulfillment_id)
+         SELECT id, order_id, id, 'VOIDED', '{}', id FROM orders.fulfillments",
+    ),
     ("an order's returns have its returning and returned units", "UPDATE orders.returns SET status = 'APPROVED'"),
     ("an order's returns have its returning and returned units", "DELETE FROM orders.return_items"),
     (
@@ -311,6 +321,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "DELETE FROM payments.idempotency_records WHERE event_id IN (SELECT event_id FROM orders.events)",
     ),
 ];
+const LABELS: &str = "a bought label has a live parcel or needs attention, and a voided one has no live parcel";
 const ON_HAND: &str =
     "on hand = receipts + counts + adjustments - parcels + restocked returns - write-offs, per product";
 const UNAPPLIED_RECEIPT: &str = "INSERT INTO catalog.stock_movements (id, product_id, location_id, change, kind, actor, is_hidden)

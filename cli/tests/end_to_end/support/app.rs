@@ -1,4 +1,7 @@
-//! An app with every capability, whose payment provider is in memory. It has the control routes of the PayPal double.
+//! An app with every capability, whose payment provider and carrier are in memory. It has the control routes of the
+//! PayPal double.
+
+pub mod carrier;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -13,6 +16,7 @@ use serde_json::{Value, json};
 use testkit::eventually;
 use tokio::net::TcpListener;
 
+use self::carrier::{Carrier, Pause};
 use super::client::http;
 use super::{Client, oracle};
 
@@ -37,6 +41,7 @@ pub struct Books {
     seen: BTreeSet<String>,
     /// The requests for checkout rules.
     pub validated: Vec<Value>,
+    pub carrier: Carrier,
 }
 
 impl App {
@@ -90,6 +95,7 @@ impl App {
                 json!({"options": [{"id": "courier", "name": "Courier", "price": price}]})
             }
             "tax.rates" => tax_rates(data),
+            "label.buy" | "label.void" | "tracking.read" => books.carrier.reply(kind, data),
             "payment.refund" => {
                 let payment = books.payments.get_mut(text(&data["paymentKey"])).expect("a known payment");
                 let refunds = payment["refunds"].as_array_mut().expect("a list");
@@ -134,6 +140,11 @@ fn tax_rates(data: &Value) -> Value {
 
 async fn respond(State(app): State<App>, Json(request): Json<Value>) -> Result<Json<Value>, StatusCode> {
     let (kind, data) = (text(&request["type"]), &request["data"]);
+    let pause = app.books().carrier.pause(kind, data);
+    if let Some((order, pause)) = pause {
+        // A task of its own goes on after the shop has closed the connection.
+        return Ok(Json(tokio::spawn(reply_after_pause(app, request, order, pause)).await.expect("no panic")));
+    }
     let reply = app.reply(kind, data);
     let (is_stalled, is_first, count) = {
         let mut books = app.books();
@@ -147,6 +158,15 @@ async fn respond(State(app): State<App>, Json(request): Json<Value>) -> Result<J
         return Err(StatusCode::BAD_GATEWAY);
     }
     Ok(Json(reply))
+}
+
+async fn reply_after_pause(app: App, request: Value, order: String, pause: Pause) -> Value {
+    let reply = || app.reply(text(&request["type"]), &request["data"]);
+    let early = (pause == Pause::AfterEffect).then(reply);
+    while app.books().carrier.pauses.contains_key(&order) {
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    early.unwrap_or_else(reply)
 }
 
 /// Takes the form of a payment page.

@@ -68,6 +68,10 @@ impl Client {
         Client { token: Some(token.to_owned()), ..self.clone() }
     }
 
+    pub fn without_token(&self) -> Client {
+        Client { token: None, ..self.clone() }
+    }
+
     /// Returns a client that sends this header with each GraphQL request.
     pub fn with_header(&self, name: &'static str, value: &str) -> Client {
         let mut client = self.clone();

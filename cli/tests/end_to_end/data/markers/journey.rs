@@ -6,6 +6,8 @@ use uuid::Uuid;
 
 use super::{Markers, SOON};
 use crate::support::after_sale::one_unit;
+use crate::support::app::App;
+use crate::support::app::carrier::Pause;
 use crate::support::drafts::eur;
 use crate::support::{Client, Shop, imported};
 
@@ -154,8 +156,28 @@ impl Journey<'_> {
         let parcel = json!({"orderId": order, "items": unit, "tracking": {}});
         let parcel = admin.get("CreateFulfillment", "fulfillment { id }", parcel).await;
         admin.send("UpdateFulfillmentTracking", json!({"id": parcel, "tracking": {}})).await;
+        Box::pin(self.buy_label(&order, &unit)).await;
         admin.send("ShipOrder", json!({"id": order, "tracking": {}})).await;
         order
+    }
+
+    /// Ships a unit with a label. The carrier reports a problem, because a delivery would delete the PDFs.
+    async fn buy_label(&self, order: &Value, unit: &Value) {
+        let (admin, app, id) = (&self.admin, App::start().await, order.as_str().expect("an id"));
+        app.books().carrier.words = admin.markers.of("a label app's reply");
+        app.books().carrier.status = Some("problem");
+        app.connect(&admin.client, &["LABELS"]).await;
+        admin.send("BuyLabels", json!({"orders": [{"orderId": order, "items": unit, "weightGrams": 500}]})).await;
+        let label = admin.client.labels_in(id, &["BOUGHT"]).await;
+        admin.client.track_until(id, &label, "PROBLEM").await;
+        let problems = "orders(view: SHIPPING_PROBLEMS) { edges { node { id } } }";
+        let listed = async || admin.client.graphql(&format!("{{ {problems} }}"), json!({})).await["orders"].take();
+        assert_eq!(listed().await["edges"], json!([{"node": {"id": order}}]));
+        admin.send("DismissLabelProblem", json!({"id": label})).await;
+        assert_eq!(listed().await["edges"], json!([]));
+        // Only a pending label keeps its request.
+        app.books().carrier.pauses.insert(id.to_owned(), Pause::BeforeEffect);
+        admin.client.buy_labels(&[&id.to_owned()]).await;
     }
 
     async fn review(&self, order: &Value) {

@@ -1,4 +1,5 @@
-//! Crash recovery of PayPal payments, SEPA debits and an unreliable payment app, with orders at every step when the kill comes.
+//! Crash recovery of PayPal payments, SEPA debits and an unreliable app for payments and labels, with orders at every
+//! step when the kill comes.
 //!
 //! By default, the three services of the saga are killed together. `CRASH_EACH_SERVICE=1` kills every service alone, and
 //! also takes every step while that service is down.
@@ -9,7 +10,7 @@ use testkit::{PayPalPeer, StripePeer, eventually};
 use tokio::task::JoinSet;
 
 use self::Step::{Cancel, CheckOut, Decline, Delay, Fail, Pay, Succeed};
-use super::RECOVERY;
+use super::{RECOVERY, labels};
 use crate::paying::paypal::control;
 use crate::paying::stripe;
 use crate::support::app::App;
@@ -177,6 +178,7 @@ async fn payments_survive_kills(transport: Transport) {
     app.books().unreliable_for = Some(shop.url("gateway"));
     let method = app.connect(&admin, &["PAYMENT"]).await;
     let method = method.as_str().expect("a payment method");
+    admin.turn_labels_on(&app).await;
     wait_for_dashboard_methods(&shop, &product).await;
 
     let is_complete = std::env::var_os("CRASH_EACH_SERVICE").is_some();
@@ -185,7 +187,10 @@ async fn payments_survive_kills(transport: Transport) {
     let mut ended = Vec::new();
     for killed in rounds {
         let delayed = if is_complete { at_every_step(&shop, &product, method).await } else { Vec::new() };
-        let interrupted = at_every_step(&shop, &product, method).await;
+        let (interrupted, labels) = tokio::join!(
+            Box::pin(at_every_step(&shop, &product, method)),
+            Box::pin(labels::Interrupted::at_every_step(&shop, &app, &product)),
+        );
         control(paypal.url(), "settings", &[("stall", "yes")]).await;
         app.books().stalled = Some(Default::default());
         let mut purchases: JoinSet<Script> = interrupted.into_iter().map(Purchase::finish).collect();
@@ -210,10 +215,12 @@ async fn payments_survive_kills(transport: Transport) {
         }
         control(paypal.url(), "settings", &[("stall", "")]).await;
         app.books().stalled = None;
+        labels::Interrupted::resume(&shop, &app).await;
         for service in killed {
             shop.start(service);
         }
         shop.ready().await;
+        Box::pin(labels.finish(&app)).await;
         ended.extend(purchases.join_all().await);
     }
 
@@ -239,7 +246,7 @@ async fn wait_for_dashboard_methods(shop: &Shop, product: &str) {
 }
 
 #[tokio::test]
-async fn paypal_sepa_and_app_payments_survive_kills_at_every_step() {
+async fn paypal_sepa_and_app_payments_and_labels_survive_kills_at_every_step() {
     Box::pin(payments_survive_kills(Transport::Postgres)).await;
     // Providers do not see the transport, and other tests kill each service on RabbitMQ.
     if testkit::is_exhaustive() {
