@@ -44,7 +44,7 @@ dimensions! {
     discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several }
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }
     tax: Tax { Included, Added, ReverseCharge, Export }
-    shipping: Shipping { Flat, FreeOver, ByItemAndClass, Pickup, ByApp }
+    shipping: Shipping { Flat, FreeOver, ByItemAndClass, ByPostalCode, Pickup, ByApp }
     payment: Payment { AtOnce, Transfer, Later, PartlyGiftCard, ByApp }
     rules: Rules { Own, TaxAndChecksByApp }
     fixed: Fixed { GrossPrices, NetPricesAndShipping }

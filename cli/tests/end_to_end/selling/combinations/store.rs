@@ -285,6 +285,8 @@ impl Store {
                     Shipping::FreeOver => json!({"name": "Express", "price": eur("9.95"), "freeFrom": eur("55.00")}),
                     Shipping::ByItemAndClass => json!({"name": "Freight", "price": eur("2.00"), "surcharges": {
                         "itemPrice": eur("0.55"), "classes": [{"shippingClass": "heavy", "price": eur("3.00")}]}}),
+                    Shipping::ByPostalCode => json!({"name": "Local", "price": eur("3.45"),
+                        "postalCodes": [format!("{}*", &text(&tax.address()["postalCode"])[..2])]}),
                     Shipping::Pickup => json!({"name": "Shop", "price": eur("1.00"), "pickup": true}),
                 };
                 let id = create(&self.admin, "shippingMethod", with(method, country.clone())).await;

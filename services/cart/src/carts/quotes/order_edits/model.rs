@@ -267,7 +267,7 @@ impl EditPricer<'_> {
         let stand_in = |id| AppMethod { method: plain_method(id, place.country_code, price), option_id: String::new() };
         let [rates, home_rates] =
             app_rates.cloned().unwrap_or_default().map(|rates| Vec::from_iter(rates.map(|rates| (id, rates))));
-        let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), rates, home_rates };
+        let apps = AppTerms { methods: Vec::from_iter(shipped.map(stand_in)), hidden: Vec::new(), rates, home_rates };
         let mut priced = match pricer.price(&apps, &place, tax.shipping_method_id) {
             Err(error) if error.code == "shipping_method_unavailable" => pricer.price(&apps, &place, None)?,
             priced => priced?,
