@@ -48,7 +48,7 @@ pub async fn cases(desk: &Desk) {
     a_quote_needs_exactly_one_country(desk).await;
 }
 
-/// Runs without the app, and leaves the zone as it was.
+/// Runs without the app, and leaves the zone with only its default method.
 async fn an_island_has_its_own_method(desk: &Desk) {
     let (Desk { admin, shopper }, [product]) = (desk, desk.variants(["50.00"]).await);
     let (cart, island) = (shopper.cart_with(&product, 1).await, address("Insel 1", "7141"));
@@ -57,7 +57,11 @@ async fn an_island_has_its_own_method(desk: &Desk) {
             "query($id: ID!, $to: QuoteAddressInput) { cart(id: $id) { shippingOptions(address: $to) { id } } }";
         shopper.graphql(query, json!({"id": cart, "to": to})).await["cart"]["shippingOptions"].take()
     };
-    let default = options(island.clone()).await[0]["id"].take();
+    let earlier = options(island.clone()).await;
+    for method in &earlier.as_array().expect("options")[1..] {
+        admin.mutate("DeleteShippingMethod", "", method.clone()).await;
+    }
+    let default = &earlier[0]["id"];
     admin.mutate("UpdateShippingMethod", "", json!({"id": default, "excludedPostalCodes": ["714*"]})).await;
     let ferry = json!({"countryCode": "AT", "name": "Ferry", "price": eur("19"), "postalCodes": ["714*"]});
     let ferry = admin.mutate("CreateShippingMethod", "shippingMethod { id }", ferry).await["shippingMethod"].take();
