@@ -61,11 +61,8 @@ pub async fn cases(desk: &Desk) {
     assert_eq!(desk.remove_one(&order).await, json!([null, "-119.00"]), "after an edit that kept the cost");
 
     let limited = json!({"countryCode": "DE", "price": eur("9"), "freeFrom": eur("200"), "maxSubtotal": eur("300")});
-    let (order, limited) = desk.order_with(&chair, 2, limited).await;
+    let (order, _) = desk.order_with(&chair, 2, limited).await;
     assert_eq!(desk.remove_one(&order).await, json!(["9.00", "-91.00"]), "below the threshold");
     assert_eq!(desk.edit_shipping(&order, more(1)).await, json!(["-9.00", "91.00"]));
     assert_eq!(desk.edit_shipping(&order, more(2)).await, json!([null, "200.00"]), "beyond the method's limit");
-    for id in [net, limited] {
-        desk.admin.mutate("DeleteShippingMethod", "", json!({"id": id})).await;
-    }
 }
