@@ -84,11 +84,12 @@ async fn merged_zones_bring_their_methods_and_a_country_that_leaves_takes_none()
 async fn places_stay_in_their_country(shop: &Shop, admin: &Caller) {
     let api = &shop.pricing;
     let update = async |id: ShippingMethodId, changes: serde_json::Value| {
-        api.update_shipping_method(admin, id, from_value(changes).unwrap()).await.unwrap();
+        api.update_shipping_method(admin, id, from_value(changes).expect("valid")).await.expect("valid");
     };
     let mut ids = Vec::new();
     for (country, code) in [("DE", "26465...26579"), ("IT", "80073")] {
-        let id = ShippingMethodId(api.set_zone(admin, zone(&[country])).await.unwrap()[0].zone_id.unwrap());
+        let id =
+            ShippingMethodId(api.set_zone(admin, zone(&[country])).await.expect("valid")[0].zone_id.expect("valid"));
         update(id, json!({"excluded_postal_codes": [code]})).await;
         update(add_method(shop, admin, country, "Islands").await, json!({"postal_codes": [code]})).await;
         ids.push(id);
@@ -96,11 +97,11 @@ async fn places_stay_in_their_country(shop: &Shop, admin: &Caller) {
     let rate = Rate { shipping: eur("7"), ..zone(&[]).rate };
     let merged = SetZone { zone_id: Some(ids[0].uuid()), rate, ..zone(&["DE", "IT"]) };
     update(ids[1], json!({"postal_codes": ["00*"]})).await;
-    assert!(api.destinations(admin).await.unwrap().iter().any(|it| it.is_local));
+    assert!(api.destinations(admin).await.expect("valid").iter().any(|it| it.is_local));
     assert_eq!(refusal(api.set_zone(admin, merged.clone()).await), "default_method_is_local");
     update(ids[1], json!({"postal_codes": []})).await;
-    api.set_zone(admin, merged.clone()).await.unwrap();
-    let mut found = api.shipping_methods(admin).await.unwrap();
+    api.set_zone(admin, merged.clone()).await.expect("valid");
+    let mut found = api.shipping_methods(admin).await.expect("valid");
     found.retain(|it| it.country_code.to_string() == "DE");
     let places = ["DE-26465...26579", "IT-80073"];
     assert_eq!(found[0].terms.price, eur("7"));
@@ -109,7 +110,7 @@ async fn places_stay_in_their_country(shop: &Shop, admin: &Caller) {
 
     // No Dutch code has five digits.
     update(ids[0], json!({"excluded_postal_codes": ["80073"]})).await;
-    api.set_zone(admin, SetZone { zone_id: merged.zone_id, ..zone(&["NL"]) }).await.unwrap();
+    api.set_zone(admin, SetZone { zone_id: merged.zone_id, ..zone(&["NL"]) }).await.expect("valid");
     update(ids[0], json!({"price": eur("8")})).await;
 
     // The default does not serve this address, and the first other method needs a higher subtotal.
@@ -121,8 +122,8 @@ async fn places_stay_in_their_country(shop: &Shop, admin: &Caller) {
     for (discount, expected) in [("10", "Large"), ("20", "Small")] {
         let items = json!([{"name": "Tea", "unit_price": eur("60"), "quantity": 1}]);
         let terms = json!({"items": items, "shipping_address": address, "discount": {"amount": eur(discount)}});
-        let priced = shop.carts.price_order(admin, None, from_value(terms).unwrap()).await.unwrap();
-        assert_eq!(priced.breakdown.shipping_method.unwrap().name.as_deref(), Some(expected));
+        let priced = shop.carts.price_order(admin, None, from_value(terms).expect("valid")).await.expect("valid");
+        assert_eq!(priced.breakdown.shipping_method.expect("valid").name.as_deref(), Some(expected));
     }
 }
 
