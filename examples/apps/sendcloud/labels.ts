@@ -3,7 +3,7 @@ import { env } from 'node:process'
 import { announcement, Refusal, TEST_OPTION } from './announcement'
 import type { Problem, Sendcloud, Shipment } from './api'
 import type { BuyLabel, Purchase, Void } from './protocol'
-import { CANCELLED, watch } from './tracking'
+import { CANCELLED, hasLeft, watch } from './tracking'
 
 const options = readOptions(env.SENDCLOUD_OPTIONS ?? '')
 
@@ -57,7 +57,7 @@ async function attemptsOf(sendcloud: Sendcloud, { key, orderNumber }: BuyLabel) 
   }
 }
 
-async function purchaseOf(sendcloud: Sendcloud, shipment: Shipment, { callbackUrl }: BuyLabel): Promise<Purchase> {
+async function purchaseOf(sendcloud: Sendcloud, shipment: Shipment, { callbackUrl, ...request }: BuyLabel): Promise<Purchase> {
   const [parcel] = shipment.parcels
   if (hasFailed(shipment)) return { status: 'failed', message: explain(shipment.errors, parcel.status.message) }
   if (isCancelled(shipment)) return { status: 'voided' }
@@ -74,12 +74,16 @@ async function purchaseOf(sendcloud: Sendcloud, shipment: Shipment, { callbackUr
     number: parcel.tracking_number || String(parcel.id),
     url: parcel.tracking_url?.match(/^https:\/\/\S{1,492}$/)?.[0] ?? null,
   }
-  const test = shipment.ship_with.properties.shipping_option_code === TEST_OPTION
+  // A merchant who stamps letters can use the free option for real orders too.
+  const test = request.test && shipment.ship_with.properties.shipping_option_code === TEST_OPTION
   return { status: 'bought', reference: shipment.id, test, tracking, pdf, customsPdf }
 }
 
 /** A queued cancellation (202) counts as voided: Sendcloud completes it after 14 days, unless the label is used. */
 export async function voidLabel(sendcloud: Sendcloud, id: string): Promise<Void> {
+  // Sendcloud's documents do not promise to refuse a parcel in transit.
+  const parcel = (await sendcloud.shipment(id))?.parcels[0]
+  if (parcel && hasLeft(parcel)) return { status: 'refused', message: 'Sendcloud: The carrier already has this parcel.' }
   const { status, errors } = await sendcloud.call('POST', `/shipments/${encodeURIComponent(id)}/cancel`, [400, 404, 409])
   if (status < 300) return { status: 'voided' }
   // Sendcloud also rejects the repetition of a cancellation.

@@ -22,6 +22,8 @@ const CODES: Record<Progress, string[]> = {
   returned: ['RETURNED_TO_SENDER'],
 }
 
+export const hasLeft = ({ status }: Parcel) => [CODES.in_transit, CODES.ready_for_pickup, CODES.delivered, CODES.returned].flat().includes(status.code)
+
 /** Callback URLs by parcel. After a restart, the shop's polls fill it again within two hours. */
 const callbacks = new Map<unknown, string>()
 

@@ -271,7 +271,12 @@ async fn ship_each(
     Ok(ShippedOrders { results })
 }
 
-pub(crate) async fn cancel(tx: &Transaction, config: &OrdersConfig, caller: &Caller, id: FulfillmentId) -> Result<Order, Error> {
+pub(crate) async fn cancel(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    caller: &Caller,
+    id: FulfillmentId,
+) -> Result<Order, Error> {
     let (mut sale, mut parcels, position) = lock(tx, id).await?;
     let (parcel, order_id) = (parcels.remove(position), sale.order.id);
     if parcel.cancelled_at.is_some() {

@@ -24,6 +24,7 @@ use products_client::locations::LocationsApi;
 use products_client::{ProductsApi, ProductsClient};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, TokenKeys, async_methods, validate};
+use tokio::sync::Semaphore;
 use users_client::{UsersApi, UsersClient};
 pub use worker::call_apps;
 pub(crate) use worker::deliver_if_arrived;
@@ -47,6 +48,8 @@ pub struct Labels {
     products: Arc<ProductsClient>,
     users: Arc<UsersClient>,
     keys: TokenKeys,
+    /// Limits the memory for PDFs.
+    printers: Semaphore,
 }
 
 impl Labels {
@@ -58,7 +61,7 @@ impl Labels {
         users: Arc<UsersClient>,
         keys: TokenKeys,
     ) -> Arc<Labels> {
-        Arc::new(Labels { orders, apps, products, users, keys })
+        Arc::new(Labels { orders, apps, products, users, keys, printers: Semaphore::new(2) })
     }
 
     fn caller(&self) -> Result<Caller, Error> {
@@ -168,6 +171,7 @@ impl LabelsApi for Labels {
 
     async fn print_labels(&self, _: &Caller, input: PrintLabels) -> Result<LabelFile, Error> {
         validate(&input)?;
+        let _permit = self.printers.acquire().await.map_err(Error::internal)?;
         let files = repository::files(&self.orders.database.read().await?, &input).await?;
         erased::spawn_blocking(move || pdf::merge(files)).await.map_err(Error::internal)?.map(LabelFile)
     }
