@@ -32,6 +32,8 @@ CREATE TABLE apps (
     previous_secret_expires_at timestamp with time zone,
     -- An encrypted list of the secrets before the previous one, with their expiries
     older_secrets text,
+    -- Whether the app may hide the shop's shipping methods. Null, as in a row that a restore keeps from an earlier release, is false
+    hides_methods boolean,
     CONSTRAINT apps_pkey PRIMARY KEY (id),
     CONSTRAINT apps_tombstone CHECK (deleted = (secret IS NULL) AND NOT (deleted AND enabled))
 );
@@ -476,6 +478,10 @@ CREATE TABLE shipping_methods (
     surcharges jsonb,
     -- The location whose stock a pickup takes. The products service may have deleted it
     location_id uuid,
+    regions text[] NOT NULL DEFAULT '{}'::text[],
+    excluded_regions text[] NOT NULL DEFAULT '{}'::text[],
+    postal_codes text[] NOT NULL DEFAULT '{}'::text[],
+    excluded_postal_codes text[] NOT NULL DEFAULT '{}'::text[],
     CONSTRAINT shipping_methods_pkey PRIMARY KEY (id),
     CONSTRAINT shipping_methods_destination_id_fkey FOREIGN KEY (destination_id) REFERENCES destinations(id) ON DELETE CASCADE,
     CONSTRAINT shipping_methods_default CHECK ( CASE WHEN id = destination_id THEN price IS NULL AND free_from IS NULL ELSE price IS NOT NULL AND name IS NOT NULL END),
@@ -627,7 +633,7 @@ BEGIN
       AND NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = events_default.event_id);
 END $function$;
 
--- Last defined in migration 0038_pickup_location
+-- Last defined in migration 0039_shipping_places
 CREATE FUNCTION split_zones()
  RETURNS void
  LANGUAGE plpgsql
@@ -670,11 +676,13 @@ BEGIN
         UPDATE destinations SET left_zone_id = zone_id, zone_id = NULL, zone_name = NULL WHERE id = leaver.id;
         -- Methods are sorted by id, so a copy's id keeps the beginning.
         INSERT INTO shipping_methods (id, destination_id, name, pickup, description, currency, price, free_from,
-                                      min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id)
+                                      min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id,
+                                      regions, excluded_regions, postal_codes, excluded_postal_codes)
         SELECT CASE WHEN id = destination_id THEN leaver.id
                     ELSE (left(id::text, 24) || right(gen_random_uuid()::text, 12))::uuid END,
                leaver.id, name, pickup, description, currency, price, free_from,
-               min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id
+               min_weight_grams, max_weight_grams, min_subtotal, max_subtotal, min_days, max_days, pickup_place, surcharges, location_id,
+               regions, excluded_regions, postal_codes, excluded_postal_codes
         FROM shipping_methods WHERE destination_id = leaver.zone_id;
         UPDATE destination_revisions SET revision = gen_random_uuid();
     END LOOP;

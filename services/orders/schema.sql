@@ -406,6 +406,10 @@ CREATE TABLE invoices (
 CREATE INDEX invoices_issued ON invoices (issued_on, id);
 CREATE UNIQUE INDEX invoices_once ON invoices (order_id, kind, COALESCE(refund_id, order_id));
 CREATE INDEX invoices_order_number ON invoices (order_number);
+-- Last defined in migration 0069_edited_shipping
+CREATE TRIGGER invoiced_shipping_is_checked BEFORE INSERT ON invoices
+    FOR EACH ROW WHEN (new.kind = ANY (ARRAY['invoice'::text, 'supplement'::text]))
+    EXECUTE FUNCTION check_invoiced_shipping();
 -- Last defined in migration 0026_invoices
 CREATE TRIGGER invoices_unchangeable BEFORE DELETE OR UPDATE ON invoices
     FOR EACH ROW
@@ -420,6 +424,49 @@ CREATE TABLE invoices_due (
     CONSTRAINT invoices_due_pkey PRIMARY KEY (order_id),
     CONSTRAINT invoices_due_reasons_check CHECK (reasons <@ ARRAY['invoice'::text, 'confirmation'::text, 'shipment'::text, 'refund'::text, 'test'::text]) NOT VALID
 ) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=1000);
+
+-- shipping labels, from the intent to buy one until its parcel arrives
+CREATE TABLE labels (
+    -- the idempotency key; derived from the plan, so that it is the same after a restore
+    id uuid NOT NULL,
+    order_id uuid NOT NULL,
+    app_id uuid NOT NULL,
+    status text NOT NULL,
+    -- the parcel that the label is for
+    plan jsonb NOT NULL,
+    -- the data of label.buy; null once its outcome is known, or once it is erased
+    request text,
+    -- set by the purchase; a pending label that has one only lacks its parcel
+    reference text,
+    tracking jsonb,
+    pdf bytea,
+    customs_pdf bytea,
+    cost jsonb,
+    fulfillment_id uuid,
+    delivery_status text,
+    delivery_status_at timestamp with time zone,
+    message text,
+    needs_attention boolean NOT NULL DEFAULT false,
+    -- the label changed after the backup that the shop was restored from
+    is_restored boolean NOT NULL DEFAULT false,
+    attempts integer NOT NULL DEFAULT 0,
+    last_error text,
+    -- when the worker next handles the label; null if never
+    due_at timestamp with time zone DEFAULT now(),
+    leased_until timestamp with time zone,
+    created_at timestamp with time zone NOT NULL DEFAULT now(),
+    changed_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT labels_pkey PRIMARY KEY (id),
+    CONSTRAINT labels_fulfillment_id_key UNIQUE (fulfillment_id),
+    CONSTRAINT labels_fulfillment_id_fkey FOREIGN KEY (fulfillment_id) REFERENCES fulfillments(id) ON DELETE CASCADE,
+    CONSTRAINT labels_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
+    CONSTRAINT labels_check CHECK (reference IS NOT NULL OR (status <> ALL (ARRAY['BOUGHT'::text, 'VOIDING'::text]))),
+    CONSTRAINT labels_delivery_status_check CHECK (delivery_status = ANY (ARRAY['IN_TRANSIT'::text, 'READY_FOR_PICKUP'::text, 'DELIVERED'::text, 'PROBLEM'::text, 'RETURNED'::text])),
+    CONSTRAINT labels_status_check CHECK (status = ANY (ARRAY['PENDING'::text, 'BOUGHT'::text, 'FAILED'::text, 'VOIDING'::text, 'VOIDED'::text]))
+);
+CREATE INDEX labels_due ON labels (due_at) WHERE due_at IS NOT NULL;
+CREATE INDEX labels_needing_attention ON labels (order_id) WHERE needs_attention;
+CREATE INDEX labels_order ON labels (order_id);
 
 -- e-mails that are owed, sent or given up; a leased row has its next_attempt_at in the future
 CREATE TABLE mails (
@@ -468,7 +515,7 @@ CREATE TABLE operator_acts (
     -- the saga that the subject is part of, if it is part of one
     correlation_id uuid,
     CONSTRAINT operator_acts_pkey PRIMARY KEY (id),
-    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'order.ship'::text, 'order.deliver'::text, 'order.cancel'::text, 'order.correct_address'::text, 'mail.retry'::text, 'withdrawal.complete'::text, 'fulfillment.cancel'::text, 'fulfillment.update'::text, 'order.cancel_items'::text, 'order.refund_items'::text, 'order.add_note'::text, 'order.delete_note'::text, 'return.create'::text, 'return.approve'::text, 'return.decline'::text, 'return.receive'::text, 'return.refund'::text, 'return.close'::text, 'invoice.issue'::text, 'order.update_metadata'::text, 'order.create'::text, 'order.tag'::text, 'order.resend_email'::text, 'draft_order.save'::text, 'draft_order.delete'::text, 'customer.create'::text, 'customer.update'::text, 'customer.erase'::text, 'order.edit'::text, 'gift_card.send'::text, 'order.erase'::text, 'withdrawal.erase'::text, 'invoice.erase'::text, 'order.waive_balance'::text, 'order.mark_as_test'::text])) NOT VALID,
+    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'order.ship'::text, 'order.deliver'::text, 'order.cancel'::text, 'order.correct_address'::text, 'mail.retry'::text, 'withdrawal.complete'::text, 'fulfillment.cancel'::text, 'fulfillment.update'::text, 'order.cancel_items'::text, 'order.refund_items'::text, 'order.add_note'::text, 'order.delete_note'::text, 'return.create'::text, 'return.approve'::text, 'return.decline'::text, 'return.receive'::text, 'return.refund'::text, 'return.close'::text, 'invoice.issue'::text, 'order.update_metadata'::text, 'order.create'::text, 'order.tag'::text, 'order.resend_email'::text, 'draft_order.save'::text, 'draft_order.delete'::text, 'customer.create'::text, 'customer.update'::text, 'customer.erase'::text, 'order.edit'::text, 'gift_card.send'::text, 'order.erase'::text, 'withdrawal.erase'::text, 'invoice.erase'::text, 'order.waive_balance'::text, 'order.mark_as_test'::text, 'label.buy'::text, 'label.void'::text, 'label.dismiss'::text])) NOT VALID,
     CONSTRAINT operator_acts_outcome_check CHECK (outcome = ANY (ARRAY['begun'::text, 'done'::text, 'missing'::text]))
 );
 CREATE INDEX operator_acts_event ON operator_acts (event_id);
@@ -480,6 +527,8 @@ CREATE TABLE order_edits (
     order_id uuid NOT NULL,
     -- the added and removed units, as the API shows them
     edit jsonb NOT NULL,
+    -- whether it applied the proposed change in shipping, or changed no units
+    follows_quote boolean NOT NULL DEFAULT false,
     CONSTRAINT order_edits_pkey PRIMARY KEY (id),
     CONSTRAINT order_edits_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE
 );
@@ -954,7 +1003,7 @@ CREATE TABLE saga_states (
 ) WITH (fillfactor=70);
 CREATE INDEX saga_states_open ON saga_states (expires_at, status) WHERE status <> ALL (ARRAY['CONFIRMED'::text, 'SHIPPED'::text, 'DELIVERED'::text, 'COMPENSATED'::text, 'CANCELLED'::text]);
 
--- the lines that an edit added to a sale; they have no shipping cost
+-- the lines and the shipping cost that an edit added to a sale
 CREATE TABLE sale_additions (
     edit_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -965,8 +1014,14 @@ CREATE TABLE sale_additions (
     tax_lines jsonb,
     -- their discounts beyond those of the units that they replace, without tax
     discounts numeric(19,4) NOT NULL DEFAULT 0,
+    -- the shipping cost in total, including tax
+    shipping numeric(19,4) NOT NULL DEFAULT 0,
+    shipping_tax numeric(19,4) NOT NULL DEFAULT 0,
+    -- its positions among the shipping parts in orders.price_details, from 0
+    shipping_parts integer[] NOT NULL DEFAULT '{}'::integer[],
     CONSTRAINT sale_additions_pkey PRIMARY KEY (edit_id),
-    CONSTRAINT sale_additions_check CHECK (tax >= 0::numeric AND tax <= total)
+    CONSTRAINT sale_additions_check CHECK (tax >= 0::numeric AND tax <= total),
+    CONSTRAINT sale_additions_shipping_check CHECK (shipping_tax >= 0::numeric AND shipping_tax <= shipping AND shipping <= total) NOT VALID
 );
 CREATE INDEX sale_additions_by_time ON sale_additions (sold_at, edit_id);
 CREATE INDEX sale_additions_order ON sale_additions (order_id);
@@ -1138,6 +1193,23 @@ CREATE FUNCTION changed_tags(tags text[], removed text[])
  IMMUTABLE PARALLEL SAFE STRICT
 RETURN ARRAY(SELECT DISTINCT ON ((fold_text(given.tag))) given.tag FROM unnest(changed_tags.tags) WITH ORDINALITY given(tag, nth) WHERE (fold_text(given.tag) <> ALL (tag_keys(changed_tags.removed))) ORDER BY (fold_text(given.tag)), given.nth);
 
+-- Last defined in migration 0069_edited_shipping
+CREATE FUNCTION check_invoiced_shipping()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+    IF EXISTS (SELECT FROM sale_additions WHERE order_id = NEW.order_id AND shipping > 0)
+        AND NEW.total <> (CASE NEW.kind WHEN 'invoice' THEN (SELECT total FROM sales WHERE order_id = NEW.order_id)
+                          ELSE (SELECT total FROM sale_additions WHERE edit_id = NEW.refund_id) END)
+    THEN
+        RAISE check_violation USING MESSAGE = 'an invoice must have the total of its checkout or edit';
+    END IF;
+    RETURN NEW;
+END $function$;
+
 -- Last defined in migration 0023_after_sale
 CREATE FUNCTION check_sale()
  RETURNS trigger
@@ -1192,6 +1264,18 @@ BEGIN
                 SELECT id, shipping_address, billing_address FROM orders WHERE user_id = u.user_id OFFSET 0) AS o
             WHERE u.customer_id = customer ORDER BY o.id DESC LIMIT 50) AS latest
         ) AS known (address) WHERE jsonb_typeof(address) = 'object'), NULL));
+END $function$;
+
+-- Last defined in migration 0069_edited_shipping
+CREATE FUNCTION edits_of_shipping(wanted uuid)
+ RETURNS uuid[]
+ LANGUAGE plpgsql
+ STABLE
+ SET search_path TO 'orders'
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+    RETURN ARRAY(SELECT edit_id FROM sale_additions, unnest(shipping_parts) AS part WHERE order_id = wanted ORDER BY part);
 END $function$;
 
 -- Last defined in migration 0046_vat_ids
@@ -1451,7 +1535,7 @@ BEGIN
 END $function$;
 
 -- The refunds, parcels and receipts from which the current order is derived
--- Last defined in migration 0050_current_order
+-- Last defined in migration 0069_edited_shipping
 CREATE FUNCTION order_ledger(wanted uuid, code text)
  RETURNS jsonb
  LANGUAGE plpgsql
@@ -1467,7 +1551,8 @@ BEGIN
         'refunds', ARRAY(
             SELECT jsonb_build_object(
                 'succeeded', status = 'succeeded', 'by_item', kind = 'items', 'offset', money_json(offset_amount, code),
-                'exchange', (SELECT true FROM sale_additions WHERE edit_id = r.edit_id) IS TRUE,
+                'exchange', r.edit_id IS NOT NULL
+                    AND (SELECT true FROM order_items WHERE order_id = wanted AND edit_id = r.edit_id LIMIT 1) IS TRUE,
                 'parts', ARRAY(
                     SELECT jsonb_build_object('position', p.position, 'quantity', p.quantity,
                                               'gross', money_json(p.gross, code), 'tax', money_json(p.tax, code))

@@ -84,6 +84,8 @@ CREATE TABLE apps (
     pending_since timestamp with time zone,
     -- An encrypted list of the secrets before the previous one, with their expiries
     older_secrets text,
+    -- Whether the app may hide the shop's shipping methods. Null, as in a row that a restore keeps from an earlier release, is false
+    hides_methods boolean,
     CONSTRAINT apps_pkey PRIMARY KEY (id),
     CONSTRAINT apps_tombstone CHECK (deleted = (secret IS NULL) AND NOT (deleted AND enabled))
 );

@@ -421,6 +421,8 @@ CREATE TABLE locations (
     sells_online boolean NOT NULL,
     is_default boolean NOT NULL DEFAULT false,
     deleted_at timestamp with time zone,
+    -- The business address that shipping labels name as the sender; null for the seller's
+    address jsonb,
     CONSTRAINT locations_pkey PRIMARY KEY (id),
     CONSTRAINT locations_default_sells CHECK (NOT is_default OR sells_online AND deleted_at IS NULL)
 );
@@ -811,6 +813,10 @@ CREATE TABLE products (
     low_stock_threshold integer,
     -- Sold units that a count did not find. A sale never raises it
     shortage integer NOT NULL DEFAULT 0,
+    -- Customs tariff (HS) code of 6 to 12 digits
+    tariff_code text,
+    -- ISO 3166-1 alpha-2 code of the country of origin
+    origin_country text,
     CONSTRAINT products_pkey PRIMARY KEY (id),
     CONSTRAINT products_category FOREIGN KEY (category_id) REFERENCES categories(id),
     CONSTRAINT products_group FOREIGN KEY (group_id) REFERENCES product_groups(id),
@@ -1039,6 +1045,8 @@ CREATE TABLE waiting_stock (
     quantity integer NOT NULL,
     -- The part of quantity at each location, except the default one
     location_shares jsonb,
+    tariff_code text,
+    origin_country text,
     CONSTRAINT waiting_stock_pkey PRIMARY KEY (key),
     CONSTRAINT waiting_stock_not_negative CHECK (quantity >= 0)
 );
