@@ -25,7 +25,7 @@ const LATE: Duration = Duration::from_secs(3);
 
 #[derive(Clone)]
 pub struct App {
-    url: String,
+    pub url: String,
     books: Arc<Mutex<Books>>,
 }
 

@@ -18,12 +18,13 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> {
 }
 
 impl Client {
-    /// Connects the app for labels, and gives the seller an address, which is not enough for invoices.
+    /// Connects the app for real orders' labels, and gives the seller an address, which is not enough for invoices.
     pub async fn turn_labels_on(&self, app: &App) {
         let seller = json!({"company": "Teahouse GmbH", "line1": "Teeweg 1", "city": "Berlin", "postalCode": "10115",
                             "countryCode": "DE"});
         self.mutate("UpdateShop", "", json!({"seller": seller})).await;
-        app.connect(self, &["LABELS"]).await;
+        let input = json!({"name": "Labels", "url": app.url, "capabilities": ["LABELS"], "testMode": false});
+        self.mutate("CreateApp", "", input).await;
     }
 
     /// Enters a paid order for one unit, and waits until it can be shipped.

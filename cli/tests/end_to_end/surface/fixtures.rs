@@ -572,8 +572,8 @@ impl<'a> Fixtures<'a> {
         let (id, parcel) = (Uuid::now_v7(), self.fulfillment().await);
         let plan = json!({"fingerprint": id, "items": [], "weight_grams": 500, "ship_anyway": false, "test": true});
         let sql =
-            "INSERT INTO orders.labels (id, order_id, app_id, status, plan, reference, pdf, fulfillment_id, due_at)
-                   SELECT $1, order_id, $1, 'BOUGHT', $2, '1', $3, id, NULL
+            "INSERT INTO orders.labels (id, order_id, app_id, status, plan, reference, tracking, pdf, fulfillment_id, due_at)
+                   SELECT $1, order_id, $1, 'BOUGHT', $2, '1', jsonb_build_object('carrier', 'DHL', 'number', '1'), $3, id, NULL
                    FROM orders.fulfillments WHERE id = $4::text::uuid";
         self.world.database.execute(sql, &[&id, &plan, &pdf("Oolong"), &parcel]).await.expect("store a label");
         id.to_string()

@@ -241,7 +241,11 @@ mod tests {
         let (order_id, total) = (OrderId::new(), events::Money::parse("5.00", events::Currency::EUR).unwrap());
         let edit_id = events::OrderEditId::new();
         let edited = OrderEdited { order_id, edit_id, lines: Vec::new(), added: total, total, refund_id: None };
-        assert_eq!(sent(&[envelope(&edited)], DateTime::UNIX_EPOCH), ["order.edited"], "only shipping");
+        assert_eq!(
+            sent(&[envelope(&edited)], DateTime::UNIX_EPOCH),
+            ["order.edited", "order.updated"],
+            "only shipping"
+        );
         let repeated = OrderEdited { added: events::Money::zero(total.currency()), ..edited.clone() };
         assert!(sent(&[envelope(&repeated)], DateTime::UNIX_EPOCH).is_empty());
         let line = json!({"product_id": ProductId::new(), "name": "Tea", "quantity": 1, "unit_price": total});

@@ -129,6 +129,8 @@ it.each([
   ['confirmedDue', { status: 'DELIVERED', requiresShipping: false }],
   ['confirmedDue', { status: 'CONFIRMED', downloadConsentAt: '2026-03-31T10:00:00Z' }],
   ['giftCardUnavailable', { status: 'COMPENSATED', failureCode: 'GIFT_CARD_UNAVAILABLE' }],
+  ['undelivered', { status: 'SHIPPED', fulfillments: [{ cancelledAt: null, deliveryStatus: 'RETURNED' }] }],
+  ['shipped', { status: 'SHIPPED', fulfillments: [{ cancelledAt: '2026-03-31T10:00:00Z', deliveryStatus: 'RETURNED' }] }],
 ])('the outcome is %s for %j', (outcome, order) => {
   expect(outcomeOf(order as Parameters<typeof outcomeOf>[0])).toBe(outcome)
 })

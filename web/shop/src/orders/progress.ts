@@ -127,6 +127,7 @@ export type Outcome =
   | 'partlyShipped'
   | 'partlyReady'
   | 'shipped'
+  | 'undelivered'
   | 'delivered'
   | 'readyForPickup'
   | 'pickedUp'
@@ -192,9 +193,13 @@ export const outcomeText = (outcome: Outcome | 'checking' | 'redirecting', order
   `orders.outcome.${outcome}.${order && isDigital(order) && ['awaitingTransfer', 'processing'].includes(outcome) ? 'digital' : 'text'}`
 
 /** An order link's page knows only part of this. */
+type Parcel = { cancelledAt: string | null; deliveryStatus?: string | null }
+
+const isUndelivered = ({ cancelledAt, deliveryStatus }: Parcel) => !cancelledAt && (deliveryStatus === 'PROBLEM' || deliveryStatus === 'RETURNED')
+
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
   Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentMethodKind' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
-  { paymentMethodName?: string | null; downloadConsentAt?: string | null } &
+  { paymentMethodName?: string | null; downloadConsentAt?: string | null; fulfillments?: readonly Parcel[] } &
   Shippable &
   Bought
 
@@ -224,6 +229,7 @@ export function outcomeOf(order: Concluded): Outcome {
     case 'CONFIRMED':
       return partialState(order) ?? confirmationOf(order)
     case 'SHIPPED':
+      if (order.fulfillments?.some(isUndelivered)) return 'undelivered'
       return shippingMethod?.pickup ? 'readyForPickup' : 'shipped'
     case 'DELIVERED':
       if (isDigital(order)) return confirmationOf(order)

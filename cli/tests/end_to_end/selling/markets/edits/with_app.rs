@@ -79,7 +79,7 @@ async fn an_island_has_its_own_method(desk: &Desk) {
     shopper.mutate("CorrectOrderAddress", "", to("Insel 2", "7141")).await;
 
     let draft = draft_input("ines@example.com", json!({"items": [units(&product, 1)], "shippingAddress": island}));
-    let fields = "draftOrder { prices { shippingMethod { id } shippingMethods { id } } }";
+    let fields = "draftOrder { prices { shippingMethod { id: methodId } shippingMethods { id } } }";
     let prices = admin.mutate("CreateDraftOrder", fields, draft).await["draftOrder"]["prices"].take();
     assert_eq!(prices, json!({"shippingMethod": ferry, "shippingMethods": [ferry]}));
 
