@@ -86,6 +86,8 @@ pub async fn each_arrived_order_is_invited_once(shop: &Shop) {
         change(shop, &it, &format!("{DUE}; {sql}")).await;
         cases.push((it, sql, is_queued));
     }
+    // Reminders wait while 50 other emails are due.
+    shop.owner.batch_execute("UPDATE mails SET next_attempt_at = now() + interval '1 hour'").await.unwrap();
     let running = CancellationToken::new();
     let reminders = crate::emails::reminders(shop, crate::returns::keys(), &listen(Router::new()).await).await;
     let job = tokio::spawn(orders::reminders::queue_due(reminders, Jobs::new("orders", running.clone())));
