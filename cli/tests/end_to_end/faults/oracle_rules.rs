@@ -268,7 +268,7 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         "the shipping of each edit is in its order, and no shipping part is refunded for more than was paid",
         r#"INSERT INTO orders.sale_additions (edit_id, order_id, currency, tax, total, shipping_parts)
            SELECT id, id, currency, 0, 0, '{0}' FROM orders.orders WHERE status = 'COMPENSATED';
-           UPDATE orders.orders SET price_details = coalesce(price_details, '{}') || '{"shipping_parts": [{"gross": {"amount": "9"}}]}'
+           UPDATE orders.orders SET priced_subtotal = NULL, price_details = '{"shipping_parts": [{"gross": {"amount": "9"}}]}'
            WHERE status = 'COMPENSATED'"#,
     ),
     (

@@ -102,17 +102,17 @@ pub(super) const REMINDERS: Keep = Keep {
     subject: "reminders",
     source: Source::AnyShop,
     save: "CREATE TEMP TABLE former_suppressions (mailbox uuid, unsubscribed_at timestamptz);
-        CREATE TEMP TABLE former_invitations (subject_id uuid, expires_at timestamptz);
+        CREATE TEMP TABLE former_review_invitations (subject_id uuid, expires_at timestamptz);
         DO $$ BEGIN IF to_regclass('suppressions') IS NOT NULL THEN
             INSERT INTO former_suppressions SELECT mailbox, unsubscribed_at FROM suppressions;
-            INSERT INTO former_invitations SELECT subject_id, expires_at FROM reminders
+            INSERT INTO former_review_invitations SELECT subject_id, expires_at FROM reminders
                 WHERE kind = 'review_invitation' AND (mail_id IS NOT NULL OR stopped IS NOT NULL);
         END IF; END $$",
     merge: "INSERT INTO suppressions TABLE former_suppressions
             ON CONFLICT (mailbox) DO UPDATE SET unsubscribed_at = excluded.unsubscribed_at;
         DELETE FROM mails WHERE sent_at IS NULL AND data ? 'reminder_id';
         DELETE FROM reminders WHERE id IN (TABLE erased_rows);
-        INSERT INTO former_invitations SELECT subject_id, expires_at FROM reminders WHERE kind = 'review_invitation';
+        INSERT INTO former_review_invitations SELECT subject_id, expires_at FROM reminders WHERE kind = 'review_invitation';
         WITH dropped AS (
             DELETE FROM reminders
             WHERE (kind <> 'back_in_stock' OR mail_id IS NOT NULL) AND NOT EXISTS (SELECT FROM mails WHERE id = mail_id)
@@ -121,7 +121,7 @@ pub(super) const REMINDERS: Keep = Keep {
             FROM dropped WHERE mail_id IS NULL AND stopped IS NULL HAVING count(*) > 0;
         INSERT INTO reminders (id, kind, subject_id, expires_at, stopped)
             SELECT gen_random_uuid(), 'review_invitation', subject_id, max(expires_at), 'not_sent'
-            FROM former_invitations GROUP BY subject_id ON CONFLICT DO NOTHING",
+            FROM former_review_invitations GROUP BY subject_id ON CONFLICT DO NOTHING",
 };
 
 pub(super) const ERASED_IMPORTS: Keep = Keep {

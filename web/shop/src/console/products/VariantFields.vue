@@ -168,7 +168,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         </summary>
         <div v-if="showsCustoms" class="mt-2 grid gap-4 sm:grid-cols-2">
           <UFormField name="tariffCode" :label="$t('consoleProducts.fields.tariffCode')">
-            <UInput v-model="form.tariffCode" placeholder="6109.10" class="w-full" autocomplete="off" />
+            <UInput v-model="form.tariffCode" class="w-full" autocomplete="off" />
           </UFormField>
           <UFormField name="originCountry" :label="$t('consoleProducts.fields.originCountry')">
             <CountrySelect v-model="form.originCountry" :countries="WORLD"><option value="" /></CountrySelect>
