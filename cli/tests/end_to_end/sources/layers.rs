@@ -56,7 +56,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");
     allow("apps", "events database service secrets");
-    allow("cart payments gateway-core gateway-admin commands", "apps");
+    allow("cart orders payments gateway-core gateway-admin commands", "apps");
     allow("catalogue-values", "events tables");
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");
