@@ -313,7 +313,7 @@ const RULES: &[(&str, &str)] = &[
          UNION ALL
          SELECT o.id::text FROM orders.orders o JOIN orders.order_refunds r ON r.order_id = o.id AND r.status <> 'failed'
          JOIN orders.order_refund_parts p ON p.refund_id = r.id AND p.product_id IS NULL
-         WHERE o.priced_subtotal = o.subtotal GROUP BY o.id, p.position
+         WHERE o.priced_subtotal = o.subtotal GROUP BY o.id, o.price_details, p.position
          HAVING sum(p.gross) > (o.price_details -> 'shipping_parts'
              -> (p.position - (SELECT count(*)::int FROM orders.order_items WHERE order_id = o.id)) #>> '{gross,amount}')::numeric",
     ),
