@@ -91,6 +91,12 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
             let name = if is_world { REST_OF_WORLD } else { area.name.as_str() };
             wanted.unreadable_zones.extend((!area.methods.is_empty()).then(|| name.to_owned()));
             methods.push(placeholder(file, name, currency, wanted));
+        } else if has_unreadable_part(file, &area, currency, prices) {
+            let name = &area.name;
+            wanted
+                .notices
+                .push(format!("Some places in {name} have no method that can move, so a rerun keeps that zone."));
+            wanted.unreadable_zones.push(name.clone());
         }
         let class = file.setting("shipping_tax_class");
         let has_class = is_taxed && class != "inherit" && file.setting("calc_taxes") == "yes";
@@ -110,6 +116,15 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
         zones.push(Zone { name: area.name, countries, rate, methods });
     }
     zones
+}
+
+/// Whether a divided country has an old zone none of whose methods can move.
+fn has_unreadable_part(file: &File, area: &Area, currency: Currency, prices: &Prices) -> bool {
+    let parts = area.methods.chunk_by(|a, b| a["places"] == b["places"]);
+    parts.filter(|methods| methods[0]["places"].is_object()).any(|methods| {
+        let part = Area { countries: area.countries.clone(), methods: methods.to_vec(), ..Area::default() };
+        methods::read(file, &part, currency, prices, &mut Settings::default()).0.is_empty()
+    })
 }
 
 /// Adds pickups to the seller's own zone, from which Prost offers them to all countries.
