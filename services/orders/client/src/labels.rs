@@ -199,7 +199,7 @@ pub trait LabelsApi: Send + Sync {
     async fn print_labels(&self, caller: &Caller, input: PrintLabels) -> Result<LabelFile, Error>;
 
     /// Make the shop read a parcel's status from its app. Unknown ids are ignored.
-    #[post("/labels/{id}/callback", anonymous, ignores_key, idempotent)]
+    #[post("/labels/{id}/callback", public, ignores_key, idempotent)]
     async fn label_callback(&self, caller: &Caller, id: LabelId) -> Result<(), Error>;
 }
 
