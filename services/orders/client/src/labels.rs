@@ -29,7 +29,7 @@ pub enum LabelStatus {
     Voided,
 }
 
-/// Where a parcel is, as its carrier reports.
+/// The status of a parcel, as its carrier reports it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum DeliveryStatus {
