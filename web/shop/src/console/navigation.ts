@@ -46,6 +46,7 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     text: 'consoleStorefront.title',
     icon: 'i-lucide-store',
     pages: [
+      { name: 'console-theme', text: 'consoleThemes.title' },
       { name: 'console-menus', text: 'consoleStorefront.menus.title' },
       { name: 'console-pages', text: 'consolePages.title' },
       { name: 'console-posts', text: 'consolePosts.title' },
@@ -55,10 +56,14 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     ],
   },
   {
-    name: 'console-books',
-    text: 'consoleBooks.title',
-    icon: 'i-lucide-book-text',
-    pages: [{ name: 'console-invoices', text: 'consoleInvoices.title' }],
+    name: 'console-reports',
+    text: 'consoleReports.title',
+    icon: 'i-lucide-chart-column',
+    pages: [
+      { name: 'console-books', text: 'consoleBooks.title' },
+      { name: 'console-tax-report', text: 'consoleReports.tax' },
+      { name: 'console-invoices', text: 'consoleInvoices.title' },
+    ],
   },
   {
     name: 'console-settings',

@@ -3,6 +3,7 @@ import { addIcon } from '@iconify/vue'
 import type { RouteRecordRaw } from 'vue-router'
 import { addBundle } from '@/app/i18n'
 import { checkoutTexts } from '@/checkout/texts'
+import { settingsRoutes } from './settings/routes'
 
 for (const [name, icon] of Object.entries(icons)) addIcon(`lucide-${name}`, icon)
 
@@ -227,16 +228,16 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleDiscounts.discount', permission: 'DISCOUNTS_READ', help: 'merchants/pricing#discounts' },
       },
       {
-        path: 'destinations',
-        name: 'console-destinations',
-        component: () => import('./destinations/DestinationsPage.vue'),
-        meta: { title: 'console.destinations', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#set-shipping-and-taxes' },
+        path: 'reports',
+        name: 'console-reports',
+        component: () => import('./reports/ReportsPage.vue'),
+        meta: { title: 'consoleReports.title', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
       },
       {
-        path: 'taxes',
-        name: 'console-taxes',
-        component: () => import('./taxes/TaxesPage.vue'),
-        meta: { title: 'consoleTaxes.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#set-tax-rates' },
+        path: 'tax-report',
+        name: 'console-tax-report',
+        component: () => import('./reports/TaxReportPage.vue'),
+        meta: { title: 'consoleReports.tax', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
       },
       {
         path: 'books',
@@ -245,23 +246,16 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleBooks.title', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
       },
       {
-        path: 'settings',
-        name: 'console-settings',
-        component: () => import('./settings/SettingsPage.vue'),
-        meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
-      },
-      {
-        path: 'settings/:topic',
-        name: 'console-settings-topic',
-        component: () => import('./settings/SettingsPage.vue'),
-        props: true,
-        meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
-      },
-      {
         path: 'storefront',
         name: 'console-storefront',
         component: () => import('./storefront/StorefrontPage.vue'),
         meta: { title: 'consoleStorefront.title', permission: 'SETTINGS_READ', help: 'merchants/storefront' },
+      },
+      {
+        path: 'theme',
+        name: 'console-theme',
+        component: () => import('./themes/ThemePage.vue'),
+        meta: { title: 'consoleThemes.title', permission: 'SETTINGS_READ', help: 'merchants/themes' },
       },
       {
         path: 'menus',
@@ -274,12 +268,6 @@ export const consoleRoutes: RouteRecordRaw[] = [
         name: 'console-translations',
         component: () => import('./translations/TranslationsPage.vue'),
         meta: { title: 'consoleTranslations.title', permission: 'CATALOGUE_READ', help: 'merchants/translations' },
-      },
-      {
-        path: 'fields',
-        name: 'console-fields',
-        component: () => import('./fields/FieldsPage.vue'),
-        meta: { title: 'consoleFields.title', permission: 'SETTINGS_READ', help: 'merchants/fields' },
       },
       {
         path: 'search',
@@ -323,12 +311,6 @@ export const consoleRoutes: RouteRecordRaw[] = [
         component: () => import('./posts/PostPage.vue'),
         props: true,
         meta: { title: 'consolePosts.edit', permission: 'SETTINGS_READ', help: 'merchants/storefront#write-a-blog' },
-      },
-      {
-        path: 'settings/emails',
-        name: 'console-settings-emails',
-        component: () => import('./emails/EmailsPage.vue'),
-        meta: { title: 'consoleEmails.title', permission: 'SETTINGS_READ', help: 'merchants/storefront#reword-your-emails' },
       },
       {
         path: 'pages/new',
@@ -382,119 +364,7 @@ export const consoleRoutes: RouteRecordRaw[] = [
         component: () => import('./customerGroups/CustomerGroupsPage.vue'),
         meta: { title: 'consoleCustomerGroups.title', permission: 'CUSTOMERS_READ', help: 'merchants/price-lists#customer-groups' },
       },
-      {
-        path: 'staff',
-        name: 'console-staff',
-        component: () => import('./staff/StaffPage.vue'),
-        meta: { title: 'consoleStaff.title', permission: 'SYSTEM_READ', help: 'merchants/permissions#staff' },
-      },
-      {
-        path: 'security',
-        name: 'console-security',
-        component: () => import('./security/SecurityPage.vue'),
-        meta: { title: 'consoleSecurity.title', help: 'merchants/permissions#two-factor-authentication' },
-      },
-      {
-        path: 'connections',
-        name: 'console-connections',
-        component: () => import('./connections/ConnectionsPage.vue'),
-        meta: { title: 'consoleConnections.title', permission: 'SETTINGS_READ', help: 'merchants/going-live#connect-payments-and-email' },
-      },
-      {
-        path: 'setup',
-        name: 'console-setup',
-        component: () => import('./setup/SetupPage.vue'),
-        meta: { title: 'consoleSetup.title', permission: 'SETTINGS_READ', help: 'merchants/going-live#follow-the-checklist' },
-      },
-      {
-        path: 'move',
-        name: 'console-move',
-        component: () => import('./move/MovePage.vue'),
-        meta: { title: 'consoleMove.title', permission: 'CATALOGUE_WRITE', help: 'merchants/merchant-guide#move-from-another-shop' },
-      },
-      { path: 'system', redirect: { name: 'console-status' } },
-      {
-        path: 'messages/status',
-        name: 'console-status',
-        component: () => import('./status/StatusPage.vue'),
-        meta: { title: 'consoleStatus.title', permission: 'SYSTEM_READ', help: 'operators/operations#problems-and-alerts' },
-      },
-      {
-        path: 'messages/sagas',
-        name: 'console-sagas',
-        component: () => import('./messages/SagasPage.vue'),
-        meta: { title: 'consoleMessages.sagas.title', permission: 'SYSTEM_READ', help: 'operators/operations#an-order-is-stuck' },
-      },
-      {
-        path: 'messages',
-        name: 'console-messages',
-        component: () => import('./messages/QueuesPage.vue'),
-        meta: { title: 'console.system', permission: 'SYSTEM_READ', help: 'operators/operations#a-queue-grows' },
-      },
-      {
-        path: 'messages/dead',
-        name: 'console-dead',
-        component: () => import('./messages/DeadLettersPage.vue'),
-        meta: { title: 'consoleMessages.dead.title', permission: 'SYSTEM_READ', help: 'operators/operations#dead-letters' },
-      },
-      {
-        path: 'messages/dead/:service/:queue/:id',
-        name: 'console-dead-letter',
-        component: () => import('./messages/DeadLetterPage.vue'),
-        props: true,
-        meta: { title: 'consoleMessages.deadLetter.title', permission: 'SYSTEM_READ', help: 'operators/operations#dead-letters' },
-      },
-      {
-        path: 'messages/outbox',
-        name: 'console-outbox',
-        component: () => import('./messages/OutboxPage.vue'),
-        meta: { title: 'consoleMessages.outbox.title', permission: 'SYSTEM_READ', help: 'operators/operations#the-outbox-grows' },
-      },
-      {
-        path: 'messages/outbox/:service/:eventId',
-        name: 'console-outbox-event',
-        component: () => import('./messages/OutboxEventPage.vue'),
-        props: true,
-        meta: { title: 'consoleMessages.unsentEvent.title', permission: 'SYSTEM_READ', help: 'operators/operations#the-outbox-grows' },
-      },
-      {
-        path: 'messages/audit',
-        name: 'console-audit',
-        component: () => import('./messages/AuditPage.vue'),
-        meta: { title: 'consoleMessages.audit.title', permission: 'SYSTEM_READ', help: 'operators/operations#audit-log' },
-      },
-      {
-        path: 'api-keys',
-        name: 'console-api-keys',
-        component: () => import('./apiKeys/ApiKeysPage.vue'),
-        meta: { title: 'consoleApiKeys.title', permission: 'SYSTEM_READ', help: 'developers/integrating#api-keys' },
-      },
-      {
-        path: 'apps',
-        name: 'console-apps',
-        component: () => import('./apps/AppsPage.vue'),
-        meta: { title: 'consoleApps.title', permission: 'SYSTEM_WRITE', adminOnly: true, help: 'merchants/apps' },
-      },
-      {
-        path: 'apps/:id',
-        name: 'console-app',
-        component: () => import('./apps/AppPage.vue'),
-        props: true,
-        meta: { title: 'consoleApps.app', permission: 'SYSTEM_WRITE', adminOnly: true, help: 'merchants/apps' },
-      },
-      {
-        path: 'webhooks',
-        name: 'console-webhooks',
-        component: () => import('./webhooks/WebhooksPage.vue'),
-        meta: { title: 'consoleWebhooks.title', permission: 'SYSTEM_READ', help: 'developers/webhooks' },
-      },
-      {
-        path: 'webhooks/:id',
-        name: 'console-webhook',
-        component: () => import('./webhooks/WebhookPage.vue'),
-        props: true,
-        meta: { title: 'consoleWebhooks.webhook', permission: 'SYSTEM_READ', help: 'developers/webhooks#the-delivery-log' },
-      },
+      ...settingsRoutes,
     ],
   },
 ]
