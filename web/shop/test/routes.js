@@ -206,8 +206,7 @@ async function showSections(page) {
   const link = { title: 'Our wines', url: '/collections/wine' }
   const content = { text: 'From small growers.', imageUrl, link, questions: [{ question: 'Do you ship abroad?', answer: 'Yes.' }], products: [] }
   const sections = ['HERO', 'IMAGE_WITH_TEXT', 'FAQ', 'CONTACT_FORM', 'NEWSLETTER'].map((kind) => ({ kind, ...content }))
-  const theme = { fonts: 'CLASSIC', corners: 'ROUND', announcement: 'Free shipping this week', announcementUrl: '/products' }
-  await page.evaluate((message) => globalThis.postMessage(message), { type: 'preview', sections, theme })
+  await page.evaluate((message) => globalThis.postMessage(message), { type: 'preview', sections })
   await page.getByText('Do you ship abroad?').click()
 }
 

@@ -2,14 +2,12 @@
 import { useEventListener } from '@vueuse/core'
 import { onMounted, shallowRef, watch } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
-import { setShop, useShop } from '@/shop/useShop'
 import RichText from '@/ui/RichText.vue'
 import { endFirstPage } from '@/ui/turns'
 import type { PreviewMessage, PreviewReady } from './preview'
 import SectionList from './SectionList.vue'
 
-/** Shows the unsaved sections and theme that the console's editor sends to its frame. */
-const { shop } = useShop()
+/** Shows the unsaved sections that the console's editor sends to its frame. */
 const shown = shallowRef<PreviewMessage>()
 
 // Sections must render at once, to be scrolled to.
@@ -18,7 +16,6 @@ endFirstPage()
 useEventListener('message', ({ origin, source, data }: MessageEvent<PreviewMessage | undefined>) => {
   if (origin !== location.origin || source !== window.parent || data?.type !== 'preview') return
   shown.value = data
-  setShop({ ...shop.value, theme: data.theme })
 })
 onMounted(() => window.parent.postMessage({ type: 'preview-ready' } satisfies PreviewReady, location.origin))
 

@@ -1,5 +1,4 @@
 // The messages between the console's editor and the /preview page in its frame.
-import type { Shop } from '@/shop/useShop'
 import type { Section } from './documents'
 
 /** To the editor: the page is listening. */
@@ -12,7 +11,6 @@ export interface PreviewMessage {
   type: 'preview'
   /** Hidden sections may be included, and are not shown. */
   sections: readonly Section[]
-  theme: Shop['theme']
   /** A content page's title and sanitised text. Absent for the home page. */
   page?: { title: string; html: string }
   /** The index in `sections` to scroll to. */

@@ -6,46 +6,33 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
-import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useLacks } from '../parts/access/useLacks'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
-import FormSection from '../products/FormSection.vue'
-import { stateOf } from '../products/useProductRules'
 import type { Settings } from '../settings/settingsForm'
-import { useSettingsEditor } from '../settings/useSettings'
 import ConflictChoice from './ConflictChoice.vue'
-import { isLink } from './links'
 import LivePreview from './LivePreview.vue'
 import { errorKeyOf } from './nestedForm'
 import { invalidFields } from './sectionForm'
 import SectionOutline from './SectionOutline.vue'
-import ThemeFields from './ThemeFields.vue'
 import { useSectionsEditor } from './useSections'
 import type { Stage } from './useSections'
 
-/** Edits a page's sections and the theme, which has no draft. Give it a new key when the slug changes. */
+/** Edits a page's sections. Give it a new key when the slug changes. */
 const props = defineProps<{ slug: string; settings: Settings }>()
-const emit = defineEmits<{ stale: [] }>()
 const { t } = useI18n()
 const isReadOnly = useLacks('SETTINGS_WRITE')
 const { items, head, state, errors, readFault, fault, pending, isDirty, isConflict, load, refresh, save } =
   useSectionsEditor(props.slug)
-const theme = useSettingsEditor(
-  () => props.settings,
-  () => emit('stale'),
-)
 
 const openId = ref('')
 /** A narrow screen shows either the fields or the preview. */
 const showsPreview = ref(false)
 const stage = ref<Stage>('draft')
 
-const hasChanges = computed(() => isDirty.value || theme.changeCount.value > 0)
-const fieldErrors = computed(() => [...errors.value.atFields, ...theme.errors.value.atFields])
 const status = computed(() => {
-  if (pending.value || theme.pending.value) return 'saving'
-  if (hasChanges.value) return isDirty.value ? 'unsaved' : 'theme'
+  if (pending.value) return 'saving'
+  if (isDirty.value) return 'unsaved'
   return head.value?.hasUnpublishedChanges ? 'draft' : 'published'
 })
 
@@ -57,16 +44,14 @@ function reveal(field?: readonly string[] | null) {
 }
 
 function rules() {
-  const url = theme.form.value['theme.announcementUrl'].trim()
-  const names = [...invalidFields(items.value), ...(url === '' || isLink(url) ? [] : ['theme.announcementUrl'])]
+  const names = invalidFields(items.value)
   reveal(names[0]?.split('.'))
   return names.map((name) => ({ name, message: t(errorKeyOf(name)) }))
 }
 
 async function submit() {
   const publishes = stage.value === 'published'
-  if ((isDirty.value || (publishes && head.value?.hasUnpublishedChanges)) && !(await save(stage.value))) return
-  if (publishes && theme.changeCount.value > 0) await theme.save()
+  if (isDirty.value || (publishes && head.value?.hasUnpublishedChanges)) await save(stage.value)
 }
 
 async function overwrite() {
@@ -74,22 +59,20 @@ async function overwrite() {
 }
 
 async function discard() {
-  if (!window.confirm(t('consoleStorefront.discard'))) return
-  theme.discard()
-  await load()
+  if (window.confirm(t('consoleStorefront.discard'))) await load()
 }
 
-watch(fieldErrors, ([first]) => reveal(first?.field))
-const mayLeave = useLeaveWarning(() => hasChanges.value)
+watch(errors, ({ atFields }) => reveal(atFields[0]?.field))
+const mayLeave = useLeaveWarning(() => isDirty.value)
 onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave())
 </script>
 
 <template>
   <FieldForm
     v-if="head"
-    :state="{ ...state, ...stateOf(theme.form.value) }"
+    :state="state"
     domain="consoleStorefront"
-    :errors="fieldErrors"
+    :errors="errors.atFields"
     :rules="rules"
     @submit="submit"
   >
@@ -98,7 +81,7 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
         <div class="flex min-h-8 grow items-center gap-2 text-sm max-sm:w-full">
           <span class="size-2 shrink-0 rounded-full" :class="status === 'published' ? 'bg-success' : 'bg-warning'" />
           <p role="status" class="text-toned">{{ $t(`consoleStorefront.status.${status}`) }}</p>
-          <UButton v-if="hasChanges" color="neutral" variant="ghost" class="ml-auto" @click="discard">
+          <UButton v-if="isDirty" color="neutral" variant="ghost" class="ml-auto" @click="discard">
             {{ $t('consoleProducts.discard') }}
           </UButton>
         </div>
@@ -113,11 +96,7 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
           <UButton type="submit" @click="stage = 'published'">{{ $t('consoleStorefront.publish') }}</UButton>
         </template>
       </div>
-      <ActionErrors
-        domain="console"
-        :errors="[...errors.general, ...theme.errors.value.general]"
-        :fault="fault ?? readFault ?? theme.fault.value"
-      />
+      <ActionErrors domain="console" :errors="errors.general" :fault="fault ?? readFault" />
       <ConflictChoice v-if="isConflict" @keep="overwrite" @load="load" />
     </div>
     <div class="grid items-start gap-6 lg:grid-cols-[22rem_minmax(0,1fr)]">
@@ -131,15 +110,10 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
             :has-staff-email="Boolean(settings.notificationEmails?.length || settings.seller.email)"
           />
         </section>
-        <FormSection :title="$t('consoleStorefront.theme.title')">
-          <ReadOnlyUnless permission="SETTINGS_WRITE"><ThemeFields :form="theme.form.value" /></ReadOnlyUnless>
-        </FormSection>
       </div>
       <LivePreview
-        :key="settings.theme.customCss ?? ''"
         :slug="slug"
         :sections="items"
-        :settings="theme.form.value"
         :open-id="openId"
         class="h-[calc(100dvh-7rem)] lg:sticky lg:top-18"
         :class="{ 'max-lg:hidden': !showsPreview }"

@@ -53,7 +53,7 @@ async function open(page: string) {
     </UButton>
   </PageHead>
   <p v-if="isMissing" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
-  <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" @stale="reload" />
+  <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" />
   <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
   <LoadingLines v-else :count="8" />
 </template>
