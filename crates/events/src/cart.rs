@@ -56,6 +56,9 @@ pub struct OrderLine {
     /// True if the variant had files when it was ordered; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
+    /// True if the variant was excluded from returns when it was ordered; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub final_sale: bool,
     /// Set on each line of an order that staff entered. Its price holds whatever the catalogue says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_staff: Option<StaffLine>,

@@ -26,6 +26,9 @@ pub struct PurchaseRules {
     /// True if buyers get files. Absent if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
+    /// True if shoppers can return the variant only if it is damaged, wrong or not as described. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub final_sale: bool,
 }
 
 impl PurchaseRules {

@@ -142,6 +142,9 @@ pub struct VariantOffer {
     /// Whether the variant has files.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
+    /// Whether the variant is excluded from returns.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub final_sale: bool,
     /// Whether the variant is shipped.
     pub requires_shipping: bool,
     /// Price of one unit before discounts. In another currency if it has none in the order's.

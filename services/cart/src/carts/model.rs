@@ -249,6 +249,7 @@ impl StoredCart {
         };
         for line in &mut checkout.lines {
             line.download = self.details.get(&line.product_id).is_some_and(|details| details.rules.download);
+            line.final_sale = self.details.get(&line.product_id).is_some_and(|details| details.rules.final_sale);
         }
         self.complete_inputs(&mut checkout.lines)?;
         self.state_vat(&mut checkout, route.as_ref());

@@ -508,6 +508,10 @@ pub struct OrderItem {
     /// Whether the variant had files when it was ordered.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
+    /// Whether the variant was excluded from returns when it was ordered. A shopper can then return it only as damaged,
+    /// wrong or not as described.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub final_sale: bool,
     /// The id of the edit that added the line; null for a line of the checkout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit_id: Option<OrderEditId>,

@@ -107,6 +107,9 @@ pub struct LineDetails {
     /// True if the product is not shipped.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_no_shipping: bool,
+    /// True if the product was excluded from returns.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub final_sale: bool,
     /// The inputs that the line fills in.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub inputs: Vec<LineInput>,
@@ -126,6 +129,7 @@ impl LineDetails {
             shipping_rate: line.shipping_rate.clone(),
             tax_class: line.tax_class.clone(),
             needs_no_shipping: line.needs_no_shipping,
+            final_sale: ordered.final_sale,
             inputs: ordered.inputs.clone(),
         }
     }
@@ -209,6 +213,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         tax_rate: None,
         gift_card: false,
         download: line.download,
+        final_sale: line.final_sale,
         edit_id: None,
         units: Some(ItemUnits::default()),
         metadata: events::Metadata::default(),

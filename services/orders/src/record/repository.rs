@@ -320,6 +320,7 @@ fn line_from(item: &Row) -> Result<OrderLine, Error> {
         compare_at_price: compare_at_price.map(|_| money(item, "compare_at_price")).transpose()?,
         discount: None,
         download: item.try_get("download")?,
+        final_sale: details.as_ref().is_some_and(|Json(details)| details.final_sale),
         by_staff: None,
         inputs: details.map(|Json(details)| details.inputs).unwrap_or_default(),
     })

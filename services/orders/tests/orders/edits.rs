@@ -62,6 +62,7 @@ impl EditPricesApi for Catalogue {
         };
         let offer = VariantOffer {
             download: false,
+           final_sale: false,
             name: "Tea".to_owned(),
             sku: "TEA".to_owned(),
             requires_shipping: true,

@@ -288,6 +288,7 @@ fn unpriced(new: &Added<'_>, offer: &VariantOffer, quantity: u32, zero: Money) -
         compare_at_price: None,
         discount: None,
         download: offer.download,
+        final_sale: offer.final_sale,
         by_staff: Some(StaffLine::Product),
         inputs: Vec::new(),
     };

@@ -128,6 +128,7 @@ impl EditPricer<'_> {
             }
             Ok(VariantOffer {
                 download: details.rules.download,
+                final_sale: details.rules.final_sale,
                 inputs,
                 name: product.name.clone(),
                 sku: product.sku.clone(),
