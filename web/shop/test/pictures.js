@@ -47,7 +47,7 @@ const PICTURES = {
   async category(page) {
     await logInAsOperator(page, '/console/categories')
     await page.getByRole('link', { name: 'Coffee' }).click()
-    await page.getByLabel('Order in the store').selectOption('Manual')
+    await page.getByLabel('Order in the shop').selectOption('Manual')
   },
 }
 

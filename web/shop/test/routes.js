@@ -43,7 +43,7 @@ export const routes = [
   {
     name: 'forgotten-password',
     path: '/forgotten-password',
-    prepare: (page) => page.getByText('Contact the store to reset your password').waitFor(),
+    prepare: (page) => page.getByText('Contact the shop to reset your password').waitFor(),
   },
   { name: 'reset-password', path: '/reset-password' },
   { name: 'setup', path: '/setup' },

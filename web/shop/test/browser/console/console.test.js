@@ -451,7 +451,7 @@ describe('customers', () => {
       await page.getByRole('main').getByRole('link', { name: 'admin@prost.example' }).click()
       await page.getByRole('button', { name: 'Change role' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Remove admin role' }).click()
-      await page.getByText('The store must have at least one admin.').waitFor()
+      await page.getByText('The shop must have at least one admin.').waitFor()
     }))
 })
 

@@ -27,7 +27,7 @@ async function update(input) {
 test('settings are saved after a field error and a concurrent change', () =>
   visitConsole(shop, '/console/settings', async (page) => {
     const save = () => page.getByRole('button', { name: 'Save', exact: true }).click()
-    await page.getByLabel('Store name').fill('Acme <b>Outfitters')
+    await page.getByLabel('Shop name').fill('Acme <b>Outfitters')
     await page.getByLabel('Accent colour').fill('#ffee00')
     await page.getByLabel('Legal name').fill('Acme LLC')
     await page.locator('#general input[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer: PIXEL })
@@ -116,7 +116,7 @@ test('outside the demo, shoppers see an ordinary order status and nothing of the
   await load(page, '/')
   await page.getByRole('heading', { level: 1, name: 'Acme <b>Outfitters' }).waitFor()
   await page.getByRole('contentinfo').waitFor()
-  assert.doesNotMatch(await page.locator('body').innerText(), /Prost|Demo store|Simulate failures|For the evening|About us/)
+  assert.doesNotMatch(await page.locator('body').innerText(), /Prost|Demo shop|Simulate failures|For the evening|About us/)
   await load(page, '/break-it')
   await page.getByRole('heading', { level: 1, name: 'Page not found' }).waitFor()
   await leave()

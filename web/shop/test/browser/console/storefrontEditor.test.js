@@ -80,7 +80,7 @@ test('a category is ordered by hand, and a product gets a search listing togethe
   await follow('Products')
   await follow('Categories')
   await follow('Coffee')
-  await page.getByLabel('Order in the store').selectOption('Manual')
+  await page.getByLabel('Order in the shop').selectOption('Manual')
   const third = page.getByRole('list', { name: 'Products' }).getByRole('listitem').nth(2)
   const firstProduct = (await third.innerText()).split('\n')[0]
   await third.getByRole('button', { name: 'to the top' }).click()
@@ -106,7 +106,7 @@ test('a shopper sees the changes, until the password page is turned on', async (
   await follow('Settings')
   await follow('Password page')
   await page.getByLabel('Admit only visitors').check()
-  await field('Store password').fill('opening-soon')
+  await field('Shop password').fill('opening-soon')
   await save()
   await page.getByText('The password page is on').waitFor()
 })

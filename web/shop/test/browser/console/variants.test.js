@@ -58,7 +58,7 @@ test('creates a draft with variants, and continues after a SKU that is taken', (
     await field(page, 'SKU').fill('APRON 1/2')
     await button(page, 'Choose categories').click()
     await page.getByRole('checkbox', { name: 'Textiles › Kitchen' }).check()
-    await button(page, 'Add options like size or color').click()
+    await button(page, 'Add options like size or colour').click()
     await field(page, 'Option 1 name').fill('Size')
     for (const size of ['Small', 'Large']) {
       await field(page, 'Option 1 values').fill(size)

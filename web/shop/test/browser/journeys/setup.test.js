@@ -64,7 +64,7 @@ test('the merchant’s own admin removes the demo data', async () => {
   const { page, complaints, leave } = await followSetupLink(demo)
   await press(page, 'Remove demo data')
   await press(page.getByRole('dialog'), 'Remove demo data')
-  await page.getByText('This store has demo products').waitFor({ state: 'detached' })
+  await page.getByText('This shop has demo products').waitFor({ state: 'detached' })
   await leave()
   assert.deepEqual(complaints, [])
 })

@@ -45,7 +45,7 @@ test('a shipping zone is added, edited and removed', () =>
     const dialog = page.getByRole('dialog')
     await page.getByText('No shipping zones').waitFor()
     await page.getByRole('button', { name: 'Add shipping zone' }).click()
-    await dialog.getByText('your store ships only to the listed zones').waitFor()
+    await dialog.getByText('your shop ships only to the listed zones').waitFor()
     await dialog.getByLabel('Country').selectOption('Austria')
     await dialog.getByLabel('Shipping rate').fill('much')
     await dialog.getByText('Enter an amount like 4.90.').waitFor()

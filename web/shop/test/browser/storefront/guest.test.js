@@ -78,7 +78,7 @@ test('an expired reset link offers a new one, if the shop can send email', async
   await page.getByText('This reset link is invalid or has expired.').waitFor()
   await page.getByRole('link', { name: 'Request a new link' }).click()
   await heading(page, 'Reset your password')
-  await page.getByText('Contact the store to reset your password').waitFor()
+  await page.getByText('Contact the shop to reset your password').waitFor()
 
   // Simulates a shop with a mail server.
   await page.route('**/graphql', async (route) => {

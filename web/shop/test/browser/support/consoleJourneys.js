@@ -11,7 +11,7 @@ export async function createProduct(page, sku) {
   await page.getByLabel('Price', { exact: true }).fill('2.40')
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('heading', { level: 1, name: `Tonic ${sku}` }).waitFor()
-  await page.getByRole('link', { name: 'View in store' }).click()
+  await page.getByRole('link', { name: 'View in shop' }).click()
   await page.getByText('€2.40').first().waitFor()
 }
 
