@@ -110,7 +110,7 @@ pub async fn merge(transactions: &Transactions, saved: Saved) -> Result<Kept> {
     }
     let schedule = transactions.of(users::SERVICE).await?.query_opt(LEAVE_SERIES, &[]).await?;
     let resumption = if schedule.as_ref().is_some_and(|row| row.get(1)) {
-        "Backups to the bucket under Settings > Connections resume when the shop starts.\n\
+        "Backups to the bucket under Settings > Backups resume when the shop starts.\n\
          Start a trial copy with CONSOLE_CONNECTIONS=off."
     } else {
         "To resume backups, set BACKUP_TO and the other BACKUP_* settings again."

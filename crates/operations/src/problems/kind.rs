@@ -102,12 +102,12 @@ impl Kind {
             ),
             Kind::NoPaymentMethod => (
                 "Customers have no way to pay",
-                "Connect a payment provider under Settings > Connections, or turn on bank transfer or cash on \
-                 delivery under Settings > Payments.",
+                "Connect a payment provider under Settings > Payments, or turn on bank transfer or cash on \
+                 delivery there.",
             ),
             Kind::PaymentKeyRefused => (
                 "A payment provider refuses your key",
-                "Create a new key at the provider. Enter it under Settings > Connections, or on the server if it \
+                "Create a new key at the provider. Enter it under Settings > Payments, or on the server if it \
                  is set there.",
             ),
             Kind::PaymentActionNeeded => (
@@ -142,7 +142,7 @@ impl Kind {
             ),
             Kind::EmailsFailing => (
                 "Emails cannot be sent",
-                "Check the mail server, login and sender under Settings > Connections, and your mail provider's \
+                "Check the mail server, login and sender under Settings > Email, and your mail provider's \
                  sending limit. Waiting emails are retried for a day.",
             ),
             Kind::ImagesUnavailable => (
@@ -196,7 +196,7 @@ impl Kind {
             ),
             Kind::BackupsOff => (
                 "Automatic backups are off",
-                "Set them up under Settings > Connections, unless you back up the database another way.",
+                "Set them up under Settings > Backups, unless you back up the database another way.",
             ),
             Kind::SecretsUnencrypted => (
                 "Webhook and two-factor secrets are not encrypted yet",
@@ -221,13 +221,13 @@ impl Kind {
             ),
             Kind::NoPaymentMethod => (
                 "Kunden können nicht bezahlen",
-                "Verbinden Sie unter Einstellungen > Verbindungen einen Zahlungsanbieter oder schalten Sie unter \
-                 Einstellungen > Zahlungen Überweisung oder Nachnahme ein.",
+                "Verbinden Sie unter Einstellungen > Zahlungen einen Zahlungsanbieter oder schalten Sie dort \
+                 Überweisung oder Nachnahme ein.",
             ),
             Kind::PaymentKeyRefused => (
                 "Ein Zahlungsanbieter lehnt Ihren Schlüssel ab",
                 "Erstellen Sie beim Anbieter einen neuen Schlüssel. Tragen Sie ihn unter Einstellungen > \
-                 Verbindungen ein, oder auf dem Server, falls er dort festgelegt ist.",
+                 Zahlungen ein, oder auf dem Server, falls er dort festgelegt ist.",
             ),
             Kind::PaymentActionNeeded => (
                 "Ihr Zahlungskonto braucht Ihre Aufmerksamkeit",
@@ -261,7 +261,7 @@ impl Kind {
             ),
             Kind::EmailsFailing => (
                 "E-Mails können nicht gesendet werden",
-                "Prüfen Sie Mailserver, Anmeldung und Absender unter Einstellungen > Verbindungen sowie das \
+                "Prüfen Sie Mailserver, Anmeldung und Absender unter Einstellungen > E-Mail sowie das \
                  Versandlimit Ihres Anbieters. Wartende E-Mails werden einen Tag lang erneut versucht.",
             ),
             Kind::ImagesUnavailable => (
@@ -315,7 +315,7 @@ impl Kind {
             ),
             Kind::BackupsOff => (
                 "Automatische Sicherungen sind ausgeschaltet",
-                "Richten Sie sie unter Einstellungen > Verbindungen ein, falls Sie die Datenbank nicht anders sichern.",
+                "Richten Sie sie unter Einstellungen > Sicherungen ein, falls Sie die Datenbank nicht anders sichern.",
             ),
             Kind::SecretsUnencrypted => (
                 "Webhook- und Zwei-Faktor-Schlüssel sind noch unverschlüsselt",

@@ -71,7 +71,7 @@ impl BucketConnection {
                 (Some(new), _) => {
                     let opened = async { self.console.open(&self.console.decrypt(new)?).await }.await;
                     Some(opened.map_err(|error| {
-                        format!("the bucket under Settings > Connections is unusable: {}", error.message)
+                        format!("the bucket under Settings > Backups is unusable: {}", error.message)
                     }))
                 }
                 (None, _) => None,
