@@ -302,6 +302,11 @@ mod tests {
             (json!({"name": " "}), "name"),
             (json!({"name": "A\nBcc: b@example.org"}), "name"),
             (json!({"accent_color": "red"}), "accent_color"),
+            (
+                json!({"theme": {"colors": {"background": "#ffffff", "text": "red;", "accent": "#000000"}}}),
+                "theme.colors.text",
+            ),
+            (json!({"theme": {"text_font_url": "/fonts/a\").woff2"}}), "theme.text_font_url"),
             (json!({"logo_url": "javascript:alert(1)"}), "logo_url"),
             (json!({"locale": "en_US"}), "locale"),
             (json!({"time_zone": ""}), "time_zone"),

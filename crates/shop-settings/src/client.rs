@@ -2,9 +2,28 @@
 
 use std::time::Duration;
 
+use garde::Validate;
+use openapi::{Bounds, ToSchema};
+use serde::{Deserialize, Serialize};
 use service::{Caller, Client, Error};
 
-use crate::{Shop, ShopChanges};
+use crate::{Shop, ShopChanges, rules};
+
+/// A font in WOFF2 or WOFF format.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+pub struct FontFile {
+    /// The file in Base64; up to 500 kB before encoding.
+    #[garde(length(chars, max = 682_668))]
+    pub content_base64: String,
+}
+
+/// A stored font.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+pub struct UploadedFont {
+    /// The path for a theme, at which the gateway serves the font.
+    pub url: String,
+}
 
 /// Reads and changes the shop settings.
 #[service::api(client = SettingsClient, tag = "shop")]
@@ -18,6 +37,24 @@ pub trait SettingsApi: Send + Sync {
     // 404 for the removal of an unknown custom field.
     #[patch("/shop", staff(SettingsWrite), errors(404, 409))]
     async fn update_shop(&self, caller: &Caller, changes: ShopChanges) -> Result<Shop, Error>;
+
+    /// Stores a font for the theme ({access}). It is deleted when the settings have not named it for a day.
+    #[post("/fonts", staff(SettingsWrite))]
+    async fn upload_font(&self, caller: &Caller, font: FontFile) -> Result<UploadedFont, Error>;
+
+    /// Reads an uploaded font.
+    #[get("/fonts/{file}", public)]
+    async fn get_font(
+        &self,
+        caller: &Caller,
+        #[param(String, max_length = 70)]
+        #[check(known_font)]
+        file: &str,
+    ) -> Result<FontFile, Error>;
+}
+
+fn known_font(file: &str) -> Result<(), Error> {
+    rules::font_file(&format!("/fonts/{file}")).map(drop).ok_or_else(|| Error::not_found("not_found", "font not found"))
 }
 
 service::client! {

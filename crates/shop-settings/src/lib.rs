@@ -4,6 +4,7 @@
 
 mod changes;
 mod client;
+mod colors;
 mod current;
 mod custom_css;
 mod email_texts;
@@ -20,7 +21,8 @@ mod vat_id;
 pub use changes::{
     BankTransferChanges, CashOnDeliveryChanges, HomeChanges, InvoiceChanges, ReturnChanges, SellerChanges, ShopChanges,
 };
-pub use client::{SettingsApi, SettingsClient};
+pub use client::{FontFile, SettingsApi, SettingsClient, UploadedFont};
+pub use colors::{Color, DEFAULT_ACCENT, MIN_CONTRAST, Palette};
 pub use current::CurrentShop;
 pub use email_texts::EmailText;
 pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField};
@@ -28,6 +30,9 @@ pub use filters::{FilterChanges, FilterSettings};
 pub use reminders::{ReminderChanges, ReminderSettings};
 pub use reviews::{ReviewChanges, ReviewInvitees, ReviewSettings};
 pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
-pub use storefront::{CornerStyle, FontPair, PasswordPage, PasswordPageChanges, Theme, ThemeChanges};
+pub use storefront::{
+    ButtonStyle, CardStyle, CornerStyle, FontPair, HeaderStyle, PasswordPage, PasswordPageChanges, Theme, ThemeChanges,
+    ThemeSpacing,
+};
 pub use tracking::{TrackingChanges, TrackingSettings};
 pub use vat_id::VatId;

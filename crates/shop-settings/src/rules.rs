@@ -52,6 +52,17 @@ pub fn image_url(text: &str, (): &()) -> garde::Result {
     require(text.is_empty() || is_url, "must be the URL of an uploaded image, or start with https://")
 }
 
+/// Returns the file name in the path of an uploaded font: the SHA-256 hash of its contents, and its format.
+pub fn font_file(path: &str) -> Option<&str> {
+    let file = path.strip_prefix("/fonts/")?;
+    let hash = file.strip_suffix(".woff2").or_else(|| file.strip_suffix(".woff"))?;
+    (hash.len() == 64 && hash.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))).then_some(file)
+}
+
+pub(crate) fn font_url(text: &str, (): &()) -> garde::Result {
+    require(text.is_empty() || font_file(text).is_some(), "must be the path of an uploaded font")
+}
+
 pub(crate) fn language(text: &str, (): &()) -> garde::Result {
     let tags = Language::ALL.map(Language::as_str);
     if tags.contains(&text) { Ok(()) } else { Err(garde::Error::new(format!("must be one of {}", tags.join(", ")))) }

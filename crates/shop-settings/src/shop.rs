@@ -117,7 +117,7 @@ pub struct Shop {
     pub translations: BTreeMap<String, BTreeMap<String, String>>,
 }
 
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 

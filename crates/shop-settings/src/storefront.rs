@@ -7,7 +7,8 @@ use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
-use crate::rules;
+use crate::shop::is_default;
+use crate::{Palette, rules};
 
 /// A pair of fonts for headings and text.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
@@ -37,8 +38,66 @@ pub enum CornerStyle {
     Round,
 }
 
+/// The space between the parts of a page.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum ThemeSpacing {
+    /// The standard space.
+    #[default]
+    Regular,
+    /// Less space.
+    Compact,
+    /// More space.
+    Airy,
+}
+
+/// The layout of the storefront's header.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum HeaderStyle {
+    /// The logo at the start.
+    #[default]
+    Plain,
+    /// The logo in the centre.
+    Centered,
+    /// A band in the accent colour.
+    Filled,
+    /// The logo between the menu and the actions.
+    Split,
+}
+
+/// The look of buttons.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum ButtonStyle {
+    /// Filled with the accent colour.
+    #[default]
+    Solid,
+    /// A border in the accent colour.
+    Outline,
+    /// Filled, with round ends.
+    Pill,
+    /// Filled, with a heavy label.
+    Bold,
+}
+
+/// The look of products in lists.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum CardStyle {
+    /// An image with text below it.
+    #[default]
+    Plain,
+    /// With a border.
+    Framed,
+    /// With a tall image.
+    Portrait,
+    /// On a tinted tile.
+    Tiled,
+}
+
 /// The storefront's appearance.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
 pub struct Theme {
     /// The fonts of headings and text.
@@ -52,6 +111,65 @@ pub struct Theme {
     /// The merchant's style sheet for the storefront.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub custom_css: Option<String>,
+    /// The colours. Until they are set, the shop has the standard colours, and its accent is adjusted for contrast.
+    #[serde(skip_serializing_if = "is_default")]
+    pub colors: Option<Palette>,
+    /// The colours of dark mode. They stay stored while dark mode is off.
+    #[serde(skip_serializing_if = "is_default")]
+    pub dark_colors: Option<Palette>,
+    /// Whether shoppers get a dark mode. It is off while the theme has colours but no dark colours.
+    #[serde(skip_serializing_if = "Clone::clone")]
+    pub dark_mode: bool,
+    /// The space between the parts of a page.
+    #[serde(skip_serializing_if = "is_default")]
+    pub spacing: ThemeSpacing,
+    /// The layout of the header.
+    #[serde(skip_serializing_if = "is_default")]
+    pub header: HeaderStyle,
+    /// The look of buttons.
+    #[serde(skip_serializing_if = "is_default")]
+    pub buttons: ButtonStyle,
+    /// The look of products in lists.
+    #[serde(skip_serializing_if = "is_default")]
+    pub cards: CardStyle,
+    /// The path of an uploaded font for headings.
+    #[serde(skip_serializing_if = "is_default")]
+    pub heading_font_url: Option<String>,
+    /// The path of an uploaded font for text.
+    #[serde(skip_serializing_if = "is_default")]
+    pub text_font_url: Option<String>,
+    /// The path of an uploaded font for bold text.
+    #[serde(skip_serializing_if = "is_default")]
+    pub bold_font_url: Option<String>,
+}
+
+impl Default for Theme {
+    fn default() -> Theme {
+        Theme {
+            fonts: FontPair::default(),
+            corners: CornerStyle::default(),
+            announcement: None,
+            announcement_url: None,
+            custom_css: None,
+            colors: None,
+            dark_colors: None,
+            dark_mode: true,
+            spacing: ThemeSpacing::default(),
+            header: HeaderStyle::default(),
+            buttons: ButtonStyle::default(),
+            cards: CardStyle::default(),
+            heading_font_url: None,
+            text_font_url: None,
+            bold_font_url: None,
+        }
+    }
+}
+
+impl Theme {
+    /// Returns the paths of the uploaded fonts for headings, text and bold text.
+    pub fn font_urls(&self) -> [Option<&str>; 3] {
+        [&self.heading_font_url, &self.text_font_url, &self.bold_font_url].map(Option::as_deref)
+    }
 }
 
 /// Changes to the theme.
@@ -74,6 +192,48 @@ pub struct ThemeChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(lines(20_000)), custom(crate::custom_css::same_origin)))]
     pub custom_css: Option<String>,
+    /// Colours. Their accent is also `accent_color`. Null removes them, and the dark colours.
+    #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    #[schema(value_type = Option<Palette>)]
+    pub colors: Option<Option<Palette>>,
+    /// Colours of dark mode, which need `colors`. Null removes them.
+    #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    #[schema(value_type = Option<Palette>)]
+    pub dark_colors: Option<Option<Palette>>,
+    /// Whether shoppers get a dark mode. With `colors`, it needs `dark_colors`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub dark_mode: Option<bool>,
+    /// The space between the parts of a page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub spacing: Option<ThemeSpacing>,
+    /// The layout of the header.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub header: Option<HeaderStyle>,
+    /// The look of buttons.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub buttons: Option<ButtonStyle>,
+    /// The look of products in lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub cards: Option<CardStyle>,
+    /// Path of an uploaded font for headings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    pub heading_font_url: Option<String>,
+    /// Path of an uploaded font for text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    pub text_font_url: Option<String>,
+    /// Path of an uploaded font for bold text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    pub bold_font_url: Option<String>,
 }
 
 /// The page that hides the storefront from the public.
