@@ -10,10 +10,13 @@ use crate::typed::is_name;
 /// with a stranger's address.
 const NAMES: [&str; 4] =
     ["/customer_name", "/gift/recipient", "/order/billing_address/full_name", "/order/shipping_address/full_name"];
+/// Titles that are written without a full stop.
+const TITLES: [&str; 10] = ["Mr", "Mrs", "Ms", "Miss", "Mx", "Dr", "Prof", "Herr", "Frau", "Mme"];
 
 /// The values of one email's placeholders.
 pub(crate) struct Wording<'a> {
     name: &'a str,
+    first_name: &'a str,
     shop: &'a str,
     order: &'a str,
     salutation: &'static str,
@@ -23,8 +26,13 @@ impl<'a> Wording<'a> {
     pub fn new(shop: &'a str, language: Language, data: &'a Value) -> Wording<'a> {
         let name = NAMES.iter().find_map(|path| data.pointer(path)?.as_str()).filter(|name| is_name(name));
         let salutation = language.text("Hello {name},");
+        let name = name.unwrap_or_default().trim();
+        // Without a word before the last, other than a title or an initial, the whole name is the safer address.
+        let given = name.rsplit_once(' ').map_or("", |(given, _)| given);
+        let is_title = |word: &str| word.ends_with('.') || TITLES.iter().any(|title| title.eq_ignore_ascii_case(word));
         Wording {
-            name: name.unwrap_or_default().trim(),
+            name,
+            first_name: given.split_whitespace().find(|word| !is_title(word)).unwrap_or(name),
             shop,
             order: data["number"].as_str().unwrap_or_default(),
             salutation,
@@ -59,7 +67,28 @@ impl<'a> Wording<'a> {
     fn fill(&self, text: &str) -> String {
         let names: &[&str] =
             if self.name.is_empty() { &[", {name}", " {name}", "{name}, ", "{name}"] } else { &["{name}"] };
-        let text = names.iter().fold(text.to_owned(), |text, name| text.replace(name, self.name));
+        let text = text.replace("{first_name}", if self.name.is_empty() { "{name}" } else { self.first_name });
+        let text = names.iter().fold(text, |text, name| text.replace(name, self.name));
         text.replace("{order}", self.order).replace("{shop}", self.shop).trim().to_owned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_name_skips_titles_and_falls_back_to_the_whole_name() {
+        for (name, expected) in [
+            ("Ada King Lovelace", "Hi Ada,"),
+            ("Dr. Zoë O'Neil", "Hi Zoë,"),
+            ("Mrs Lovelace", "Hi Mrs Lovelace,"),
+            ("Ada", "Hi Ada,"),
+            ("", "Hi,"),
+            ("Visit prize.example", "Hi,"),
+        ] {
+            let data = serde_json::json!({"customer_name": name});
+            assert_eq!(Wording::new("", Language::English, &data).fill("Hi {first_name},"), expected);
+        }
     }
 }

@@ -16,8 +16,8 @@ const ORDER_EMAILS: &str = "order_confirmed order_bank_transfer order_payment_li
 const OTHER_EMAILS: &str = "withdrawal_received gift_card gift_card_gift newsletter_confirmation email_verification \
     email_changed password_reset password_changed checkout_reminder stock_confirmation back_in_stock";
 
-/// The wording of one customer email in one language. Both texts are plain, with the placeholders {name}, {shop} and,
-/// in an email about an order, {order}.
+/// The wording of one customer email in one language. Both texts are plain, with the placeholders {name},
+/// {first_name}, {shop} and, in an email about an order, {order}.
 #[derive(
     Debug,
     Clone,
@@ -58,7 +58,7 @@ impl EmailText {
     /// Returns the placeholders that a template's texts may have.
     pub fn placeholders(template: &str) -> &'static [&'static str] {
         let has_order = ORDER_EMAILS.split_whitespace().any(|name| name == template);
-        if has_order { &["{name}", "{shop}", "{order}"] } else { &["{name}", "{shop}"] }
+        if has_order { &["{name}", "{first_name}", "{shop}", "{order}"] } else { &["{name}", "{first_name}", "{shop}"] }
     }
 }
 
@@ -69,9 +69,9 @@ fn known_template(name: &str, (): &()) -> garde::Result {
 fn placeholders_of(template: &str) -> impl FnOnce(&str, &()) -> garde::Result {
     let known = EmailText::placeholders(template);
     move |text: &str, (): &()| {
-        if text.match_indices('{').all(|(at, _)| known.iter().any(|name| text[at..].starts_with(name))) {
-            return Ok(());
-        }
-        Err(garde::Error::new(format!("has an unknown placeholder; this email has {}", known.join(", "))))
+        let mut used = text.match_indices('{').filter_map(|(at, _)| text[at..].split_inclusive(['}', '\n']).next());
+        let Some(unknown) = used.find(|name| !known.contains(name)) else { return Ok(()) };
+        let (unknown, known) = (unknown.trim_end(), known.join(", "));
+        Err(garde::Error::new(format!("has an unknown placeholder, {unknown:.40}; this email has {known}")))
     }
 }

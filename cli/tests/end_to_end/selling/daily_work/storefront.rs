@@ -114,6 +114,8 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     assert!(!html.contains("<i>") && !html.contains("secret"), "{html}");
     for (section, reason) in [
         (json!({"kind": "FAQ", "limit": 3}), "does not apply"),
+        (json!({"kind": "PAGE_CONTENT"}), "exactly one"),
+        (json!({"kind": "LOGOS", "images": [{"url": "/pictures/none.png", "alt": "Acme"}]}), "no such image"),
         (json!({"kind": "RICH_TEXT", "text": "![a](http://example.com/a.png)"}), "must be uploaded"),
         (json!({"kind": "HERO", "imageUrl": "/pictures/none.png"}), "no such image"),
     ] {
@@ -122,7 +124,33 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     assert_refused(admin, "SaveSections", json!({"page": "none", "sections": []}), "PAGE_NOT_FOUND").await;
     admin.mutate("DeletePage", "", json!({"slug": "about"})).await;
     Box::pin(serves_posts_and_custom_css(&desk, &browser)).await;
+    Box::pin(surrounds_products_with_sections(&desk, &browser)).await;
     Box::pin(previews_and_validates_email_texts(&desk)).await;
+}
+
+async fn surrounds_products_with_sections(desk: &Desk, browser: &Browser) {
+    let admin = &desk.admin;
+    assert_eq!(get(admin, r#"sections(page: "@category") { kind }"#).await, json!([{"kind": "PAGE_CONTENT"}]));
+    let image = json!({"url": "https://images.example/a.png", "alt": "<i>Leaves", "linkUrl": "/products/assam"});
+    let sections = json!([
+        {"kind": "HERO", "heading": "Fresh", "focalPoint": {"x": 10, "y": 90}},
+        {"kind": "PAGE_CONTENT"},
+        {"kind": "GALLERY", "images": [image]},
+        {"kind": "PRODUCT_ROW"},
+        {"kind": "REVIEWS"},
+        {"kind": "LATEST_POSTS"},
+    ]);
+    admin.mutate("SaveSections", "", json!({"page": "@product", "sections": sections, "publish": true})).await;
+    let fields = "focalPoint { x y } images { url alt linkUrl } products { name } reviews { id } posts { slug }";
+    let shown = get(admin, &format!(r#"sections(page: "@product", product: "assam") {{ {fields} }}"#)).await;
+    assert_eq!((&shown[0]["focalPoint"], &shown[2]["images"][0]), (&sections[0]["focalPoint"], &image));
+    assert!(!shown.to_string().contains("Assam") && !shown.to_string().contains("embargo"), "{shown}");
+    let html = eventually(SOON, || async {
+        let html = browser.open("/products/assam", &[]).await.text().await.unwrap();
+        if html.contains(r#"alt="&lt;i&gt;Leaves""#) { Ok(html) } else { Err(html) }
+    })
+    .await;
+    assert!(html.contains("<h1>Assam</h1>") && html.contains("<h2>Fresh</h2>"), "{html}");
 }
 
 async fn serves_posts_and_custom_css(desk: &Desk, browser: &Browser) {
@@ -149,7 +177,7 @@ async fn previews_and_validates_email_texts(desk: &Desk) {
     let shown =
         desk.admin.mutate("RenderEmail", "preview { subject }", json!({"wording": wording("order_confirmed")})).await;
     assert_eq!(shown["preview"]["subject"], "P-100001 for Ada Lovelace");
-    for (template, reason) in [("password_reset", "unknown placeholder"), ("staff_new_order", "customer email")] {
+    for (template, reason) in [("password_reset", "placeholder, {order};"), ("staff_new_order", "customer email")] {
         assert_refused(&desk.admin, "UpdateShop", json!({"emailTexts": [wording(template)]}), reason).await;
     }
     for text in [wording("invoice"), wording("order_shipped"), json!({"template": "invoice", "language": "en"})] {

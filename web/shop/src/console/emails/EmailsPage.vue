@@ -17,7 +17,7 @@ import PageHead from '../parts/layout/PageHead.vue'
 import { EmailTextsQuery, RenderEmailMutation, SaveEmailTextsMutation } from './documents'
 import EmailFrame from './EmailFrame.vue'
 
-const PLACEHOLDERS = { name: '{name}', shop: '{shop}', order: '{order}' }
+const PLACEHOLDERS = { name: '{name}', firstName: '{first_name}', shop: '{shop}', order: '{order}' }
 
 const { t, tm, locale } = useI18n()
 const { can, user } = useSession()
@@ -48,6 +48,13 @@ const languages = computed(() =>
   })),
 )
 const mayLeave = useLeaveWarning(() => form.subject !== saved.value.subject || form.opening !== saved.value.opening)
+/** Takes the wrong placeholder and the allowed ones from the server's English message. */
+const errors = computed(() =>
+  (userErrors.value.length ? userErrors.value : (rendered.value?.renderEmail.userErrors ?? [])).map((error) => {
+    const [, wrong, allowed] = /placeholder, (.*); this email has (.*)/.exec(error.message) ?? []
+    return wrong ? { ...error, message: t('consoleEmails.unknown', { wrong, allowed }) } : error
+  }),
+)
 const preview = ref<{ subject: string; html: string }>()
 /** Resets the lists after a refused change. */
 const refusals = ref(0)
@@ -113,11 +120,7 @@ watchDebounced(form, () => can('SETTINGS_WRITE') && render(), { debounce: 500, i
               class="w-full"
             />
           </UFormField>
-          <ActionErrors
-            domain="consoleEmails"
-            :errors="userErrors.length ? userErrors : (rendered?.renderEmail.userErrors ?? [])"
-            :fault="fault ?? renderFault"
-          />
+          <ActionErrors domain="consoleEmails" :errors="errors" :fault="fault ?? renderFault" />
           <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>
           <UButton color="neutral" variant="outline" :disabled="fetching" @click="render({ send: true })">
             {{ $t('consoleEmails.send') }}
