@@ -3,7 +3,7 @@
 use events::Language;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use shop_settings::Shop;
+use shop_settings::{Shop, VatId};
 
 /// WCAG AA contrast ratio for text.
 const MIN_CONTRAST: f64 = 4.5;
@@ -79,13 +79,16 @@ pub(crate) fn footer(shop: &Shop, language: Language) -> Vec<String> {
         ..Address::default()
     };
     let contact: Vec<String> = [seller.email, seller.phone].into_iter().flatten().collect();
-    let vat_label = language.text("Tax ID");
+    let is_vat_id = |id: &str| {
+        VatId::parse(id).is_some() || shop.seller.country_code.as_deref().is_some_and(|it| id.starts_with(it))
+    };
+    let label = |id: &str| if is_vat_id(id) { language.text("VAT ID") } else { language.text("Tax number") };
     let lines = [
         seller.company.or_else(|| name(shop)),
         Some(address.lines(language).join(", ")),
         Some(contact.join(" · ")),
         seller.registration,
-        seller.vat_id.map(|id| format!("{vat_label}: {id}")),
+        seller.vat_id.map(|id| format!("{}: {id}", label(&id))),
     ];
     lines
         .into_iter()

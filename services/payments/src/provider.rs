@@ -132,7 +132,7 @@ impl ChargeOutcome {
     pub(crate) fn unavailable() -> ChargeOutcome {
         ChargeOutcome::Declined {
             code: "PAYMENT_UNAVAILABLE".to_owned(),
-            reason: "This store cannot take payments at the moment. You have not been charged. Please try again later."
+            reason: "This shop cannot take payments at the moment. You have not been charged. Please try again later."
                 .to_owned(),
         }
     }

@@ -101,7 +101,7 @@ async fn assert_pickup_emails(admin: &Client, shopper: &Client, mail: &mut MailS
     let confirmed = mail.next_email().await.text.replace('\u{a0}', " ");
     for line in [
         "Aktion: -127,00 €",
-        "Abholung (Laden): 0,00 €",
+        "Abholung (Laden): Kostenlos",
         "Steuer (20 %): 225,00 €",
         "USt (5,5 %): 0,99 €",
         "Gesamt: 1.368,99 €",

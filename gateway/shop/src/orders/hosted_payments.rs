@@ -313,7 +313,7 @@ async fn page_of(scope: &Scope, caller: &Caller, id: PaymentId) -> Result<String
         (Some(url), _) => Ok(url),
         (None, _) if payment.failure_code.as_deref() == Some("AMOUNT_TOO_SMALL") => Err(Error::conflict(
             "balance_too_small",
-            "this balance is below the provider's minimum; the store can waive it",
+            "this balance is below the provider's minimum; the shop can waive it",
         )),
         (None, Some(reason)) => Err(Error::conflict("payment_method_unavailable", reason)),
         (None, None) => Err(Error::conflict("payment_processing", "this payment has already been made")),

@@ -89,7 +89,7 @@ pub(super) fn not_made(fault: &Fault) -> Result<ChargeOutcome, UnknownOutcome> {
     match fault.code.as_deref() {
         Some("amount_too_small") => Ok(decline(
             "AMOUNT_TOO_SMALL",
-            "The amount is below the minimum for card payments. Please pay another way, or contact the store.",
+            "The amount is below the minimum for card payments. Please pay another way, or contact the shop.",
         )),
         Some("amount_too_large") => Ok(decline(
             "AMOUNT_TOO_LARGE",
@@ -156,7 +156,7 @@ pub(super) fn delayed(intent: &Intent) -> Result<ChargeOutcome, UnknownOutcome> 
 fn authentication_required() -> ChargeOutcome {
     decline(
         "AUTHENTICATION_REQUIRED",
-        "Your bank requires authentication, which this store does not support. Please use another card.",
+        "Your bank requires authentication, which this shop does not support. Please use another card.",
     )
 }
 

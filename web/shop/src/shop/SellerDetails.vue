@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { taxLabelOf } from './taxLabel'
 import { useShop } from './useShop'
 
 const { t, locale } = useI18n()
@@ -10,7 +11,7 @@ const seller = computed(() => shop.value.seller)
 const lines = computed(() => {
   const { formatted = [], countryCode, vatId, registration } = seller.value
   const country = countryCode && new Intl.DisplayNames(locale.value, { type: 'region' }).of(countryCode)
-  const tax = vatId && t('app.footer.vatId', { id: vatId })
+  const tax = vatId && t(taxLabelOf(vatId), { id: vatId })
   return [...formatted, country, tax, registration].filter(Boolean)
 })
 </script>

@@ -31,5 +31,5 @@ it.each([
 
 it('a deadline names its time zone', () => {
   const shop = { locale: 'en-US', timeZone: 'America/New_York' }
-  expect(shown('en', shop, ({ deadline }) => deadline('2026-03-01T04:30:00Z'))).toBe('Feb 28, 2026, 11:30 PM EST')
+  expect(shown('en', shop, ({ deadline }) => deadline('2026-03-01T04:30:00Z'))).toBe('February 28, 2026 at 11:30 PM EST')
 })

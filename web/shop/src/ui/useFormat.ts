@@ -1,5 +1,6 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { isShopping } from '@/graphql/shopperHeaders'
 import { useShop } from '@/shop/useShop'
 import { numberFormat, regionOf } from './numberFormat'
 
@@ -10,8 +11,11 @@ export interface Money {
 }
 
 const SECONDS = { minimumFractionDigits: 2, maximumFractionDigits: 2 }
-const DEADLINE = { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short' } as const
+const DEADLINE = { year: 'numeric', month: 'long', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short' } as const
 const PRECISE = { hour: '2-digit', minute: '2-digit', second: '2-digit', fractionalSecondDigits: 3 } as const
+
+/** The storefront spells out months, as emails do. The console's tables abbreviate them. */
+const dateStyle = () => (isShopping.value ? 'long' : 'medium')
 
 /** Money, numbers and times in the shop's locale and time zone. */
 export function useFormat() {
@@ -46,13 +50,13 @@ export function useFormat() {
     percent: (share: number) => numberFormat(region.value, { style: 'percent' }).format(share),
     /** Formats a duration in seconds. */
     seconds: (ms: number) => numberFormat(region.value, SECONDS).format(ms / 1000),
-    date: (iso: string) => formatDate(iso, { dateStyle: 'long' }),
+    date: (iso: string) => formatDate(iso, { dateStyle: dateStyle() }),
     /** Formats a calendar day such as `2026-11-20`, in any time zone. */
     calendarDay: (day: string) => formatDate(`${day}T00:00:00Z`, { day: 'numeric', month: 'short', timeZone: 'UTC' }),
     /** A time with milliseconds, for saga events. */
     time: (iso: string) => formatDate(iso, PRECISE),
-    dateTime: (iso: string) => formatDate(iso, { dateStyle: 'medium', timeStyle: 'short' }),
+    dateTime: (iso: string) => formatDate(iso, { dateStyle: dateStyle(), timeStyle: 'short' }),
     /** Names the time zone, which may not be the shopper's. */
-    deadline: (iso: string) => formatDate(iso, DEADLINE),
+    deadline: (iso: string) => formatDate(iso, isShopping.value ? DEADLINE : { ...DEADLINE, month: 'short' }),
   }
 }

@@ -19,6 +19,10 @@ function flat(texts: Texts, prefix = ''): Map<string, string> {
   )
 }
 
+/** "Store" remains as a verb, and in "store credit". */
+const REJECTED =
+  /\b(colors?|cancel(ed|ing)|catalogs?|center|gray|fulfillment|(authori|organi|customi|personali)z\w+|e-mail|tax id|(?<!can |to )store(?! credit| your))\b/i
+
 const placeholders = (text: string) => [...new Set(text.match(/\{\w+\}/g) ?? [])].sort()
 
 describe.each(folders)('the texts in %s', (folder) => {
@@ -28,6 +32,10 @@ describe.each(folders)('the texts in %s', (folder) => {
   it('are nested under their domain’s name', () => {
     const names = new Set([...en.keys()].map((key) => key.split('.')[0]))
     expect(names.size).toBeLessThanOrEqual(1)
+  })
+
+  it('use British spelling and the manual’s terms', () => {
+    expect([...en].filter(([, text]) => REJECTED.test(text.replace(/\{\w+\}|Online Store >/g, '')))).toEqual([])
   })
 
   it.each(folder.includes('/console/') ? CONSOLE_LOCALES : LOCALES)('are complete in %s, with the same placeholders', (locale) => {

@@ -53,18 +53,14 @@ const changesScheme = computed(() => asksScheme.value && scheme.value !== vat.cu
 const zoneAction = computed(() => (isSeveral.value ? several : single))
 const action = computed(() => (changesScheme.value ? vat.action : zoneAction.value))
 const areRatesConfirmed = ref(false)
-const input = computed(() => {
-  if (asksScheme.value && !scheme.value) return null
-  if (hasSuggestedRates.value && !areRatesConfirmed.value) return null
-  return isSeveral.value ? toSeveralInput(form.value) : toInput(form.value)
-})
+const input = computed(() => (isSeveral.value ? toSeveralInput(form.value) : toInput(form.value)))
 
 const places = computed(() => [
   { value: EUROPEAN_UNION, text: t('consoleDestinations.europeanUnion') },
   { value: SEVERAL, text: t('consoleDestinations.several') },
   ...options.value,
 ])
-const day = computed(() => formatDate(`${VAT_RATES_DAY}T00:00:00Z`, { dateStyle: 'long', timeZone: 'UTC' }))
+const day = computed(() => formatDate(`${VAT_RATES_DAY}T00:00:00Z`, { dateStyle: 'medium', timeZone: 'UTC' }))
 const rateHelp = computed(() =>
   t(
     `consoleDestinations.${!props.zone && form.value.countryCode in EU_VAT_RATES ? 'suggestedRate' : 'taxPercentHelp'}`,
@@ -96,15 +92,34 @@ const currencyOptions = computed(() => {
   return [...codes].map((code) => ({ value: code, text: code }))
 })
 
-/** An empty field shows no error yet. */
+const wasSubmitted = ref(false)
+
+/** An empty field shows no error until the form is submitted. */
 const mistakes = computed(() => {
   const { shipping, freeFrom, taxPercent } = read(form.value)
   return {
-    shipping: form.value.shipping && shipping === null ? t('consoleDestinations.wrongAmount') : undefined,
+    shipping: (wasSubmitted.value || form.value.shipping) && shipping === null ? t('consoleDestinations.wrongAmount') : undefined,
     freeFrom: freeFrom === null ? t('consoleDestinations.wrongAmount') : undefined,
-    taxPercent: form.value.taxPercent && taxPercent === null ? t('consoleDestinations.wrongPercent') : undefined,
+    taxPercent: (wasSubmitted.value || form.value.taxPercent) && taxPercent === null ? t('consoleDestinations.wrongPercent') : undefined,
   }
 })
+
+/** The key of the label of the first field that prevents saving. */
+const missing = computed(() => {
+  const { shipping, freeFrom, taxPercent } = read(form.value)
+  const checks = {
+    'consoleDestinations.shipping': !shipping,
+    'consoleDestinations.freeFrom': freeFrom === null,
+    'consoleTaxes.scheme.title': asksScheme.value && !scheme.value,
+    'consoleDestinations.countries.title': isSeveral.value && Object.keys(form.value.rates).length === 0,
+    'consoleDestinations.taxPercent': !taxPercent,
+    'consoleDestinations.exemptionReason': !toInput(form.value),
+    'consoleDestinations.confirmRates': hasSuggestedRates.value && !areRatesConfirmed.value,
+  }
+  return Object.entries(checks).find(([, isMissing]) => isMissing)?.[0]
+})
+const { shippingExcludesTax, shippingTax, shippingTaxClass } = form.value
+const hadShippingTaxOptions = shippingExcludesTax || shippingTax !== 'PROPORTIONAL' || shippingTaxClass !== ''
 
 const title = computed(() =>
   props.zone ? t('consoleDestinations.changeOf', labelOf(props.zone)) : t('consoleDestinations.new'),
@@ -126,7 +141,8 @@ function warningText({ code, message }: { code: string; message: string }) {
 }
 
 async function confirm() {
-  if (!input.value) return
+  wasSubmitted.value = true
+  if (missing.value || !input.value) return
   if (asksScheme.value && scheme.value && !(await vat.save(scheme.value))) return
   // The form has warned of each country that it takes from another zone.
   const rejoin = taken.value.some((code) => code in form.value.rates)
@@ -146,7 +162,6 @@ async function confirm() {
     :title="title"
     :text="text"
     :confirm="$t('console.save')"
-    :disabled="!input"
     :wide="isSeveral"
     :pending="action.pending.value"
     :errors="action.userErrors.value"
@@ -205,6 +220,8 @@ async function confirm() {
       :label="$t('consoleDestinations.taxIncluded')"
       :description="$t('consoleDestinations.taxIncludedText')"
     />
+    <details :open="hadShippingTaxOptions" class="open:space-y-3">
+<summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.shippingTaxOptions') }}</summary>
     <UCheckbox
       v-if="form.taxIncluded"
       v-model="form.shippingExcludesTax"
@@ -223,12 +240,13 @@ async function confirm() {
       :label="$t('consoleDestinations.shippingTaxClass')"
       :options="shippingClasses"
     />
+    </details>
     <UCheckbox
       v-if="hasSuggestedRates"
       v-model="areRatesConfirmed"
-      required
       :label="$t('consoleDestinations.confirmRates')"
       :description="$t('consoleDestinations.confirmRatesHelp', { day })"
     />
+    <p v-if="wasSubmitted && missing" role="alert" class="text-sm text-error">{{ $t('consoleDestinations.missing', { field: $t(missing) }) }}</p>
   </ActionDialog>
 </template>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import PriceBreakdown from '@/checkout/prices/PriceBreakdown.vue'
 import { useShippingText } from '@/checkout/shipping/useShippingText'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -25,7 +26,10 @@ const kinds = computed(() => [
 ])
 const methods = computed(() => [
   { value: '', text: t('consoleDrafts.defaultMethod') },
-  ...props.preview.methods.map((method) => ({ value: method.id, text: `${nameOf(method)} · ${money(method.price)}` })),
+  ...props.preview.methods.map((method) => ({
+    value: method.id,
+    text: `${nameOf(method)} · ${isZero(method.price.amount) ? t('checkout.free') : money(method.price)}`,
+  })),
 ])
 </script>
 

@@ -81,7 +81,8 @@ const sums = computed(() => {
             {{ $t(`consoleImportedOrders.sums.${name}`) }}
             <span v-if="detail" class="text-muted">({{ detail }})</span>
           </dt>
-          <dd class="figures whitespace-nowrap">{{ isZero(value.amount) ? '' : sign }}{{ money(value) }}</dd>
+          <dd v-if="name === 'shipping' && isZero(value.amount)">{{ $t('checkout.free') }}</dd>
+          <dd v-else class="figures whitespace-nowrap">{{ isZero(value.amount) ? '' : sign }}{{ money(value) }}</dd>
         </div>
       </dl>
     </section>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { taxLabelOf } from '@/shop/taxLabel'
 import { useShop } from '@/shop/useShop'
 
 /** The head of a packing slip: the shop's logo and name, and the seller's details. */
@@ -10,7 +11,7 @@ const { shop } = useShop()
 const lines = computed(() => {
   const { seller } = shop.value
   const country = seller.countryCode && new Intl.DisplayNames(locale.value, { type: 'region' }).of(seller.countryCode)
-  const vatId = seller.vatId && t('consoleOrders.slip.vatId', { id: seller.vatId })
+  const vatId = seller.vatId && t(taxLabelOf(seller.vatId), { id: seller.vatId })
   return [...(seller.formatted ?? []), country, seller.email, seller.phone, vatId, seller.registration].filter(Boolean)
 })
 </script>

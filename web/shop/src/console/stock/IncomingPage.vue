@@ -72,7 +72,7 @@ function finish() {
   <section v-for="[key, { expectedOn, locationId, entries }] in deliveries" :key="key" class="mb-8 max-w-3xl">
     <div class="flex flex-wrap items-center gap-2 border-b border-default pb-2">
       <h2 class="mr-auto font-semibold text-highlighted max-sm:basis-full">
-        {{ formatDate(`${expectedOn}T00:00:00Z`, { dateStyle: 'long', timeZone: 'UTC' }) }}
+        {{ formatDate(`${expectedOn}T00:00:00Z`, { dateStyle: 'medium', timeZone: 'UTC' }) }}
         <template v-if="hasSeveral">· {{ nameOf(locationId) }}</template>
         <span v-if="expectedOn < today" class="ml-2 text-sm font-medium text-warning">
           {{ $t('consoleStock.deliveries.overdue') }}
