@@ -10,13 +10,13 @@ import TextField from '@/ui/TextField.vue'
 import CodeField from './CodeField.vue'
 import { ResetPasswordMutation } from './documents'
 import { useAccountRules } from './useAccountRules'
-import { useEntry } from './useAdmission'
+import { useLinkEntry } from './useAdmission'
 import { useCodeStep } from './useCodeStep'
 
 const { locale } = useI18n()
 const route = useRoute()
 const router = useRouter()
-const { tryWith, pending, errors, fault } = useEntry(ResetPasswordMutation)
+const { tryWith, pending, errors, fault } = useLinkEntry(ResetPasswordMutation)
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 const rulesOf = useAccountRules()
 const cartId = useCartId()

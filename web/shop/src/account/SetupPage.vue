@@ -1,20 +1,32 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { reactive, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
+import { LOCALES, languageName } from '@/app/i18n/locales'
 import { generalErrors } from '@/graphql/errors'
+import { useAction } from '@/graphql/useAction'
+import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
-import { CreateFirstAdminMutation } from './setupDocuments'
+import { CreateFirstAdminMutation, SetFirstLanguageMutation } from './setupDocuments'
 import { useAccountRules } from './useAccountRules'
-import { useEntry } from './useAdmission'
+import { useLinkEntry } from './useAdmission'
 
 /** Creates the first admin: with the token of a setup link, or without one for the demo admin. */
 const route = useRoute()
 const router = useRouter()
-const { tryWith, pending, errors, fault } = useEntry(CreateFirstAdminMutation)
+const { tryWith, pending, errors, fault } = useLinkEntry(CreateFirstAdminMutation)
 const rulesOf = useAccountRules()
 const form = reactive({ email: '', username: '', password: '' })
+
+const { shop, refresh } = useShop()
+const { run: setLanguage } = useAction(SetFirstLanguageMutation)
+/** The server's default is English and German, on which older shops rely. A new shop chooses one language here. */
+const asksLanguage = shop.value.name !== '' && !shop.value.live && shop.value.languages.join() === 'en,de'
+const language = ref<string>(useI18n().locale.value)
+const languages = LOCALES.map((value) => ({ value, lang: value, text: languageName(value) }))
 
 async function submit() {
   const token = new URLSearchParams(route.hash.slice(1)).get('token')
@@ -24,8 +36,10 @@ async function submit() {
     username: form.username.trim(),
     password: form.password,
   })
+  if (!isDone) return
+  if (asksLanguage && (await setLanguage({ languages: [language.value] }))) await refresh()
   // Replaced, so that the token leaves the history.
-  if (isDone) await router.replace('/console/setup')
+  await router.replace('/console/setup')
 }
 </script>
 
@@ -52,6 +66,10 @@ async function submit() {
           type="password"
           autocomplete="new-password"
         />
+        <div v-if="asksLanguage">
+          <SelectField v-model="language" :label="$t('account.setup.language')" :options="languages" large />
+          <p class="mt-2 text-sm text-muted">{{ $t('account.setup.languageHelp') }}</p>
+        </div>
         <ActionErrors :errors="generalErrors(errors)" :fault="fault" domain="account" />
         <UButton type="submit" size="xl" block :loading="pending">{{ $t('account.setup.create') }}</UButton>
       </FieldForm>

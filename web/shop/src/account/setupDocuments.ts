@@ -16,3 +16,11 @@ export const CreateFirstAdminMutation = graphql(
   `,
   [AccountFields],
 )
+
+export const SetFirstLanguageMutation = graphql(`
+  mutation SetFirstLanguage($input: UpdateShopInput!) {
+    updateShop(input: $input) {
+      userErrors { ...UserErrorFields }
+    }
+  }
+`)

@@ -1,5 +1,5 @@
 import type { CombinedError, TypedDocumentNode } from '@urql/core'
-import { shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import type { UserError } from '@/graphql/errors'
 import type { Account } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
@@ -48,4 +48,20 @@ export function useEntry<Data extends Record<string, Entry>, Input extends objec
   }
 
   return { tryWith, pending, errors, fault }
+}
+
+/** An entry whose link works once. After success it stays pending, because the form remains until the next page has loaded. */
+export function useLinkEntry<Data extends Record<string, Entry>, Input extends object>(
+  document: TypedDocumentNode<Data, { input: Input & { idempotencyKey?: string | null } }>,
+) {
+  const entry = useEntry<Data, Input>(document)
+  const isUsed = ref(false)
+
+  async function tryWith(input: Omit<Input, 'idempotencyKey'>): Promise<boolean> {
+    if (isUsed.value || entry.pending.value) return false
+    isUsed.value = await entry.tryWith(input)
+    return isUsed.value
+  }
+
+  return { ...entry, tryWith, isUsed, pending: computed(() => entry.pending.value || isUsed.value) }
 }
