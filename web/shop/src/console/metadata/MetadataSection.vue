@@ -32,6 +32,9 @@ const { can } = useSession()
 const { lists, error, fetching, retry } = useMetadata(props.owner, () => props.id)
 const filled = computed(() => LISTS.filter((list) => lists.value?.[list].length))
 const isEditing = ref(false)
+const mayEdit = computed(() => lists.value && !props.readonly && can(WRITE_PERMISSIONS[props.owner]))
+/** Without entries or custom fields, only a link remains. */
+const isUnused = computed(() => filled.value.length === 0 && definitions.value.length === 0)
 
 function labelled({ key, value }: MetadataItem) {
   const field = definitions.value.find((definition) => definition.key === key)
@@ -52,27 +55,29 @@ function onSaved() {
 </script>
 
 <template>
-  <section class="min-w-0">
-    <SectionHead :title="$t(definitions.length > 0 ? 'consoleFields.section' : 'consoleMetadata.title')">
-      <UButton
-        v-if="lists && !readonly && can(WRITE_PERMISSIONS[owner])"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        @click="isEditing = true"
-      >
+  <section v-if="!isUnused || mayEdit || error" class="min-w-0">
+    <button
+      v-if="isUnused && mayEdit"
+      type="button"
+      class="py-1 text-sm text-muted underline hover:text-primary"
+      @click="isEditing = true"
+    >
+      {{ $t('consoleMetadata.addFirst') }}
+    </button>
+    <SectionHead v-else :title="$t(definitions.length > 0 ? 'consoleFields.section' : 'consoleMetadata.title')">
+      <UButton v-if="mayEdit" color="neutral" variant="outline" size="sm" @click="isEditing = true">
         {{ $t('consoleMetadata.edit') }}
       </UButton>
     </SectionHead>
-    <div v-if="lists" class="space-y-3 text-sm">
+    <div v-if="lists && !isUnused" class="space-y-3 text-sm">
       <div v-for="list in filled" :key="list">
         <h3 class="font-medium text-highlighted">{{ $t(`consoleMetadata.lists.${list}`) }}</h3>
         <MetadataList :entries="lists[list].map(labelled)" />
       </div>
       <p v-if="filled.length === 0" class="text-muted">{{ $t('consoleMetadata.none') }}</p>
     </div>
-    <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
-    <LoadingLines v-else-if="fetching" :count="1" />
+    <FaultNotice v-else-if="error && !lists" :fault="error" @retry="retry" />
+    <LoadingLines v-else-if="fetching && !lists" :count="1" />
     <MetadataDialog
       v-if="isEditing && lists"
       :id="id"

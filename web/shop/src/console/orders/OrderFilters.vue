@@ -19,6 +19,7 @@ const otherLists = computed(() => {
   const offered = [
     '',
     'SHIPPED',
+    'BALANCE_DUE',
     'FAILED_CHECKOUTS',
     can('REFUNDS_READ') ? 'REFUND_DUE' : '',
     can('SYSTEM_READ') ? 'STUCK' : '',

@@ -47,7 +47,6 @@ export const OrderQueuesQuery = graphql(`
     TO_SHIP: orders(first: 100, view: TO_SHIP, test: $test) { edges { cursor } pageInfo { hasNextPage } }
     SHIPPING_PROBLEMS: orders(first: 100, view: SHIPPING_PROBLEMS) { edges { cursor } pageInfo { hasNextPage } }
     UNPAID: orders(first: 100, view: UNPAID) { edges { cursor } pageInfo { hasNextPage } }
-    BALANCE_DUE: orders(first: 100, balanceDue: true, test: $test) { edges { cursor } pageInfo { hasNextPage } }
   }
 `)
 

@@ -2,8 +2,8 @@ import { useShop } from '@/shop/useShop'
 import { span } from './days'
 import { ORDER_STATUSES } from './outcomes'
 
-export const TABS = ['ALL', 'TO_SHIP', 'SHIPPING_PROBLEMS', 'UNPAID', 'BALANCE_DUE', 'RETURNS', 'CANCELLED'] as const
-const VIEWS = [...TABS, 'FAILED_CHECKOUTS'] as const
+export const TABS = ['ALL', 'TO_SHIP', 'SHIPPING_PROBLEMS', 'UNPAID', 'CANCELLED'] as const
+const VIEWS = [...TABS, 'BALANCE_DUE', 'RETURNS', 'FAILED_CHECKOUTS'] as const
 export const PAYMENT_STATUSES = ['PENDING', 'UNPAID', 'PARTIALLY_PAID', 'PAID', 'REFUND_PENDING', 'PARTIALLY_REFUNDED', 'REFUNDED', 'VOIDED'] as const
 export const FULFILLMENT_STATUSES = ['UNFULFILLED', 'PARTIALLY_FULFILLED', 'FULFILLED', 'NOTHING_TO_SHIP'] as const
 

@@ -18,15 +18,6 @@ export const OrderTasksQuery = graphql(`
   }
 `)
 
-export const LowStockQuery = graphql(`
-  query LowStock($filter: ProductFilter) {
-    products(first: 0, filter: $filter) {
-      totalCount
-      totalCountIsExact
-    }
-  }
-`)
-
 export const ReviewTasksQuery = graphql(`
   query ReviewTasks {
     reviews(first: 100, status: PENDING) { edges { cursor } pageInfo { hasNextPage } }

@@ -2,16 +2,13 @@ import { computed } from 'vue'
 import type { RouteLocationRaw } from 'vue-router'
 import { useShop } from '@/shop/useShop'
 import { useSession } from '@/account/useSession'
-import { useLacks } from '../parts/access/useLacks'
 import { MAX_REFUNDS_DUE, useRefundsDue } from '../orders/useRefundsDue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { filterOf } from '../products/productFilter'
-import { LowStockQuery, OrderTasksQuery, PaymentTasksQuery, ReviewTasksQuery } from './taskDocuments'
+import { OrderTasksQuery, PaymentTasksQuery, ReviewTasksQuery } from './taskDocuments'
 
 const EVERY_MS = 15_000
 /** The server returns only this many, oldest first. */
 const MAX_TO_REVIEW = 20
-const LOW_STOCK = { stock: 'low', status: 'active' }
 
 export interface Task {
   name: string
@@ -31,8 +28,6 @@ export function useTasks() {
   const { can } = useSession()
   const orders = usePolledQuery({ query: OrderTasksQuery, variables: computed(() => ({ test: shop.value.live ? false : null })) }, EVERY_MS)
   const refunds = useRefundsDue()
-  const filter = computed(() => ({ filter: filterOf({ q: '', category: '', ...LOW_STOCK }) }))
-  const stock = usePolledQuery({ query: LowStockQuery, variables: filter, pause: useLacks('CATALOGUE_READ') }, EVERY_MS)
   const hidesReviews = computed(() => !shop.value.reviews.enabled || !can('CATALOGUE_READ'))
   const productReviews = usePolledQuery({ query: ReviewTasksQuery, variables: {}, pause: hidesReviews }, EVERY_MS)
   const review = usePolledQuery({ query: PaymentTasksQuery, variables: {} }, EVERY_MS)
@@ -47,7 +42,7 @@ export function useTasks() {
   })
 
   return computed((): Task[] => {
-    const [counts, problems, low] = [orders.data.value, orders.data.value?.shippingProblems, stock.data.value?.products]
+    const [counts, problems] = [orders.data.value, orders.data.value?.shippingProblems]
     const hasFailed = orders.error.value !== undefined
     const refundCount = refunds.payments.value?.length
     const pending = productReviews.data.value?.reviews
@@ -72,16 +67,9 @@ export function useTasks() {
       { name: 'returns', count: counts?.openReturnCount, hasFailed, to: { name: 'console-returns' } },
       { name: 'reviews', count: pending?.edges.length, hasMore: pending?.pageInfo.hasNextPage, hasFailed: false, to: '/console/reviews' },
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
-      {
-        name: 'lowStock',
-        count: low?.totalCount,
-        hasMore: low?.totalCountIsExact === false,
-        hasFailed: stock.error.value !== undefined,
-        to: { name: 'console-products', query: LOW_STOCK },
-      },
     ]
     const isOffered: Record<string, boolean> = { shippingProblems: false, returns: false, reviews: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
-    const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ'), lowStock: can('CATALOGUE_READ') }
+    const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ') }
     return tasks.filter(({ name, count }) => (isAllowed[name] ?? true) && ((isOffered[name] ?? true) || count))
   })
 }

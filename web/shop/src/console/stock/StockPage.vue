@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import { useQuery } from '@urql/vue'
 import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -14,6 +15,7 @@ import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { filterOf } from '../products/productFilter'
 import CountReview from './CountReview.vue'
+import { LowStockQuery } from './documents'
 import LocationDialog from './LocationDialog.vue'
 import ScanField from './ScanField.vue'
 import ShortOrders from './ShortOrders.vue'
@@ -38,10 +40,15 @@ const { nodes, next, error, fetching, retry } = useStockList(() => ({
   sort: filters.value.q ? null : 'NAME',
   locationId: hasSeveral.value ? location.value?.id : null,
 }))
+const low = useQuery({ query: LowStockQuery, variables: {}, requestPolicy: 'cache-and-network' })
+const lowCount = computed(() => {
+  const found = low.data.value?.products
+  return found?.totalCount ? ` (${found.totalCount}${found.totalCountIsExact ? '' : '+'})` : ''
+})
 const tabs = computed(() =>
   ['', 'low', 'out'].map((stock) => ({
     value: stock,
-    text: t(stock ? `consoleStock.filters.${stock}` : 'console.all'),
+    text: t(stock ? `consoleStock.filters.${stock}` : 'console.all') + (stock === 'low' ? lowCount.value : ''),
     to: withChanges({ stock }),
   })),
 )
@@ -56,6 +63,7 @@ async function save(reason: string) {
   if (await count.save(reason)) toast.add({ title: t('consoleStock.count.saved'), icon: 'i-lucide-check' })
   // Short orders are named at the top.
   if (count.shortages.size > 0) window.scrollTo(0, 0)
+  void low.executeQuery()
   await retry()
 }
 </script>

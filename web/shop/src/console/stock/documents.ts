@@ -127,3 +127,12 @@ export const UpdateLocationMutation = graphql(`
 export const DeleteLocationMutation = graphql(`
   mutation DeleteLocation($input: DeleteLocationInput!) { deleteLocation(input: $input) { userErrors { ...UserErrorFields } } }
 `)
+
+export const LowStockQuery = graphql(`
+  query LowStock {
+    products(first: 0, filter: { lowStock: true, grouped: false, includeDrafts: true, includeUnlisted: true }) {
+      totalCount
+      totalCountIsExact
+    }
+  }
+`)

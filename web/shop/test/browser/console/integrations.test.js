@@ -152,7 +152,7 @@ test('a line’s metadata follows it from the cart to the packing slip, and priv
 
   await logInAsOperator(page, `/console/orders/${new URL(page.url()).pathname.split('/').at(-1)}`)
   await main.getByRole('table').getByText(engraving).waitFor()
-  await button(main, 'Edit metadata').click()
+  await button(main, 'Add metadata').click()
   for (const [list, key, value] of [['Public', 'Gift note', 'Happy birthday'], ['Private', 'erp', 'SO-4711']]) {
     const group = page.getByRole('dialog').getByRole('group', { name: list })
     await button(group, 'Add entry').click()
