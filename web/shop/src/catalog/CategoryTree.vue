@@ -16,6 +16,8 @@ const props = defineProps<{
   /** The categories are not known yet. */
   awaiting: boolean
   facets?: Facets
+  /** The URLs in the main menu. */
+  menu?: readonly string[]
 }>()
 
 const { number } = useFormat()
@@ -40,6 +42,7 @@ const rows = computed(() => {
     ...row,
     count: countOf(row.category.id),
     isExtra: false,
+    isCut: false,
   }))
   for (const depth of new Set(all.map((row) => row.depth))) {
     const level = all.filter((row) => row.depth === depth)
@@ -49,6 +52,10 @@ const rows = computed(() => {
       .sort((a, b) => (b.count ?? 0) - (a.count ?? 0))
       .slice(0, COLLAPSED_ROWS)
     for (const row of level) row.isExtra = !row.isOpen && !shown.includes(row)
+    // A phone shows the menu's part of a long top level, and links to the rest.
+    const inMenu = level.filter(({ category }) => props.menu?.includes(`/collections/${encodeURI(category.slug)}`))
+    if (depth === 0)
+      for (const row of level) row.isCut = !row.isOpen && !(inMenu.length > 1 ? inMenu : shown).includes(row)
   }
   return all
 })
@@ -83,11 +90,14 @@ watchPostEffect(() => {
         </RouterLink>
       </li>
       <li
-        v-for="{ category, depth, count, isOpen, isNear, isExtra } in rows"
+        v-for="{ category, depth, count, isOpen, isNear, isExtra, isCut } in rows"
         :key="category.id"
         :aria-level="depth + 1"
         class="shrink-0 lg:pl-[calc(var(--depth)*0.75rem)]"
-        :class="{ 'max-lg:hidden': !isNear || (isExtra && count === 0), 'lg:hidden': isExtra && !isExpanded }"
+        :class="{
+          'max-lg:hidden': !isNear || isCut || (depth > 0 && isExtra && count === 0),
+          'lg:hidden': isExtra && !isExpanded,
+        }"
         :style="{ '--depth': Math.min(depth, 5) }"
       >
         <RouterLink
@@ -99,6 +109,11 @@ watchPostEffect(() => {
             {{ departmentText(category.name) }}
           </span>
           <span v-if="count !== undefined" class="text-sm font-normal text-muted">{{ number(count) }}</span>
+        </RouterLink>
+      </li>
+      <li v-if="rows.some(({ isNear, isCut }) => isNear && isCut)" class="shrink-0 lg:hidden">
+        <RouterLink :to="{ name: 'categories' }" :class="LINK" class="text-primary">
+          {{ $t('catalog.list.showMore') }}
         </RouterLink>
       </li>
       <li

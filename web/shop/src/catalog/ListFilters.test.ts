@@ -41,6 +41,17 @@ it('shows the number of results for each filter value', () => {
   })
 })
 
+it('on a phone, cuts a long top level to the menu’s categories and links to the rest', () => {
+  const categories = Array.from({ length: 20 }, (_, n) => ({ id: `c${n}`, name: `C${n}`, slug: `c${n}`, parentId: null }))
+  const onPhone = (menu: string[]) =>
+    mount(CategoryTree, { props: { state: readListState({}), categories, awaiting: false, menu }, global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
+      .findAll('li')
+      .filter((row) => !row.classes('max-lg:hidden'))
+      .map((row) => row.text())
+  expect(onPhone(['/collections/c3', '/collections/c17'])).toEqual(['All categories', 'C3', 'C17', 'Show more'])
+  expect(onPhone([])).toHaveLength(12)
+})
+
 it('shows no numbers if there are too many results to count', () => {
   expect(shown(false)).toMatchObject({ departments: ['All categories', 'Tea', 'Coffee'], stock: 'In stock only' })
 })

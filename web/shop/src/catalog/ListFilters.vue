@@ -7,8 +7,8 @@ import FacetValues from './FacetValues.vue'
 import type { ListState } from './listState'
 import type { Facets } from './useCatalog'
 
-/** The list's filters, with the number of results for each value. */
-const props = defineProps<{ state: ListState; facets?: Facets }>()
+/** The list's filters, with the number of results for each value. Those that cannot narrow the exact `total` are left out. */
+const props = defineProps<{ state: ListState; facets?: Facets; total?: number }>()
 const emit = defineEmits<{ change: [changes: Partial<ListState>] }>()
 
 const { t } = useI18n()
@@ -19,7 +19,14 @@ const priceLabel = computed(() => {
 })
 
 const OPEN_FACETS = 4
-const valueFacets = computed(() => facetsOf(props.state, props.facets))
+const valueFacets = computed(() => facetsOf(props.state, props.facets, props.total))
+const hasPrices = computed(() => {
+  const { minPrice, maxPrice } = props.facets ?? {}
+  return props.state.min || props.state.max || !props.total || minPrice?.amount !== maxPrice?.amount
+})
+const hasStock = computed(
+  () => props.state.inStock || !props.facets?.stockIsExact || ![0, props.total].includes(props.facets.inStock),
+)
 
 /** The typed prices, which apply when their field is left. */
 const prices = reactive({ min: '', max: '' })
@@ -35,7 +42,7 @@ for (const bound of ['min', 'max'] as const) {
 <template>
   <form class="space-y-5" :aria-label="$t('catalog.list.filters')" @submit.prevent>
     <div class="space-y-4">
-      <fieldset>
+      <fieldset v-if="hasPrices">
         <legend class="mb-1 text-sm font-medium text-default">{{ priceLabel }}</legend>
         <div class="flex items-center gap-2">
           <input
@@ -57,7 +64,7 @@ for (const bound of ['min', 'max'] as const) {
         </div>
       </fieldset>
 
-      <label class="flex items-center gap-2 py-2 text-sm font-medium text-default">
+      <label v-if="hasStock" class="flex items-center gap-2 py-2 text-sm font-medium text-default">
         <input
           type="checkbox"
           :checked="state.inStock"

@@ -23,7 +23,7 @@ import { useNamedDepartments } from './namedDepartments'
 import PriceNote from './PriceNote.vue'
 import ProductGrid from './ProductGrid.vue'
 import { FIRST_ROW, isWide } from './screen'
-import { useCategories, useCategory, useProducts } from './useCatalog'
+import { useCategories, useCategory, useMenuUrls, useProducts } from './useCatalog'
 import { useDepartmentText } from './useDepartmentText'
 import { useListState } from './useListState'
 
@@ -40,6 +40,7 @@ const { state, change, pageAt, isRedirecting, variables } = useListState(() => p
 })
 const details = useCategory(() => state.value.category)
 const { products, next, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
+const menu = useMenuUrls()
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
@@ -60,6 +61,7 @@ const isEmpty = computed(() => !fetching.value && products.value.length === 0)
 const sorts = computed(() =>
   sortsOf(state.value).map((sort) => ({ value: sort, text: t(`catalog.list.sorts.${sort}`) })),
 )
+const exactTotal = computed(() => (isTotalExact.value ? total.value : undefined))
 const totalText = computed(() => {
   const count = total.value ?? 0
   return t(isTotalExact.value ? 'catalog.list.total' : 'catalog.list.totalOver', { n: number(count) }, count)
@@ -109,8 +111,20 @@ usePageTitle(() => title.value)
 
     <div class="mt-6 grid grid-cols-1 gap-4 lg:mt-10 lg:grid-cols-[14rem_minmax(0,1fr)] lg:gap-12">
       <div class="lg:space-y-7">
-        <CategoryTree :state="state" :categories="categories" :awaiting="awaitingCategories" :facets="facets" />
-        <ListFilters v-if="isWide && !isFiltering" :state="state" :facets="facets" @change="change" />
+        <CategoryTree
+          :state="state"
+          :categories="categories"
+          :menu="menu"
+          :awaiting="awaitingCategories"
+          :facets="facets"
+        />
+        <ListFilters
+          v-if="isWide && !isFiltering"
+          :state="state"
+          :facets="facets"
+          :total="exactTotal"
+          @change="change"
+        />
       </div>
 
       <div>
@@ -169,7 +183,7 @@ usePageTitle(() => title.value)
     </div>
 
     <ModalPanel v-if="isFiltering" :title="$t('catalog.list.filters')" side="right" @close="isFiltering = false">
-      <ListFilters :state="state" :facets="facets" class="p-5" @change="change" />
+      <ListFilters :state="state" :facets="facets" :total="exactTotal" class="p-5" @change="change" />
       <template #footer="{ close }">
         <p role="status" class="text-sm text-muted">{{ totalText }}</p>
         <PlainButton size="xl" @click="close">{{ $t('catalog.list.showResults') }}</PlainButton>

@@ -28,6 +28,12 @@ it('keeps a custom field apart from an option of the same name', () => {
   expect(writeListState(readListState({ 'field.custom.size': 'L' }))).toEqual({ 'field.custom.size': ['L'] })
 })
 
+it('leaves out a facet that cannot narrow the list, unless it is active', () => {
+  const keys = (query: Record<string, string>) => facetsOf(readListState(query), counts, 3).map(({ key }) => key)
+  expect(keys({})).toEqual(['tag'])
+  expect(keys({ 'option.Size': 'L' })).toEqual(['option.Size', 'tag'])
+})
+
 it('sorts sizes and numbers as people do', () => {
   expect(['XL', '10 cm', 'Small', '9 cm', 'M'].sort(compareValues)).toEqual(['Small', 'M', 'XL', '9 cm', '10 cm'])
 })

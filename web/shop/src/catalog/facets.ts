@@ -30,15 +30,15 @@ function shownTags(counted: Facet['values'] = []): Facet['values'] {
   return [...counted.filter(({ value }) => isShownTag(value)), ...rare.map((value) => ({ value, count: 0 }))]
 }
 
-/** The facets that have something to choose or to clear. */
-export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fields' | 'brands' | 'tags'>): Facet[] {
+/** The facets that have something to clear, or a value that narrows the `total` results. */
+export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fields' | 'brands' | 'tags'>, total = Infinity): Facet[] {
   const fields = counts?.fields.map((field) => ({ ...field, values: field.values.map((one) => ({ ...one, label: formatted(field.type, one.label) })) }))
   return [
     facet('brand', { message: 'catalog.list.brand' }, state.brands, counts?.brands, (brands) => ({ brands })),
     ...namedFacets(state, 'option', counts?.options),
     ...namedFacets(state, 'field', fields),
     facet('tag', { message: 'catalog.list.tag' }, state.tags, shownTags(counts?.tags), (tags) => ({ tags })),
-  ].filter(({ key, values, chosen }) => (isAmong(shop.value.filters.hidden, key) ? chosen : values).length > 0)
+  ].filter(({ key, values, chosen }) => chosen.length > 0 || (!isAmong(shop.value.filters.hidden, key) && values.some(({ count }) => count < total)))
 }
 
 const fieldText = shallowRef<(type: string, value: string) => string>()
