@@ -138,7 +138,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         .with::<dyn OrderGiftCardsApi>(Arc::new(GiftCardDelivery { orders: orders.clone(), links: links.clone() }))
         .with::<dyn InvoicesApi>(Invoices::new(links.clone()))
         .with::<dyn RefundsApi>(refunds)
-        .with::<dyn ReturnsApi>(Returns::new(links.clone(), payments.clone()))
+        .with::<dyn ReturnsApi>(Returns::new(links.clone(), payments.clone(), products.clone()))
         .with::<dyn FormsApi>(Arc::new(Forms { orders: orders.clone(), keys: keys.clone() }))
         .with::<dyn WithdrawalsApi>(Withdrawals::new(links));
     Started { api, consumers: consumers(&orders), problems: problems(orders) }

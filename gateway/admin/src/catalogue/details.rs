@@ -35,6 +35,9 @@ pub struct DetailsInput {
     /// False for a product that is not shipped, such as a download. True for a new product by default; a new variant
     /// inherits it.
     requires_shipping: Option<bool>,
+    /// True excludes the variant from returns in later orders, unless it is damaged, wrong or not as described. False
+    /// for a new product by default; a new variant inherits it.
+    final_sale: Option<bool>,
     /// GTIN, ISBN or another barcode, up to 255 characters.
     barcode: MaybeUndefined<String>,
     /// The quantity in one unit, for the unit price.
@@ -67,6 +70,7 @@ impl DetailsInput {
             tariff_code: self.tariff_code.clone().into(),
             origin_country: self.origin_country.clone().into(),
             requires_shipping: self.requires_shipping,
+            final_sale: self.final_sale,
             barcode: self.barcode.clone().into(),
             net_content: converted(&self.net_content, NetContent::content)?,
             brand: self.brand.clone().into(),

@@ -115,6 +115,7 @@ impl CreateProductInput {
             tariff_code: details.tariff_code.map(Option::unwrap_or_default),
             origin_country: details.origin_country.map(Option::unwrap_or_default),
             requires_shipping: details.requires_shipping,
+            final_sale: details.final_sale,
             barcode: details.barcode.flatten(),
             net_content: details.net_content.flatten(),
             brand: details.brand.flatten(),

@@ -122,6 +122,11 @@ impl Product {
         self.0.rules.download
     }
 
+    /// Whether the variant is excluded from returns, unless it is damaged, wrong or not as described.
+    fn final_sale(&self) -> bool {
+        self.0.rules.final_sale
+    }
+
     /// The `tags` for display, in the same order, and in the request's language if they are translated.
     fn tag_labels(&self) -> Vec<String> {
         self.0.tags.iter().map(|tag| label(&self.0.option_labels, tag)).collect()

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use events::rules::{filled, lines};
-use events::{LocationId, Money, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use events::{LocationId, Money, OrderId, OrderItemId, ProductId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -104,6 +104,12 @@ pub struct ReturnItem {
     pub received_quantity: u32,
     /// The number of units that went back into stock.
     pub restocked_quantity: u32,
+    /// The id of the variant that the shopper wants instead; null if they want a refund.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchange_product_id: Option<ProductId>,
+    /// That variant's name at the time of the request; null if the shopper wants a refund.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchange_name: Option<String>,
 }
 
 /// The returns of an order.
@@ -124,6 +130,10 @@ pub struct RequestReturn {
     /// The units to return.
     #[garde(length(min = 1, max = 1000))]
     pub items: Vec<ItemQuantity>,
+    /// The items that the shopper wants exchanged and not refunded. This reserves no stock and moves no money.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 50))]
+    pub exchanges: Vec<RequestedExchange>,
     /// Why they are returned.
     #[garde(skip)]
     pub reason: ReturnReason,
@@ -139,6 +149,16 @@ pub struct RequestReturn {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub notify_customer: Option<bool>,
+}
+
+/// The variant that a shopper wants for the returned units of a line item.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RequestedExchange {
+    /// The id of a line item in `items`.
+    pub item_id: OrderItemId,
+    /// A variant of the same product that is for sale. It may be the returned one.
+    pub product_id: ProductId,
 }
 
 /// Request to approve a return.
@@ -279,7 +299,8 @@ pub trait ReturnsApi: Send + Sync {
     /// Request a return: as the order's owner, with ORDERS_WRITE, or with the token of the link in the order's emails.
     #[post("/orders/{id}/returns", public, status = 201,
         errors(403 = "Turning off `notify_customer` needs ORDERS_WRITE",
-            409 = "`returns_disabled`, `return_period_over`, `too_many_returns`, or the units cannot be returned"))]
+            409 = "`returns_disabled`, `return_period_over`, `too_many_returns`, `final_sale_not_returnable`, \
+                `exchange_unavailable`, or the units cannot be returned"))]
     async fn request_return(&self, caller: &Caller, id: OrderId, input: RequestReturn) -> Result<Return, Error>;
 
     /// Approve a requested return ({access}). For a withdrawal, this also cancels and refunds the unshipped units.

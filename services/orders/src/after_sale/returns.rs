@@ -4,18 +4,20 @@ pub(crate) mod emails;
 mod model;
 pub(crate) mod repository;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
-use events::{OrderId, ReturnId};
+use events::{Market, OrderId, ReturnId};
 use model::Effects;
 use orders_client::returns::{
     ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,
     Return, ReturnFilter, ReturnMessage, ReturnReason, ReturnStatus, ReturnStep, ReturnsApi,
 };
-use orders_client::{ItemQuantity, OrdersClient};
+use orders_client::{ItemQuantity, Order, OrdersClient};
 use payments_client::PaymentsApi;
+use products_client::{Product, ProductsApi};
 use service::idempotency::{self, Operation};
 use service::{Caller, Endpoint, Error, Page, PageQuery, Permission, async_methods, validate};
 use uuid::Uuid;
@@ -35,21 +37,35 @@ pub struct Returns {
     orders: Arc<Orders>,
     links: Arc<Links>,
     payments: Arc<dyn PaymentsApi>,
+    products: Arc<dyn ProductsApi>,
 }
 
 impl Returns {
-    /// Creates the feature. `links` checks the tokens of order links, and `payments` is read before a refund.
-    pub fn new(links: Arc<Links>, payments: Arc<dyn PaymentsApi>) -> Arc<Returns> {
-        Arc::new(Returns { orders: links.orders.clone(), links, payments })
+    /// Creates the feature. `links` checks the tokens of order links. `payments` is read before a refund, and
+    /// `products` for a requested exchange.
+    pub fn new(links: Arc<Links>, payments: Arc<dyn PaymentsApi>, products: Arc<dyn ProductsApi>) -> Arc<Returns> {
+        Arc::new(Returns { orders: links.orders.clone(), links, payments, products })
     }
 
-    /// Returns `order_not_found` unless the caller has ORDERS_WRITE, owns the order or has the token of its link.
-    async fn authorise(&self, caller: &Caller, id: OrderId, token: Option<String>) -> Result<(), Error> {
+    /// Returns the order if the caller has ORDERS_WRITE, owns it or has the token of its link. Errors: `order_not_found`.
+    async fn authorise(&self, caller: &Caller, id: OrderId, token: Option<String>) -> Result<Order, Error> {
         let order = self.orders.by_id.find(id).await?.ok_or_else(not_found)?;
         if caller.can(Permission::OrdersWrite) || caller.user_id() == Some(order.user_id) {
-            return Ok(());
+            return Ok(order);
         }
-        self.links.order_of(id, &token.ok_or_else(not_found)?).await.map(drop)
+        self.links.order_of(id, &token.ok_or_else(not_found)?).await
+    }
+
+    /// Reads the wanted and the returned variants of a request's exchanges, as a visitor sees them.
+    async fn variants(&self, caller: &Caller, order: &Order, input: &RequestReturn) -> Result<Vec<Product>, Error> {
+        if input.exchanges.is_empty() {
+            return Ok(Vec::new());
+        }
+        let returned = order.items.iter().filter(|line| input.exchanges.iter().any(|it| line.id == Some(it.item_id)));
+        let ids = returned.map(|line| line.product_id).chain(input.exchanges.iter().map(|it| it.product_id));
+        let ids = Vec::from_iter(BTreeSet::from_iter(ids));
+        let visitor = Caller::anonymous(caller.correlation_id).in_market(Market::default(), order.language);
+        self.products.products_by_ids(&visitor, &ids).await
     }
 
     /// Reads the order's payment if the step may refund something.
@@ -93,15 +109,17 @@ impl Returns {
 impl ReturnsApi for Returns {
     async fn request_return(&self, caller: &Caller, order: OrderId, mut input: RequestReturn) -> Result<Return, Error> {
         validate(&input)?;
-        self.authorise(caller, order, input.token.take()).await?;
+        let found = self.authorise(caller, order, input.token.take()).await?;
         if input.notify_customer == Some(false) {
             caller.require(Permission::OrdersWrite)?;
         }
         let held = Some(order.uuid());
         let operation = Operation::new(OrdersClient::REQUEST_RETURN, caller, held, &(order, &input))?;
+        let variants = self.variants(caller, &found, &input).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move { request(tx, &config, &caller, order, &input).await })
+            // A failed read is returned only here, so that a retry gets its stored response.
+            Box::pin(async move { request(tx, &config, &caller, order, &input, &variants?).await })
         })
         .await
     }
@@ -194,6 +212,7 @@ async fn request(
     caller: &Caller,
     id: OrderId,
     input: &RequestReturn,
+    variants: &[Product],
 ) -> Result<Return, Error> {
     let (mut sale, shop) = (Sale::lock(tx, id).await?, config.shop.get());
     let earlier = repository::of_orders(tx, &shop, &[id], None).await?.pop().ok_or_else(not_found)?;
@@ -202,6 +221,7 @@ async fn request(
     }
     let mut opened = model::open(&mut sale, earlier.returns.len(), &input.items, input.reason)?;
     opened.comment = model::tidy(input.comment.as_deref());
+    model::request_exchanges(&mut opened, &sale.order.items, &input.exchanges, variants)?;
     if caller.can(Permission::OrdersWrite) {
         record_audit_entry(tx, caller, "return.create", &sale).await?;
     } else if sale.positions(&input.items)?.iter().any(|(position, _)| sale.is_gift_card_at(*position)) {
@@ -213,6 +233,11 @@ async fn request(
         return Err(Error::conflict(
             "download_not_returnable",
             "the right of withdrawal for this download has ended; contact the shop",
+        ));
+    } else if model::is_excluded(&opened, &sale.order.items) {
+        return Err(Error::conflict(
+            "final_sale_not_returnable",
+            "this item can be returned only if it is damaged, wrong or not as described",
         ));
     } else if earlier.returnable_until.is_none() {
         return Err(Error::conflict("return_period_over", "the return period of this order is over"));

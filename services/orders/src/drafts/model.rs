@@ -85,6 +85,7 @@ pub fn at_saved_price(
     (checkout.correlation_id, checkout.pricing) = (agreed.correlation_id, agreed.pricing.clone());
     for (line, agreed) in checkout.lines.iter_mut().zip(&agreed.lines) {
         line.compare_at_price = agreed.compare_at_price;
+        line.final_sale &= agreed.final_sale;
         line.inputs.clone_from(&agreed.inputs);
     }
     let breakdown = PriceBreakdown { shipping_method: current.breakdown.shipping_method, ..saved.breakdown.clone() };

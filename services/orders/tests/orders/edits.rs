@@ -62,7 +62,7 @@ impl EditPricesApi for Catalogue {
         };
         let offer = VariantOffer {
             download: false,
-           final_sale: false,
+            final_sale: false,
             name: "Tea".to_owned(),
             sku: "TEA".to_owned(),
             requires_shipping: true,
@@ -330,14 +330,21 @@ async fn an_edit_that_loses_a_race_gives_its_stock_back() {
 async fn an_exchange_makes_a_delivered_order_shippable_again() {
     let desk = Desk::open().await;
     let (it, shop, admin) = (desk.order().await, &desk.shop, &desk.shop.admin);
-    let returns = Returns::new(crate::returns::links(shop).await, desk.payments.clone());
+    let returns =
+        Returns::new(crate::returns::links(shop).await, desk.payments.clone(), crate::returns::products().await);
     // The second round sends the replacement back too.
     for (quantities, difference) in [([1, 0, 0], "2.01"), ([0, 0, 1], "0")] {
         shop.orders.ship(admin, it.id(), ShipOrder::default()).await.unwrap();
         shop.orders.deliver(admin, it.id(), Default::default()).await.unwrap();
         let items = desk.units(&it, &quantities).await;
-        let request =
-            RequestReturn { items, reason: ReturnReason::Damaged, comment: None, token: None, notify_customer: None };
+        let request = RequestReturn {
+            items,
+            exchanges: Vec::new(),
+            reason: ReturnReason::Damaged,
+            comment: None,
+            token: None,
+            notify_customer: None,
+        };
         let id = returns.request_return(admin, it.id(), request).await.unwrap().id;
         let input = EditOrder { return_id: Some(id), ..desk.swap(&it, 1, &[]).await };
         returns.approve_return(admin, id, Default::default()).await.unwrap();

@@ -114,7 +114,11 @@ impl World {
         shop.load_settings(settings.clone());
         shop.consume(&shop.orders);
         let payments = FakePayments::of(&shop);
-        let returns = Returns::new(crate::returns::links(&shop).await, Arc::<FakePayments>::clone(&payments));
+        let returns = Returns::new(
+            crate::returns::links(&shop).await,
+            Arc::<FakePayments>::clone(&payments),
+            crate::returns::products().await,
+        );
         World { shop, settings, payments, returns, orders: BTreeMap::new() }
     }
 
@@ -169,6 +173,7 @@ impl World {
                 let request = RequestReturn {
                     items,
                     reason: ReturnReason::ChangedMind,
+                    exchanges: Vec::new(),
                     comment: None,
                     token: None,
                     notify_customer: None,

@@ -54,6 +54,23 @@ pub async fn users() -> Arc<users_client::UsersClient> {
     Arc::new(users_client::UsersClient::http(&users).unwrap())
 }
 
+/// The only variant that is not of the same product as all others.
+const FOREIGN: events::ProductId = events::ProductId(uuid::Uuid::max());
+
+/// Returns a products service that has every variant in stock.
+pub async fn products() -> Arc<products_client::ProductsClient> {
+    let variant = |id: &str| {
+        let new = products_client::Product::new(id.parse().unwrap(), "Coffee, ground", "GROUND", eur("9.99"));
+        let group_id = if new.id == FOREIGN { new.group_id } else { events::ProductGroupId(uuid::Uuid::nil()) };
+        products_client::Product { group_id, stock_quantity: 5, in_stock: true, ..new }
+    };
+    let batch = move |Query(query): Query<std::collections::HashMap<String, String>>| async move {
+        Json(Vec::from_iter(query["ids"].split(',').map(variant)))
+    };
+    let products = listen(Router::new().route("/products/batch", get(batch))).await;
+    Arc::new(products_client::ProductsClient::http(&products).unwrap())
+}
+
 struct Desk {
     shop: Shop,
     config: OrdersConfig,
@@ -70,7 +87,11 @@ impl Desk {
         shop.consume(&shop.orders);
         let payments = listen(Router::new().route("/payments/by-orders", get(|| async { Json([0; 0]) }))).await;
         let links = links(&shop).await;
-        let returns = Returns::new(links.clone(), Arc::new(payments_client::PaymentsClient::http(&payments).unwrap()));
+        let returns = Returns::new(
+            links.clone(),
+            Arc::new(payments_client::PaymentsClient::http(&payments).unwrap()),
+            products().await,
+        );
         Desk { shop, config, returns, withdrawals: Withdrawals::new(links) }
     }
 
@@ -110,6 +131,7 @@ fn request(it: &Checkout, quantity: u32) -> RequestReturn {
     let comment = Some(" Too bitter ".to_owned());
     RequestReturn {
         items: coffee(it, quantity),
+        exchanges: Vec::new(),
         reason: ReturnReason::ChangedMind,
         comment,
         token: None,
@@ -214,6 +236,31 @@ async fn a_shopper_needs_a_login_or_link_within_the_period() {
     let returns = shop_settings::ReturnSettings { days: 0, instructions: String::new() };
     desk.config.shop.set(shop_settings::Shop { revision: 1, returns, ..Default::default() });
     assert_eq!(refusal(desk.request(&ada, &it, 1).await), "returns_disabled");
+    desk.request(&desk.shop.admin, &it, 1).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_final_sale_is_returned_only_for_a_fault_and_exchanged_only_within_its_product() {
+    let desk = Desk::open().await;
+    let it = desk.shop.order_in(OrderStatus::Delivered).await;
+    let exclude =
+        r#"UPDATE orders.order_items SET price_details = coalesce(price_details, '{}') || '{"final_sale": true}'"#;
+    desk.shop.owner.batch_execute(exclude).await.unwrap();
+    let ada = desk.shop.user(it.0.user_id);
+    assert_eq!(refusal(desk.request(&ada, &it, 1).await), "final_sale_not_returnable");
+
+    let damaged = |product_id| {
+        let item_id = coffee(&it, 1)[0].item_id;
+        let exchanges = vec![orders_client::returns::RequestedExchange { item_id, product_id }];
+        RequestReturn { reason: ReturnReason::Damaged, exchanges, ..request(&it, 1) }
+    };
+    assert_eq!(refusal(desk.returns.request_return(&ada, it.id(), damaged(FOREIGN)).await), "exchange_unavailable");
+    let ground = events::ProductId::new();
+    let id = desk.returns.request_return(&ada, it.id(), damaged(ground)).await.unwrap().id;
+    desk.step(id, approve()).await.unwrap();
+    let item = desk.of(&it).await.returns.remove(0).items.remove(0);
+    assert_eq!((item.exchange_product_id, item.exchange_name.as_deref()), (Some(ground), Some("Coffee, ground")));
+
     desk.request(&desk.shop.admin, &it, 1).await.unwrap();
 }
 

@@ -188,7 +188,11 @@ async fn parcels_and_restocks_name_their_locations() {
     refunds.refund_items(admin, it.id(), refund(true)).await.unwrap();
     assert_eq!(restocked().await, ([2, 1, 2], Some([2, 1])), "the unshipped unit never left its shelf");
 
-    let returns = Returns::new(Links::new(orders, crate::returns::users().await, keys()), payments);
+    let returns = Returns::new(
+        Links::new(orders, crate::returns::users().await, keys()),
+        payments,
+        crate::returns::products().await,
+    );
     let request: RequestReturn = serde_json::from_value(json!({"items": units(1), "reason": "OTHER"})).unwrap();
     let id = returns.request_return(admin, it.id(), request).await.unwrap().id;
     returns.approve_return(admin, id, ApproveReturn::default()).await.unwrap();

@@ -63,7 +63,8 @@ async fn a_test_order_has_its_own_invoice_series_and_leaves_the_books_of_a_live_
 async fn a_live_shop_has_no_returns_or_withdrawals_of_test_orders_to_do() {
     let (shop, test, real) = with_both_kinds().await;
     let links = crate::returns::links(&shop).await;
-    let (returns, withdrawals) = (Returns::new(links.clone(), FakePayments::of(&shop)), Withdrawals::new(links));
+    let returns = Returns::new(links.clone(), FakePayments::of(&shop), crate::returns::products().await);
+    let withdrawals = Withdrawals::new(links);
     for it in [&test, &real] {
         let (name, email) = ("Ada".to_owned(), "ada@example.com".to_owned());
         let order_number = shop.order(it).await.number_or_short();

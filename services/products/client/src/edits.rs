@@ -58,7 +58,7 @@ pub struct CreateProduct {
     #[garde(skip)]
     pub supplier_id: Option<Uuid>,
     /// Adds a variant to this group. It inherits description, brand, tags, categories, images, tax class,
-    /// shipping class, customs data and `requires_shipping` unless they are given.
+    /// shipping class, customs data, `requires_shipping` and `final_sale` unless they are given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub group_id: Option<ProductGroupId>,
@@ -109,6 +109,10 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub requires_shipping: Option<bool>,
+    /// True excludes the variant from returns, unless it is damaged, wrong or not as described.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub final_sale: Option<bool>,
     /// GTIN, ISBN or another barcode.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_label)))]
@@ -178,6 +182,7 @@ impl CreateProduct {
             tariff_code: None,
             origin_country: None,
             requires_shipping: None,
+            final_sale: None,
             barcode: None,
             net_content: None,
             brand: None,
@@ -301,6 +306,10 @@ pub struct UpdateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub requires_shipping: Option<bool>,
+    /// True excludes the variant from returns, unless it is damaged, wrong or not as described.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub final_sale: Option<bool>,
     /// GTIN, ISBN or another barcode.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_label))))]

@@ -161,6 +161,7 @@ pub fn changed(product: &Product, title: &str, change: UpdateProduct) -> Result<
         changed.origin_country = code.and_then(trimmed).map(standard).transpose()?;
     }
     replace(&mut changed.requires_shipping, change.requires_shipping);
+    replace(&mut changed.rules.final_sale, change.final_sale);
     normalize_gift_card(&mut changed);
     replace(&mut changed.barcode, change.barcode);
     replace(&mut changed.net_content, change.net_content);
@@ -233,6 +234,7 @@ pub fn created(id: ProductId, new: CreateProduct, sibling: Option<&Product>) -> 
         tariff_code: new.tariff_code.map(Some),
         origin_country: new.origin_country.map(Some),
         requires_shipping: new.requires_shipping,
+        final_sale: new.final_sale,
         barcode: new.barcode.map(Some),
         net_content: new.net_content.map(Some),
         brand: new.brand.map(Some),

@@ -249,6 +249,10 @@ async fn a_shipping_class_and_customs_data_change_only_if_the_file_says_so() {
     importer.import("sku,tariff_code\nA,\n").await.has([0, 1, 0, 0]);
     let table = importer.variant("A").await;
     assert_eq!((table.tariff_code, table.origin_country.as_deref()), (None, Some("ET")));
+
+    importer.import("sku,final_sale\nA,true\n").await.has([0, 1, 0, 0]);
+    importer.import("sku,price\nA,7\n").await.has([0, 1, 0, 0]);
+    assert!(importer.variant("A").await.rules.final_sale);
 }
 
 #[tokio::test]

@@ -196,6 +196,8 @@ impl Pricing<'_> {
         let (included, credited_tax) = (self.stored.details.tax_included, old.credit.tax.minor());
         let paid = old.credit.gross.minor() - if included { 0 } else { credited_tax };
         old.pass_on(self.order, paid, step, added)?;
+        // A swap keeps the right to return the line that it replaces.
+        added.line.final_sale &= old.item.final_sale;
         let (amount, price) = (amount(added), &mut added.price);
         let is_alike = price.tax_class == old.variant.tax_class
             && price.needs_no_shipping != old.item.requires_shipping

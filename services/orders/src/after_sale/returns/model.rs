@@ -2,8 +2,11 @@
 
 use chrono::{DateTime, TimeDelta, Utc};
 use events::{ReturnId, UserId};
-use orders_client::ItemQuantity;
-use orders_client::returns::{ReceiveReturn, Return, ReturnItem, ReturnReason, ReturnStatus, ReturnStep};
+use orders_client::returns::{
+    ReceiveReturn, RequestedExchange, Return, ReturnItem, ReturnReason, ReturnStatus, ReturnStep,
+};
+use orders_client::{ItemQuantity, OrderItem};
+use products_client::{Availability, Product};
 use service::Error;
 
 use crate::after_sale::sale::{Refund, RefundOptions, Sale};
@@ -76,6 +79,47 @@ pub fn open(sale: &mut Sale, earlier: usize, items: &[ItemQuantity], reason: Ret
     add_units(sale, &mut opened, items)?;
     sale.note("ReturnRequested", Some(opened.number.clone()));
     Ok(opened)
+}
+
+/// Returns whether a return has a line that was excluded from returns, for a reason other than a fault of the goods.
+pub fn is_excluded(opened: &Return, lines: &[OrderItem]) -> bool {
+    let has = |line: &OrderItem| opened.items.iter().any(|item| line.id == Some(item.item_id));
+    !matches!(opened.reason, ReturnReason::Damaged | ReturnReason::WrongItem | ReturnReason::NotAsDescribed)
+        && lines.iter().any(|line| line.final_sale && has(line))
+}
+
+/// Records the variants that the shopper wants instead. `on_sale` has the wanted and returned ones that are published.
+///
+/// Errors: `exchange_unavailable`; 422 for an item that is not in the return, or is named twice.
+pub fn request_exchanges(
+    opened: &mut Return,
+    lines: &[OrderItem],
+    exchanges: &[RequestedExchange],
+    on_sale: &[Product],
+) -> Result<(), Error> {
+    let find = |id| on_sale.iter().find(|product| product.id == id);
+    for (at, exchange) in exchanges.iter().enumerate() {
+        let item = opened.items.iter_mut().find(|it| it.item_id == exchange.item_id && it.exchange_name.is_none());
+        let Some(item) = item else {
+            return Err(Error::invalid(
+                format!("exchanges[{at}].item_id"),
+                "invalid",
+                "must name a returned item once",
+            ));
+        };
+        let returned = lines.iter().find(|line| line.id == Some(item.item_id)).and_then(|line| find(line.product_id));
+        let wanted = find(exchange.product_id).filter(|it| {
+            returned.is_some_and(|old| old.group_id == it.group_id) && it.availability() != Availability::SoldOut
+        });
+        let Some(wanted) = wanted else {
+            return Err(Error::conflict(
+                "exchange_unavailable",
+                "an item can be exchanged only for a variant of the same product that is for sale",
+            ));
+        };
+        (item.exchange_product_id, item.exchange_name) = (Some(wanted.id), Some(wanted.name.clone()));
+    }
+    Ok(())
 }
 
 /// Returns whether a withdrawal would cancel or bring back anything.
@@ -181,10 +225,19 @@ fn withdraw(sale: &mut Sale, changed: &mut Return, options: RefundOptions) -> Re
 fn add_units(sale: &mut Sale, changed: &mut Return, items: &[ItemQuantity]) -> Result<(), Error> {
     sale.request_return(items)?;
     let earlier = quantities(changed, |item| item.quantity);
-    let item = |line: &orders_client::OrderItem| {
+    let item = |line: &OrderItem| {
         let (item_id, name, sku) = (line.id?, line.name.clone(), line.sku.clone());
         let quantity: u32 = earlier.iter().chain(items).filter(|it| it.item_id == item_id).map(|it| it.quantity).sum();
-        let item = ReturnItem { item_id, name, sku, quantity, received_quantity: 0, restocked_quantity: 0 };
+        let item = ReturnItem {
+            item_id,
+            name,
+            sku,
+            quantity,
+            received_quantity: 0,
+            restocked_quantity: 0,
+            exchange_product_id: None,
+            exchange_name: None,
+        };
         (quantity > 0).then_some(item)
     };
     changed.items = sale.order.items.iter().filter_map(item).collect();

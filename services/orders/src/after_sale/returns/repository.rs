@@ -15,7 +15,8 @@ macro_rules! select_returns {
                 r.staff_message, r.withdrawal_id, r.created_at, r.updated_at,
                 (SELECT id FROM order_refunds WHERE return_id = r.id) AS refund_id,
                 (SELECT coalesce(jsonb_agg(jsonb_build_array(t.product_id, i.name, i.sku, t.quantity, t.received,
-                                                             t.restocked) ORDER BY i.id), '[]')
+                                                             t.restocked, t.exchange_product_id, t.exchange_name)
+                                           ORDER BY i.id), '[]')
                  FROM return_items t JOIN order_items i ON i.order_id = r.order_id
             AND coalesce(i.line_key, i.product_id) = t.product_id
                  WHERE t.return_id = r.id) AS items
@@ -52,9 +53,9 @@ database::statements! {
                 $withdrawal_id, $created_at, $updated_at)
             ON CONFLICT (id) DO UPDATE
             SET status = excluded.status, staff_message = excluded.staff_message, updated_at = excluded.updated_at)
-        INSERT INTO return_items (return_id, product_id, quantity, received, restocked)
-        SELECT $id, item.* FROM unnest($product_id::uuid[], $quantity::int[], $received::int[], $restocked::int[])
-            AS item
+        INSERT INTO return_items (return_id, product_id, quantity, received, restocked, exchange_product_id, exchange_name)
+        SELECT $id, item.* FROM unnest($product_id::uuid[], $quantity::int[], $received::int[], $restocked::int[],
+            $exchange_product_id::uuid[], $exchange_name::text[]) AS item
         ON CONFLICT (return_id, product_id) DO UPDATE
         SET quantity = excluded.quantity, received = excluded.received, restocked = excluded.restocked";
     /// For texts that were written after the order's address was erased. Open returns keep theirs until a later run.
@@ -147,23 +148,27 @@ pub async fn save(tx: &Transaction, order: &Order, saved: &Return) -> Result<(),
         .set_column("product_id", &saved.items, product)
         .set_column("quantity", &saved.items, |item| item.quantity.cast_signed())
         .set_column("received", &saved.items, |item| item.received_quantity.cast_signed())
-        .set_column("restocked", &saved.items, |item| item.restocked_quantity.cast_signed());
+        .set_column("restocked", &saved.items, |item| item.restocked_quantity.cast_signed())
+        .set_column("exchange_product_id", &saved.items, |item| item.exchange_product_id)
+        .set_column("exchange_name", &saved.items, |item| item.exchange_name.clone());
     tx.run(&command).await?;
     Ok(())
 }
 
-/// Line key, name, SKU, and the requested, received and restocked quantities.
-type StoredItem = (ProductId, String, Option<String>, u32, u32, u32);
+/// Line key, name, SKU, the requested, received and restocked quantities, and the id and name of the wanted variant.
+type StoredItem = (ProductId, String, Option<String>, u32, u32, u32, Option<ProductId>, Option<String>);
 
 fn return_from(row: &Row) -> Return {
     let (order_id, number): (OrderId, String) = (row.get("order_id"), row.get("number"));
-    let item = |(product_id, name, sku, quantity, received_quantity, restocked_quantity): StoredItem| ReturnItem {
-        item_id: OrderItemId::of(order_id, product_id),
+    let item = |(key, name, sku, quantity, received, restocked, wanted_id, wanted_name): StoredItem| ReturnItem {
+        item_id: OrderItemId::of(order_id, key),
         name,
         sku,
         quantity,
-        received_quantity,
-        restocked_quantity,
+        received_quantity: received,
+        restocked_quantity: restocked,
+        exchange_product_id: wanted_id,
+        exchange_name: wanted_name,
     };
     Return {
         id: row.get("id"),

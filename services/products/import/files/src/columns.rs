@@ -84,6 +84,7 @@ pub(crate) enum Column {
     /// Whether the variant is taxed at all.
     Taxable,
     RequiresShipping,
+    FinalSale,
     Barcode,
     Ean,
     Upc,

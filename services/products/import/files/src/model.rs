@@ -313,6 +313,9 @@ pub struct Variant {
     pub marked_taxable: bool,
     /// Whether the variant is shipped.
     pub requires_shipping: Option<bool>,
+    /// Whether the variant is excluded from returns.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub final_sale: Option<bool>,
     /// GTIN or other barcode, as written.
     pub barcode: Field<String>,
     /// The variant's own image, which need not be among the product's.

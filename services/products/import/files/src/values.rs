@@ -49,13 +49,18 @@ pub(crate) fn flag(row: Row<'_>, column: Column, words: &[(&str, bool)]) -> Resu
     })
 }
 
-/// Whether the variant is shipped. An unknown word is only a notice.
+/// Whether the variant is shipped.
 pub(crate) fn requires_shipping(row: Row<'_>) -> Option<bool> {
-    let is_shipped = parse_flag(row.get(Column::RequiresShipping)?);
-    if is_shipped.is_none() {
-        ignore(row, Column::RequiresShipping, "is not known. Write true or false.");
+    lenient_flag(row, Column::RequiresShipping)
+}
+
+/// A cell with true or false. An unknown word is only a notice.
+pub(crate) fn lenient_flag(row: Row<'_>, column: Column) -> Option<bool> {
+    let flag = parse_flag(row.get(column)?);
+    if flag.is_none() {
+        ignore(row, column, "is not known. Write true or false.");
     }
-    is_shipped
+    flag
 }
 
 /// A JSON cell, or the default for an empty one. An unknown key refuses the row, because it may be a misspelt limit or

@@ -11,7 +11,7 @@ use crate::values::selling::UNLISTED_DRAFT;
 use crate::values::{images, list, metadata, presentation};
 use crate::{CategoryPath, Field, Product, Variant};
 
-const COLUMNS: usize = 51;
+const COLUMNS: usize = 52;
 
 /// The first ten are the columns of files from before variants, in their order.
 const HEADINGS: [&str; COLUMNS] = [
@@ -66,6 +66,7 @@ const HEADINGS: [&str; COLUMNS] = [
     "components",
     "tariff_code",
     "origin_country",
+    "final_sale",
 ];
 
 /// Writes the start of a file: the byte order mark and the headings.
@@ -175,6 +176,7 @@ fn row(product: &Product, variant: &Variant, separator: DecimalSeparator) -> [St
         cell(variant.components.value().map(|components| serde_json::json!(components))),
         cell(variant.tariff_code.value().map(|code| escape_code(code))),
         field(&variant.origin_country),
+        cell(variant.final_sale),
     ]
 }
 

@@ -49,6 +49,8 @@ pub enum Part {
     LowStock,
     /// Never stored either.
     Customs,
+    /// Never stored either.
+    FinalSale,
 }
 
 /// A variant's row in its last product file, and the values that imports gave it.
@@ -94,6 +96,8 @@ pub struct Values {
     /// The tariff code and the country of origin.
     #[serde(default)]
     customs: [Option<String>; 2],
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    final_sale: bool,
 }
 
 /// Identifies a product among the files of one source.
@@ -181,6 +185,7 @@ impl Values {
             images: Some(variant.images.clone()),
             low_stock: variant.low_stock_threshold,
             customs: [variant.tariff_code.clone(), variant.origin_country.clone()],
+            final_sale: variant.rules.final_sale,
         }
     }
 
@@ -210,6 +215,9 @@ impl Values {
         if before.customs != after.customs {
             self.customs = after.customs;
         }
+        if before.final_sale != after.final_sale {
+            self.final_sale = after.final_sale;
+        }
         self
     }
 }
@@ -222,5 +230,6 @@ pub fn edited(shop: &ShopProduct, variant: &Product, snapshot: &Snapshot) -> BTr
     let changed = parts.filter(|part| imported.fingerprints.get(part) != current.fingerprints.get(part));
     let changed = changed.chain((imported.low_stock != current.low_stock).then_some(Part::LowStock));
     let changed = changed.chain((imported.customs != current.customs).then_some(Part::Customs));
+    let changed = changed.chain((imported.final_sale != current.final_sale).then_some(Part::FinalSale));
     changed.chain((shown(&imported) != shown(&current)).then_some(Part::Images)).collect()
 }

@@ -43,6 +43,7 @@ impl Changes {
         self.compare("shipping_class", &from.shipping_class, &to.shipping_class, |one| list(one, String::clone));
         self.compare_customs(from, to);
         self.compare("requires_shipping", &from.requires_shipping, &to.requires_shipping, bool::to_string);
+        self.compare("final_sale", &from.rules.final_sale, &to.rules.final_sale, bool::to_string);
         self.compare("barcode", &from.barcode, &to.barcode, |one| list(one, String::clone));
         self.compare("net_content", &from.net_content, &to.net_content, |one| list(one, content));
         self.compare("supplier_id", &from.supplier_id, &to.supplier_id, |one| list(one, ToString::to_string));

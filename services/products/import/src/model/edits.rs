@@ -149,6 +149,7 @@ fn take_out(part: Part, product: &mut file::Product, row: &mut file::Variant, ol
         Part::ShippingClass => ("shipping class", clear(&mut row.shipping_class)),
         Part::Customs => ("customs data", clear(&mut row.tariff_code) | clear(&mut row.origin_country)),
         Part::RequiresShipping => ("requires shipping", clear(&mut row.requires_shipping)),
+        Part::FinalSale => ("final sale", clear(&mut row.final_sale)),
         Part::Barcode => ("barcode", clear(&mut row.barcode)),
         Part::NetContent => ("net content", clear(&mut row.net_content)),
         Part::Supplier => ("supplier", clear(&mut row.supplier_id)),

@@ -72,6 +72,7 @@ fn variant(shop: &ShopProduct, variant: &Product) -> file::Variant {
         origin_country: variant.origin_country.clone().into(),
         marked_taxable: false,
         requires_shipping: Some(variant.requires_shipping),
+        final_sale: Some(variant.rules.final_sale),
         barcode: variant.barcode.clone().into(),
         image: shop.own_image(variant).cloned().into(),
         net_content: variant.net_content.map(net_content).into(),

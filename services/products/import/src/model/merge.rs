@@ -146,6 +146,7 @@ pub fn own_fields(
     apply(&row.tariff_code, &mut variant.tariff_code);
     apply(&row.origin_country, &mut variant.origin_country);
     variant.requires_shipping = row.requires_shipping.unwrap_or(variant.requires_shipping);
+    variant.rules.final_sale = row.final_sale.unwrap_or(variant.rules.final_sale);
     normalize_gift_card(variant);
     apply(&row.barcode, &mut variant.barcode);
     apply(&row.net_content.map(net_content), &mut variant.net_content);

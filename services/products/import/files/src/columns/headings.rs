@@ -218,6 +218,7 @@ pub(super) const PROST: &[(&str, Column)] = &[
     ("stock_counted", StockCounted),
     ("tariff_code", TariffCode),
     ("origin_country", OriginCountry),
+    ("final_sale", FinalSale),
 ];
 
 /// Headings that hand-made lists often have.

@@ -158,6 +158,7 @@ fn variant(row: Row<'_>, option_names: Option<&OptionNames>) -> Result<Variant, 
         shipping_class: text::shipping_class(row),
         marked_taxable: tax.is_marked_taxable(),
         requires_shipping: values::requires_shipping(row),
+        final_sale: values::lenient_flag(row, Column::FinalSale),
         ..Variant::default()
     })
 }

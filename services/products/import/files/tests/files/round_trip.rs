@@ -87,6 +87,7 @@ prop_compose! {
             origin_country: is_shipped.then(|| "NA".to_owned()).into(),
             tax_class,
             requires_shipping: Some(is_shipped),
+            final_sale: Some(draft),
             barcode,
             image,
             net_content: content.map(|(digits, scale, unit)| NetContent { amount: Decimal::new(digits, scale), unit }),

@@ -219,6 +219,7 @@ fn new_variant(context: &Context<'_>, row: &file::Variant) -> Result<Product, St
         variant.tariff_code.clone_from(&first.tariff_code);
         variant.origin_country.clone_from(&first.origin_country);
         variant.requires_shipping = first.requires_shipping;
+        variant.rules.final_sale = first.rules.final_sale;
         variant.category_ids.clone_from(&first.category_ids);
         variant.category_id = first.category_id;
         variant.metadata = inherited(&context.rules.settings, siblings);
