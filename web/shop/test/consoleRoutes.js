@@ -243,8 +243,9 @@ export const consoleRoutes = [
   { name: 'console-taxes', path: '/console/taxes' },
   { name: 'console-tax-rate', ...asks({ path: '/console/taxes' }, 'Add tax rate') },
   { name: 'console-tax-import', ...asks({ path: '/console/taxes' }, 'Import CSV') },
+  { name: 'console-reports', path: '/console/reports' },
   { name: 'console-books', path: '/console/books' },
-  { name: 'console-tax-report', path: '/console/taxes?tab=report' },
+  { name: 'console-tax-report', path: '/console/tax-report' },
   { name: 'console-reviews', path: '/console/reviews' },
   { name: 'console-settings', path: '/console/settings' },
   { name: 'console-settings-topic', path: '/console/settings/payments' },
@@ -351,7 +352,7 @@ async function showAfterSale(page) {
       }),
       returns: one('Return', {
         number: `${order.number}-R1`, orderId: order.id, status: 'APPROVED', reason: 'DAMAGED', comment: 'The cap leaks.',
-        staffMessage: null, withdrawalId: null, items: items('ReturnItem', { receivedQuantity: 0, restockedQuantity: 0 }),
+        staffMessage: null, withdrawalId: null, items: items('ReturnItem', { receivedQuantity: 0, restockedQuantity: 0, exchangeProductId: null, exchangeName: name }),
       }),
       refunds: one('OrderRefund', {
         status: 'FAILED', byItem: true, reason: null, failureReason: 'the card has expired', returnId: null,

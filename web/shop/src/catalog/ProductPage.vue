@@ -159,6 +159,7 @@ useStructuredData(
               <UIcon name="i-lucide-download" class="size-4 shrink-0" />
               {{ $t(variant.requiresShipping ? 'catalog.product.withDownload' : 'catalog.product.download') }}
             </p>
+            <p v-if="variant.finalSale" class="mt-1 text-sm text-toned">{{ $t('catalog.product.finalSale') }}</p>
           </div>
           <ShippingNote
             v-if="variant.requiresShipping"

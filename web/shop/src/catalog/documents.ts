@@ -195,6 +195,7 @@ export const ProductQuery = graphql(`
         inStock
         availability
         download
+        finalSale
         barcode
         options {
           name

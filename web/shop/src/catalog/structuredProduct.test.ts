@@ -25,6 +25,7 @@ const variant: Variant = {
   inStock: false,
   availability: 'SOLD_OUT',
   download: false,
+finalSale: false,
   imageUrl: '/pictures/w-1.svg',
   category: { id: 'c1', name: 'Wine' },
 }

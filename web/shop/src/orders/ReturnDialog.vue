@@ -5,13 +5,11 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
-import SelectField from '@/ui/SelectField.vue'
-import TextField from '@/ui/TextField.vue'
-import { returnRequest } from './afterSale'
 import type { AfterSale } from './afterSale'
 import { RequestReturnMutation } from './returnDocuments'
 import { isFinal } from './downloads'
-import { contentsText, lineName } from './lineName'
+import { lineName } from './lineName'
+import ReturnChoice from './ReturnChoice.vue'
 
 const props = defineProps<{
   order: Pick<AfterSale, 'id' | 'items' | 'downloadConsentAt' | 'balanceDue' | 'downloads'>
@@ -25,38 +23,33 @@ const { run, pending, userErrors, fault } = useAction(RequestReturnMutation)
 
 /** Only the withdrawal form opens a return with the reason WITHDRAWAL. */
 const REASONS = ['CHANGED_MIND', 'WRONG_SIZE', 'DAMAGED', 'WRONG_ITEM', 'NOT_AS_DESCRIBED', 'OTHER'] as const
+/** The reasons for which a final sale can be returned. */
+const FAULTS: readonly string[] = ['DAMAGED', 'WRONG_ITEM', 'NOT_AS_DESCRIBED']
 const MAX_COMMENT_LENGTH = 1_000
 
 // Fixed while the dialog is open, so that a retry after a lost response repeats the same request.
 const all = props.order.items
 const items = all.filter((item) => item.returnableQuantity > 0 && !isFinal(props.order, item))
-const quantities = reactive<Record<string, string>>(
-  Object.fromEntries(items.map(({ id }) => [id, items.length === 1 ? '1' : '0'])),
-)
-const reason = ref<string>(REASONS[0])
+const choices = reactive(items.map((item) => ({ item, quantity: items.length === 1 ? 1 : 0, exchangeFor: '' })))
+const ticked = computed(() => choices.filter(({ quantity }) => quantity > 0))
+const reason = ref('')
 const comment = ref('')
-const reasons = computed(() => REASONS.map((value) => ({ value, text: t(`orders.returns.reasons.${value}`) })))
-
-const helpOf = ({ components, returnableQuantity }: (typeof items)[number]) =>
-  [
-    t('orders.returns.quantity', { max: returnableQuantity }),
-    ...(components.length > 0 ? [t('catalog.product.eachContains', { name: contentsText(components) })] : []),
-  ].join(' · ')
+const reasons = computed(() => REASONS.map((value) => ({ value, label: t(`orders.returns.reasons.${value}`) })))
+const firstField = items[0]?.id ?? ''
 
 function rules() {
-  const { items: wanted, invalid } = returnRequest(items, quantities)
-  if (invalid.length === 0 && wanted.length === 0)
-    return [{ name: items[0]?.id ?? '', message: t('orders.returns.noItems') }]
-  return invalid.map(({ id, returnableQuantity }) => ({
-    name: id,
-    message: t('orders.returns.invalidQuantity', { max: returnableQuantity }),
-  }))
+  const errors = ticked.value.length === 0 ? [{ name: firstField, message: t('orders.returns.noItems') }] : []
+  const excluded = ticked.value.find(({ item }) => item.finalSale && !FAULTS.includes(reason.value))?.item
+  if (!reason.value) errors.push({ name: 'reason', message: t('orders.returns.noReason') })
+  else if (excluded) errors.push({ name: 'reason', message: t('orders.returns.excluded', { name: excluded.name }) })
+  return errors
 }
 
 async function request() {
   const payload = await run({
     orderId: props.order.id,
-    items: returnRequest(items, quantities).items,
+    items: ticked.value.map(({ item, quantity }) => ({ itemId: item.id, quantity })),
+    exchanges: ticked.value.flatMap((it) => (it.exchangeFor ? { itemId: it.item.id, productId: it.exchangeFor } : [])),
     reason: reason.value as (typeof REASONS)[number],
     comment: comment.value.trim() || null,
     token: props.token,
@@ -72,19 +65,20 @@ async function request() {
 <template>
   <UModal v-model:open="open" :title="$t('orders.returns.open')" :description="$t('orders.returns.text')">
     <template #body>
-      <FieldForm :state="quantities" domain="orders" :rules="rules" @submit="request">
-        <TextField
-          v-for="item in items"
-          :key="item.id"
-          :model-value="quantities[item.id] ?? ''"
-          :name="item.id"
-          :label="lineName(item, all, items)"
-          :help="helpOf(item)"
-          inputmode="numeric"
-          class="max-w-32"
-          @update:model-value="quantities[item.id] = $event"
-        />
-        <SelectField v-model="reason" :label="$t('orders.returns.reason')" :options="reasons" large />
+      <FieldForm :state="{ reason, [firstField]: `${ticked.length}` }" domain="orders" :rules="rules" @submit="request">
+        <div class="divide-y divide-default border-y border-default">
+          <ReturnChoice
+            v-for="choice in choices"
+            :key="choice.item.id"
+            v-model:quantity="choice.quantity"
+            v-model:exchange-for="choice.exchangeFor"
+            :item="choice.item"
+            :name="lineName(choice.item, all, items)"
+          />
+        </div>
+        <UFormField name="reason">
+          <URadioGroup v-model="reason" :legend="$t('orders.returns.reason')" :items="reasons" size="lg" />
+        </UFormField>
         <UFormField name="comment" :label="$t('orders.returns.comment')" :hint="$t('ui.optional')">
           <UTextarea v-model="comment" :rows="3" :maxlength="MAX_COMMENT_LENGTH" class="w-full" />
         </UFormField>

@@ -5,7 +5,7 @@ import MetadataList from '@/ui/MetadataList.vue'
 
 /** The units in a parcel, a return or a refund, with the metadata of the order's `lines`. */
 defineProps<{
-  items: readonly { itemId: string; name: string; quantity: number }[]
+  items: readonly { itemId: string; name: string; quantity: number; exchangeName?: string | null }[]
   lines: readonly { id: string; metadata: readonly MetadataItem[] }[]
 }>()
 const catalogLanguage = useCatalogLanguage()
@@ -17,6 +17,7 @@ const catalogLanguage = useCatalogLanguage()
       {{ item.quantity > 0 ? `${item.quantity} ×` : '' }}
       <span :lang="catalogLanguage">{{ item.name }}</span>
       <MetadataList :entries="lines.find(({ id }) => id === item.itemId)?.metadata ?? []" class="pl-6" />
+      <p v-if="item.exchangeName" class="pl-6">{{ $t('orders.returns.exchangeFor', { name: item.exchangeName }) }}</p>
     </li>
   </ul>
 </template>

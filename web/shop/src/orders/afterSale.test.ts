@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { returnRequest, separateParcels, shownRefunds } from './afterSale'
+import { separateParcels, shownRefunds } from './afterSale'
 import type { AfterSale } from './afterSale'
 
 const item = (counts: object) => counts as AfterSale['items'][number]
@@ -23,10 +23,4 @@ it('hides refunds of 0, and a failed refund once it has been made up for', () =>
   expect(shown(0, ['SUCCEEDED', '0.00'], ['FAILED', '4.90'])).toEqual(['FAILED'])
   expect(shown(1, ['FAILED', '9.99'], ['SUCCEEDED', '4.90'])).toEqual(['FAILED', 'SUCCEEDED'])
   expect(shown(0, ['FAILED', '9.99'], ['PENDING', '9.99'])).toEqual(['PENDING'])
-})
-
-it('requests the items with a quantity, and names those with an invalid one', () => {
-  const items = ['a', 'b', 'c'].map((id) => ({ id, returnableQuantity: 2 }))
-  expect(returnRequest(items, { a: ' 2 ', b: '0', c: '' })).toEqual({ items: [{ itemId: 'a', quantity: 2 }], invalid: [] })
-  for (const typed of ['3', '-1', '1.5', 'one']) expect(returnRequest(items, { b: typed }).invalid).toEqual([items[1]])
 })

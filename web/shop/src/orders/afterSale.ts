@@ -7,7 +7,6 @@ export type AfterSale = Pick<
   NonNullable<ResultOf<typeof OrderQuery>['order']>,
   'id' | 'items' | 'fulfillments' | 'refunds' | 'returns' | 'returnableUntil' | 'invoices' | 'edits' | 'giftCards' | 'balanceDue' | 'downloads' | 'downloadConsentAt'
 >
-type Item = AfterSale['items'][number]
 
 /** The parcels that were not cancelled. Empty if one parcel holds the whole order, whose tracking says it all. */
 export function separateParcels({ fulfillments, items }: Pick<AfterSale, 'fulfillments' | 'items'>) {
@@ -28,16 +27,6 @@ export function shownRefunds({ refunds, items }: Pick<AfterSale, 'refunds' | 'it
 export const hasAfterSale = (order: AfterSale) =>
   Boolean(order.returnableUntil) ||
   [separateParcels(order), order.returns, order.refunds, order.invoices, order.edits, order.giftCards].some((list) => list?.length)
-
-/** The typed quantities by item id, as `requestReturn` takes them, and the items whose quantity is invalid. */
-export function returnRequest(items: readonly Pick<Item, 'id' | 'returnableQuantity'>[], typed: Record<string, string>) {
-  const quantityOf = (id: string) => Number(typed[id] ?? '')
-  const isValid = (quantity: number, max: number) => Number.isInteger(quantity) && quantity >= 0 && quantity <= max
-  return {
-    items: items.map(({ id }) => ({ itemId: id, quantity: quantityOf(id) })).filter(({ quantity }) => quantity > 0),
-    invalid: items.filter(({ id, returnableQuantity }) => !isValid(quantityOf(id), returnableQuantity)),
-  }
-}
 
 /** The fulfilments that are parcels, each without its units that need no shipping. */
 export function withGoods<Parcel extends { items: readonly { itemId: string }[] }>(all: readonly Parcel[], lines: readonly { id: string; requiresShipping: boolean }[]): Parcel[] {

@@ -9,6 +9,7 @@ export const OrderUnitFields = graphql(`
     giftCard
     requiresShipping
     download
+finalSale
     components { name quantity }
   }
 `)
@@ -70,6 +71,7 @@ export const OrderReturnsFields = graphql(`
       itemId
       name
       quantity
+      exchangeName
     }
   }
 `)

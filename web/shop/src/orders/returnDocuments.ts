@@ -8,6 +8,18 @@ export const RequestReturnMutation = graphql(`
   }
 `)
 
+export const ExchangeVariantsQuery = graphql(`
+  query ExchangeVariants($id: ID!) {
+    product(id: $id) {
+      id
+      group {
+        id
+        variants { id name draft inStock }
+      }
+    }
+  }
+`)
+
 export const ReturnInstructionsQuery = graphql(`
   query ReturnInstructions {
     shop {

@@ -48,7 +48,9 @@ async function focusFirstError() {
   // The fields are locked until the submission is over.
   await nextTick()
   const element: unknown = form.value?.$el
-  if (element instanceof HTMLElement) element.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+  if (!(element instanceof HTMLElement)) return
+  const invalid = '[aria-invalid="true"]'
+  element.querySelector<HTMLElement>(`${invalid}:not(fieldset), ${invalid} [role="radio"]`)?.focus()
 }
 </script>
 

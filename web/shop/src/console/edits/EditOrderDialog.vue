@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
@@ -19,8 +20,9 @@ import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useReading } from '../parts/data/useReading'
+import { wantedNames } from '../returns/steps'
 import type { ConsoleReturn } from '../returns/steps'
-import { EditOrderMutation, OrderEditPreviewQuery } from './documents'
+import { EditOrderMutation, OrderEditPreviewQuery, SwapVariantsQuery } from './documents'
 import { changesOf, newRow, quantityOf, removedUnits, rowsOf, shippingChangeOf, withUnit } from './editForm'
 import type { Row } from './editForm'
 import EditLines from './EditLines.vue'
@@ -81,6 +83,15 @@ function swap(row: Row, variant: DraftProduct) {
   change([...rows.value, newRow(variant, quantityOf(row) ?? row.before, row)])
 }
 
+// An exchange starts with the variants that the customer asked for, if they are still for sale.
+for (const row of returned) {
+  const id = props.request?.items.find(({ itemId }) => itemId === row.key)?.exchangeProductId
+  if (!id) continue
+  const { data } = useQuery({ query: SwapVariantsQuery, variables: { id }, requestPolicy: 'network-only' })
+  const wanted = () => data.value?.product?.group?.variants.find((variant) => variant.id === id && !variant.draft)
+  watch(wanted, (variant) => variant && swap(row, variant), { once: true })
+}
+
 async function confirm() {
   if (!edit.value || !preview.value) return
   const { amount, currencyCode } = preview.value.difference
@@ -110,6 +121,9 @@ async function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
+    <p v-if="request && wantedNames(request)" class="text-sm font-medium">
+      {{ $t('consoleReturns.exchange.wanted', { name: wantedNames(request) }) }}
+    </p>
     <SearchPicker
       v-slot="{ item }"
       v-model:search="search"

@@ -288,6 +288,7 @@ export const OrderQuery = graphql(
           editId
           giftCard
           download
+          finalSale
           components { name quantity }
           requiresShipping
           metadata: details {

@@ -11,7 +11,7 @@ import DecideReturnDialog from './DecideReturnDialog.vue'
 import ReceiveReturnDialog from './ReceiveReturnDialog.vue'
 import RefundReturnDialog from './RefundReturnDialog.vue'
 import ReturnStatusTag from './ReturnStatusTag.vue'
-import { stepsOf } from './steps'
+import { stepsOf, wantedNames } from './steps'
 import type { ConsoleReturn, Step } from './steps'
 import { useOpenReturns } from './useReturns'
 
@@ -23,12 +23,12 @@ const catalogLanguage = useCatalogLanguage()
 
 function nextSteps(request: ConsoleReturn) {
   const items: readonly ConsoleItem[] = props.order.items
-  return stepsOf(
-    request,
-    items.some((item) => item.unshippedQuantity > 0),
-    can,
-  )
+  const hasUnshippedUnits = items.some((item) => item.unshippedQuantity > 0)
+  const rank = (step: Step) => (step === 'exchange' && wantedNames(request) ? 0 : 1)
+  return stepsOf(request, hasUnshippedUnits, can).sort((one, other) => rank(one) - rank(other))
 }
+
+const lineOf = (itemId: string): ConsoleItem | undefined => props.order.items.find(({ id }) => id === itemId)
 
 const asked = shallowRef<{ request: ConsoleReturn; step: Step } | null>(null)
 const listeners = { tried: () => emit('tried'), close: () => (asked.value = null) }
@@ -60,10 +60,11 @@ watch(
             <span v-if="item.receivedQuantity > 0 || request.status === 'RECEIVED'" class="text-muted">
               {{ $t('consoleReturns.counts', { received: item.receivedQuantity, restocked: item.restockedQuantity }) }}
             </span>
-            <MetadataList
-              :entries="order.items.find(({ id }) => id === item.itemId)?.metadata ?? []"
-              class="w-full pl-6"
-            />
+            <span v-if="lineOf(item.itemId)?.finalSale" class="font-medium">{{ $t('consoleReturns.finalSale') }}</span>
+            <MetadataList :entries="lineOf(item.itemId)?.metadata ?? []" class="w-full pl-6" />
+            <span v-if="item.exchangeName" class="w-full pl-6 font-medium">
+              {{ $t('consoleReturns.exchange.wanted', { name: item.exchangeName }) }}
+            </span>
           </li>
         </ul>
         <p v-else class="text-muted">{{ $t('consoleReturns.noItems') }}</p>

@@ -27,7 +27,7 @@ it.each([
   executeMutation.mockResolvedValue({ data: { refundReturn: { userErrors: [] } } })
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
   const order = { id: 'an-order', paymentMethodKind, payments, current: { shippingTotal: { amount: '0.00' } } } as never
-  const request = { id: 'a-return', number: 'P-100001-R1' } as never
+  const request = { id: 'a-return', number: 'P-100001-R1', items: [] } as never
   const page = mount(RefundReturnDialog, { props: { order, request }, global: { plugins: [i18n], stubs } })
   await page.get('form').trigger('submit')
   await flushPromises()

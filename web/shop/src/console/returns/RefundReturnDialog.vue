@@ -12,6 +12,7 @@ import { isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
 import { RefundReturnMutation } from './documents'
+import { wantedNames } from './steps'
 import type { ConsoleReturn } from './steps'
 
 /** Refunds the received units of a return, at the amount that its preview shows. */
@@ -60,6 +61,9 @@ async function confirm() {
     @update:open="emit('close')"
     @confirm="confirm"
   >
+    <p v-if="wantedNames(request)" class="rounded bg-muted p-3 text-sm font-medium">
+      {{ $t('consoleReturns.refund.wanted', { name: wantedNames(request) }) }}
+    </p>
     <UCheckbox v-if="hasShippingCost(order)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     <DestinationSelect v-model="destination" :order="order" />
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />

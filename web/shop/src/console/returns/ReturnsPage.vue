@@ -11,7 +11,7 @@ import PageTurner from '../parts/lists/PageTurner.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import ReturnStatusTag from './ReturnStatusTag.vue'
-import { RETURN_STATUSES } from './steps'
+import { RETURN_STATUSES, wantedNames } from './steps'
 import type { ConsoleReturn } from './steps'
 import { useReturns } from './useReturns'
 
@@ -66,7 +66,10 @@ const summary = ({ items }: ConsoleReturn) => items.map(({ quantity, name }) => 
         </RouterLink>
       </template>
       <template #status="{ row }"><ReturnStatusTag :status="row.status" /></template>
-      <template #reason="{ row }">{{ $t(`consoleReturns.reasons.${row.reason}`) }}</template>
+      <template #reason="{ row }">
+        {{ $t(`consoleReturns.reasons.${row.reason}`) }}
+        <span v-if="wantedNames(row)" class="block text-muted">{{ $t('consoleReturns.exchange.requested') }}</span>
+      </template>
       <template #items="{ row }">
         <span v-if="row.items.length > 0" :lang="catalogLanguage" class="block max-w-[24rem] truncate text-toned">
           {{ summary(row) }}

@@ -17,6 +17,8 @@ export const ReturnFields = graphql(`
       quantity
       receivedQuantity
       restockedQuantity
+      exchangeProductId
+      exchangeName
     }
   }
 `)

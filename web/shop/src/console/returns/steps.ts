@@ -28,3 +28,6 @@ export function stepsOf(
     return can('ORDERS_WRITE') && (!refunds || can('REFUNDS_WRITE'))
   })
 }
+
+/** The names of the variants that the customer wants in exchange; empty if they want a refund. */
+export const wantedNames = ({ items }: Pick<ConsoleReturn, 'items'>) => items.flatMap((item) => item.exchangeName ?? []).join(', ')

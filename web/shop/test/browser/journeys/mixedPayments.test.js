@@ -131,7 +131,7 @@ test('after a swap, an exchange and a full return, the gift card and both PayPal
 
   await act(staff, 'Mark as shipped')
   await page.reload()
-  await act(page, 'Request a return', { confirm: 'Request return' })
+  await act(page, 'Request a return', { fill: (dialog) => dialog.getByRole('radio', { name: 'Wrong size' }).click(), confirm: 'Request return' })
   await staff.reload()
   await act(staff, 'Approve return')
   await act(staff, 'Mark as received')
