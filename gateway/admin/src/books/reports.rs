@@ -12,7 +12,7 @@ use events::Money;
 use gateway_core::errors::fault;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;
-use graphql::{ComplexObject, Context, DateTime, Object, Result, SimpleObject};
+use graphql::{ComplexObject, Context, Date, DateTime, Object, Result, SimpleObject};
 use service::Error;
 use top_groups::TopProductGroup;
 
@@ -23,14 +23,20 @@ pub struct ReportQueries;
 #[Object]
 impl ReportQueries {
     /// Reports on carts, orders and revenue (ORDERS_READ). The figures are exact, but updated with a short delay.
-    fn reports(&self, ctx: &Context<'_>) -> Result<Reports> {
+    fn reports(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The last day of each report, in the shop's time zone; today by default.")] to: Option<Date>,
+    ) -> Result<Reports> {
         AnalyticsClient::REPORT.authorise(&Scope::of(ctx).caller).map_err(fault)?;
-        Ok(Reports)
+        Ok(Reports { to })
     }
 }
 
 /// The root object of all reports.
-pub struct Reports;
+pub struct Reports {
+    to: Option<Date>,
+}
 
 /// Reports on carts, orders and revenue. Days are in the shop's time zone, and days without activity are omitted.
 #[Object]
@@ -40,9 +46,9 @@ impl Reports {
     async fn sales_per_day(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<SalesDay>> {
-        match report(ctx, ReportName::SalesPerDay, days, None).await?.rows {
+        match report(ctx, ReportName::SalesPerDay, self.to, days, None).await?.rows {
             Rows::SalesPerDay(days) => Ok(days),
             other => Err(unexpected(&other)),
         }
@@ -54,9 +60,9 @@ impl Reports {
         &self,
         ctx: &Context<'_>,
         #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<TopProduct>> {
-        Ok(top_variants(ctx, days, limit(first)?).await?.into_iter().map(TopProduct).collect())
+        Ok(top_variants(ctx, self.to, days, limit(first)?).await?.into_iter().map(TopProduct).collect())
     }
 
     /// Like `topProducts`, with the variants of each product added up. It covers the 1,000 best-selling variants.
@@ -65,10 +71,10 @@ impl Reports {
         &self,
         ctx: &Context<'_>,
         #[graphql(default = 10, desc = "Maximum number of products, 1 to 100.")] first: Option<i32>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<TopProductGroup>> {
         let first = limit(first)?;
-        let sales = top_variants(ctx, days, top_groups::VARIANTS).await?;
+        let sales = top_variants(ctx, self.to, days, top_groups::VARIANTS).await?;
         top_groups::of(Scope::of(ctx), sales, first.into()).await.map_err(fault)
     }
 
@@ -77,9 +83,9 @@ impl Reports {
     async fn checkout_funnel(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<Funnel> {
-        match report(ctx, ReportName::CheckoutFunnel, days, None).await?.rows {
+        match report(ctx, ReportName::CheckoutFunnel, self.to, days, None).await?.rows {
             Rows::CheckoutFunnel(days) => Ok(Funnel::of(&days)),
             other => Err(unexpected(&other)),
         }
@@ -90,9 +96,9 @@ impl Reports {
     async fn abandoned_carts(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<AbandonedCarts> {
-        match report(ctx, ReportName::AbandonedCarts, days, None).await?.rows {
+        match report(ctx, ReportName::AbandonedCarts, self.to, days, None).await?.rows {
             Rows::AbandonedCarts(days) => AbandonedCarts::of(days).map_err(fault),
             other => Err(unexpected(&other)),
         }
@@ -103,9 +109,9 @@ impl Reports {
     async fn saga_outcomes(
         &self,
         ctx: &Context<'_>,
-        #[graphql(default = 30, desc = "The period in days, including today; 1 to 366.")] days: Option<i32>,
+        #[graphql(default = 30, desc = "The period in days, including the last; 1 to 366.")] days: Option<i32>,
     ) -> Result<Vec<OutcomeDay>> {
-        match report(ctx, ReportName::SagaOutcomes, days, None).await?.rows {
+        match report(ctx, ReportName::SagaOutcomes, self.to, days, None).await?.rows {
             Rows::SagaOutcomes(days) => Ok(days),
             other => Err(unexpected(&other)),
         }
@@ -124,22 +130,33 @@ fn limit(first: Option<i32>) -> Result<u16> {
     first.ok_or_else(|| fault(Error::invalid("limit", "out_of_range", "first must be between 1 and 100")))
 }
 
-async fn top_variants(ctx: &Context<'_>, days: Option<i32>, limit: u16) -> Result<Vec<analytics_client::ProductSales>> {
-    match report(ctx, ReportName::TopProducts, days, Some(limit.into())).await?.rows {
+async fn top_variants(
+    ctx: &Context<'_>,
+    to: Option<Date>,
+    days: Option<i32>,
+    limit: u16,
+) -> Result<Vec<analytics_client::ProductSales>> {
+    match report(ctx, ReportName::TopProducts, to, days, Some(limit.into())).await?.rows {
         Rows::TopProducts(variants) => Ok(variants),
         other => Err(unexpected(&other)),
     }
 }
 
-/// Fetches a report for the last `days` days, including today.
-async fn report(ctx: &Context<'_>, name: ReportName, days: Option<i32>, limit: Option<i64>) -> Result<Report> {
+/// Fetches a report for the `days` days that end with `to`, or else with today.
+async fn report(
+    ctx: &Context<'_>,
+    name: ReportName,
+    to: Option<Date>,
+    days: Option<i32>,
+    limit: Option<i64>,
+) -> Result<Report> {
     let scope = Scope::of(ctx);
     let days = days.unwrap_or(30);
-    let before_today = u64::try_from(days).ok().filter(|days| (1..=366).contains(days)).map(|days| days - 1);
-    let before_today =
-        before_today.ok_or_else(|| fault(Error::invalid("days", "out_of_range", "days must be between 1 and 366")))?;
-    let today = Utc::now().with_timezone(&scope.shop().time_zone).date_naive();
-    let query = ReportQuery { from: today.checked_sub_days(Days::new(before_today)), to: Some(today), limit };
+    let days_before = u64::try_from(days).ok().filter(|days| (1..=366).contains(days)).map(|days| days - 1);
+    let days_before =
+        days_before.ok_or_else(|| fault(Error::invalid("days", "out_of_range", "days must be between 1 and 366")))?;
+    let to = to.unwrap_or_else(|| Utc::now().with_timezone(&scope.shop().time_zone).date_naive());
+    let query = ReportQuery { from: to.checked_sub_days(Days::new(days_before)), to: Some(to), limit };
     scope.clients.analytics.report(&scope.caller, name, query).await.map_err(fault)
 }
 

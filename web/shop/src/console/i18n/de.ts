@@ -27,6 +27,7 @@ import priceLists from '../priceLists/i18n/de.json'
 import products from '../products/i18n/de.json'
 import redirects from '../redirects/i18n/de.json'
 import reminders from '../reminders/i18n/de.json'
+import reports from '../reports/i18n/de.json'
 import returns from '../returns/i18n/de.json'
 import search from '../search/i18n/de.json'
 import reviews from '../reviews/i18n/de.json'
@@ -38,11 +39,12 @@ import status from '../status/i18n/de.json'
 import stock from '../stock/i18n/de.json'
 import storefront from '../storefront/i18n/de.json'
 import taxes from '../taxes/i18n/de.json'
+import themes from '../themes/i18n/de.json'
 import translations from '../translations/i18n/de.json'
 import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
   ...emails,
-  ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }
+  ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...themes, ...translations, ...webhooks, ...apps, ...metadata }

@@ -27,6 +27,7 @@ import priceLists from '../priceLists/i18n/en.json'
 import products from '../products/i18n/en.json'
 import redirects from '../redirects/i18n/en.json'
 import reminders from '../reminders/i18n/en.json'
+import reports from '../reports/i18n/en.json'
 import returns from '../returns/i18n/en.json'
 import search from '../search/i18n/en.json'
 import reviews from '../reviews/i18n/en.json'
@@ -38,11 +39,12 @@ import status from '../status/i18n/en.json'
 import stock from '../stock/i18n/en.json'
 import storefront from '../storefront/i18n/en.json'
 import taxes from '../taxes/i18n/en.json'
+import themes from '../themes/i18n/en.json'
 import translations from '../translations/i18n/en.json'
 import webhooks from '../webhooks/i18n/en.json'
 import withdrawals from '../withdrawals/i18n/en.json'
 import shell from './en.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...pages,
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
   ...emails,
-  ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...translations, ...webhooks, ...apps, ...metadata }
+  ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...themes, ...translations, ...webhooks, ...apps, ...metadata }

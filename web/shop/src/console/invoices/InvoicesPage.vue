@@ -10,13 +10,15 @@ import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import DayFilter from '../orders/DayFilter.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import PageTurner from '../parts/lists/PageTurner.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { isDay } from '../reports/dateRange'
+import DateRangePicker from '../reports/DateRangePicker.vue'
+import { RANGE_FILTERS, useDateRange } from '../reports/useDateRange'
 import { InvoicesQuery } from './documents'
 
 type Row = ResultOf<typeof InvoicesQuery>['invoices']['edges'][number]['node']
@@ -28,13 +30,14 @@ const { can } = useSession()
 const { t } = useI18n()
 const { formatDate } = useFormat()
 const { download, pending, failure } = useDownload()
-const { filters, paging, change, retype } = useFilters('q', 'from', 'to')
+const { filters, paging, retype } = useFilters('q', ...RANGE_FILTERS)
+const dates = useDateRange('all')
 
 // A date field also reports years of five or six digits, which the API rejects.
-const dayOf = (text: string) => (/^\d{4}-\d\d-\d\d$/.test(text) ? text : null)
+const dayOf = (text: string) => (isDay(text) ? text : null)
 const variables = computed(() => {
-  const { q, from, to } = filters.value
-  return { search: q || null, from: dayOf(from), to: dayOf(to), after: paging.after }
+  const { from, to } = dates.period
+  return { search: filters.value.q || null, from: dayOf(from), to: dayOf(to), after: paging.after }
 })
 const { data, error, fetching, refresh } = usePolledQuery({ query: InvoicesQuery, variables }, EVERY_MS)
 const { nodes: rows, next } = usePagedList(() => data.value?.invoices)
@@ -63,12 +66,7 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
 
 <template>
   <PageHead :title="$t('consoleInvoices.title')" :text="$t('consoleInvoices.lead')">
-    <UButton
-      v-if="can('SETTINGS_READ')"
-      :to="{ name: 'console-settings', hash: '#invoices' }"
-      color="neutral"
-      variant="outline"
-    >
+    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/invoices" color="neutral" variant="outline">
       {{ $t('consoleInvoices.settings') }}
     </UButton>
   </PageHead>
@@ -82,7 +80,7 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
       class="w-full sm:w-72"
       @update:model-value="retype({ q: $event })"
     />
-    <DayFilter :from="filters.from" :to="filters.to" @change="change" />
+    <DateRangePicker :dates="dates" />
   </div>
   <p v-if="failure" role="alert" class="mb-4 text-sm text-error">
     {{ $t('consoleInvoices.failed') }}

@@ -1,20 +1,25 @@
 <script setup lang="ts">
 import { useResizeObserver } from '@vueuse/core'
-import { nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
 import { useTheme } from '@/app/theme/useTheme'
+import { useShop } from '@/shop/useShop'
+import { useFormat } from '@/ui/useFormat'
+import type { Period } from '../reports/dateRange'
 import { barOption, initChart, readPalette } from './chart'
 import type { BarSeries, Chart } from './chart'
 
 /** A bar chart over time in the theme's colours, with the same figures in a table below. */
-const props = defineProps<BarSeries & { title: string; labelHeader: string }>()
+const props = defineProps<BarSeries & { title: string; bars: readonly Period[] }>()
 
 const { isDark } = useTheme()
+const { shop } = useShop()
+const { calendarDay } = useFormat()
+const labels = computed(() => props.bars.map(({ from, to }) => [...new Set([from, to])].map(calendarDay).join(' – ')))
 const box = useTemplateRef('box')
 const chart = shallowRef<Chart>()
 
 function draw() {
-  const { labels, values, format, axis } = props
-  chart.value?.setOption(barOption({ labels, values, format, axis }, readPalette()))
+  chart.value?.setOption(barOption(labels.value, props, readPalette()), { replaceMerge: 'series' })
 }
 
 onMounted(() => {
@@ -24,14 +29,20 @@ onMounted(() => {
 })
 onBeforeUnmount(() => chart.value?.dispose())
 useResizeObserver(box, () => chart.value?.resize())
-watch(() => [props.labels, props.values, props.format], draw)
+watch(() => [labels.value, props.values, props.earlier, props.format], draw)
 // The theme's class is set by another watcher: the colours are read after it.
 watch(isDark, () => void nextTick(draw))
 </script>
 
 <template>
   <figure>
-    <figcaption class="mb-1 text-sm font-medium text-muted">{{ title }}</figcaption>
+    <figcaption class="mb-1 flex justify-between gap-4 text-sm font-medium text-muted">
+      {{ title }}
+      <span v-if="earlier" class="flex items-center gap-1.5 font-normal">
+        <span class="size-2.5 bg-(--ui-text-dimmed)" />
+        {{ earlier.name }}
+      </span>
+    </figcaption>
     <div ref="box" class="h-44 w-full" aria-hidden="true" />
     <details class="mt-1 text-sm">
       <summary class="w-fit cursor-pointer rounded text-xs text-muted hover:text-highlighted">
@@ -42,14 +53,16 @@ watch(isDark, () => void nextTick(draw))
           <caption class="sr-only">{{ title }}</caption>
           <thead class="text-left text-xs text-muted">
             <tr>
-              <th scope="col" class="py-1 font-medium">{{ labelHeader }}</th>
+              <th scope="col" class="py-1 font-medium">{{ $t('consoleOverview.day', { zone: shop.timeZone }) }}</th>
               <th scope="col" class="py-1 text-right font-medium">{{ title }}</th>
+              <th v-if="earlier" scope="col" class="py-1 text-right font-medium">{{ earlier.name }}</th>
             </tr>
           </thead>
           <tbody class="divide-y divide-(--ui-border-muted)">
-            <tr v-for="(label, index) in labels" :key="label">
+            <tr v-for="(label, index) in labels" :key="index">
               <th scope="row" class="py-1 text-left font-normal">{{ label }}</th>
               <td class="figures py-1 text-right">{{ format(values[index] ?? 0) }}</td>
+              <td v-if="earlier" class="figures py-1 text-right">{{ format(earlier.values[index] ?? 0) }}</td>
             </tr>
           </tbody>
         </table>

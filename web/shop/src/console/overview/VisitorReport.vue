@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { barsOf, sumsIn } from '../reports/dateRange'
+import type { Period } from '../reports/dateRange'
 import { VisitorsQuery } from './documents'
 
-/** The visits on each of `days`, their sources, and how many led to an order. */
-const props = defineProps<{ days: readonly { day: string }[] }>()
+/** The visits of a period, their sources, and how many led to an order. */
+const props = defineProps<{ period: Period }>()
 
 const BarChart = defineAsyncComponent(() => import('./BarChart.vue'))
 
@@ -18,16 +19,15 @@ const EVERY_MS = 60_000
 const SHOWN_AT_FIRST = 5
 
 const { t } = useI18n()
-const { shop } = useShop()
-const { calendarDay, number } = useFormat()
+const { number } = useFormat()
 const percentText = usePercentText()
-const variables = computed(() => ({ from: props.days[0]?.day ?? '', to: props.days.at(-1)?.day ?? '' }))
+const variables = computed(() => props.period)
 const { data, error, refresh } = usePolledQuery({ query: VisitorsQuery, variables }, EVERY_MS)
 
 const report = computed(() => data.value?.visitors)
-const labels = computed(() => props.days.map(({ day }) => calendarDay(day)))
+const bars = computed(() => barsOf(props.period))
 const values = computed(() =>
-  props.days.map(({ day }) => report.value?.days.find((counted) => counted.day === day)?.visits ?? 0),
+  sumsIn(bars.value, report.value?.days.map(({ day, visits }) => ({ day, value: visits })) ?? []),
 )
 const showsAll = ref(false)
 
@@ -50,8 +50,7 @@ const nameOf = (source: string | null) =>
       </div>
       <BarChart
         :title="$t('consoleOverview.visitors.title')"
-        :label-header="$t('consoleOverview.day', { zone: shop.timeZone })"
-        :labels="labels"
+        :bars="bars"
         :values="values"
         :format="number"
         :axis="number"

@@ -13,6 +13,7 @@ export type { ECharts as Chart } from 'echarts/core'
 /** The current theme's colours, resolved for a canvas. */
 export interface Palette {
   bar: string
+  earlierBar: string
   text: string
   muted: string
   line: string
@@ -25,6 +26,7 @@ export function readPalette(): Palette {
   const token = (name: string) => style.getPropertyValue(name).trim()
   return {
     bar: token('--ui-primary'),
+    earlierBar: token('--ui-text-dimmed'),
     text: token('--ui-text-highlighted'),
     muted: token('--ui-text-muted'),
     line: token('--ui-border-muted'),
@@ -34,8 +36,9 @@ export function readPalette(): Palette {
 }
 
 export interface BarSeries {
-  labels: readonly string[]
   values: readonly number[]
+  /** The values of the period that is compared. */
+  earlier?: { name: string; values: readonly number[] }
   /** Formats a value for the tooltip. */
   format: (value: number) => string
   /** Formats a short axis label. */
@@ -43,8 +46,9 @@ export interface BarSeries {
 }
 
 /** The options of a minimal bar chart over time. */
-export function barOption({ labels, values, format, axis }: BarSeries, palette: Palette): EChartsCoreOption {
+export function barOption(labels: readonly string[], { values, earlier, format, axis }: BarSeries, palette: Palette): EChartsCoreOption {
   const text = { color: palette.muted, fontFamily: palette.font, fontSize: 12 }
+  const bars = (data: readonly number[], color: string) => ({ type: 'bar', data: data.slice(0, labels.length), barMaxWidth: 28, itemStyle: { color, borderRadius: [2, 2, 0, 0] } })
   return {
     animation: false,
     grid: { left: 4, right: 4, top: 12, bottom: 4, containLabel: true },
@@ -62,7 +66,7 @@ export function barOption({ labels, values, format, axis }: BarSeries, palette: 
       axisLabel: { ...text, formatter: axis },
       splitLine: { lineStyle: { color: palette.line } },
     },
-    series: [{ type: 'bar', data: [...values], barMaxWidth: 28, itemStyle: { color: palette.bar, borderRadius: [2, 2, 0, 0] } }],
+    series: [bars(values, palette.bar), ...(earlier ? [bars(earlier.values, palette.earlierBar)] : [])],
     tooltip: {
       trigger: 'axis',
       // As HTML it would carry style attributes, which the content security policy refuses.
@@ -71,8 +75,8 @@ export function barOption({ labels, values, format, axis }: BarSeries, palette: 
       backgroundColor: palette.ground,
       borderColor: palette.line,
       textStyle: { ...text, color: palette.text },
-      formatter: (points: { name: string; value: number }[]) =>
-        points.map(({ name, value }) => `${name}: ${format(value)}`).join('\n'),
+      formatter: (points: { name: string; value: number; seriesIndex: number }[]) =>
+        points.map(({ name, value, seriesIndex }) => `${seriesIndex === 0 ? name : earlier?.name}: ${format(value)}`).join('\n'),
     },
   }
 }

@@ -1,20 +1,8 @@
 import { graphql } from '@/graphql/tada'
 
 export const ReportsQuery = graphql(`
-  query Reports($days: Int!) {
-    reports {
-      salesPerDay(days: $days) {
-        day
-        orders
-        cancelled
-        revenue { ...MoneyFields }
-      }
-      topProductGroups(first: 6, days: $days) {
-        productId
-        name
-        units
-        revenue { ...MoneyFields }
-      }
+  query Reports($days: Int!, $to: Date!) {
+    reports(to: $to) {
       checkoutFunnel(days: $days) {
         cartsFilled
         checkouts
@@ -31,15 +19,18 @@ export const ReportsQuery = graphql(`
   }
 `)
 
-export const ComparedSalesQuery = graphql(`
-  query ComparedSales($from: Date!, $to: Date!, $earlierFrom: Date!, $earlierTo: Date!, $until: DateTime!) {
-    current: salesSummary(from: $from, to: $to) {
+export const SalesFiguresQuery = graphql(`
+  query SalesFigures($from: Date!, $to: Date!, $until: DateTime) {
+    salesSummary(from: $from, to: $to, until: $until) {
       orders
       netSales { ...MoneyFields }
+      averageOrderValue { ...MoneyFields }
     }
-    earlier: salesSummary(from: $earlierFrom, to: $earlierTo, until: $until) {
-      orders
-      netSales { ...MoneyFields }
+    days: salesBreakdown(by: DAY, from: $from, to: $to, until: $until, first: 366) {
+      rows { key netSales { ...MoneyFields } }
+    }
+    customers: salesBreakdown(by: CUSTOMER_TYPE, from: $from, to: $to, until: $until, first: 2) {
+      rows { key orders }
     }
   }
 `)

@@ -47,6 +47,7 @@ async function isReported() {
 }
 
 const cents = (money) => Math.round(Number(money.replace('€', '')) * 100)
+const daysAgo = (count) => new Date(Date.now() - count * 86_400_000).toISOString().slice(0, 10)
 const euros = (sum) => `€${(sum / 100).toFixed(2)}`
 const sumOf = (numbers) => numbers.reduce((sum, number) => sum + number, 0)
 const section = (page, title) => page.locator('section').filter({ has: page.getByRole('heading', { name: title }) })
@@ -55,8 +56,8 @@ const section = (page, title) => page.locator('section').filter({ has: page.getB
 async function figuresOf(page, title) {
   const chart = page.getByRole('figure').filter({ hasText: title })
   await chart.locator('summary').click()
-  await chart.getByRole('columnheader', { name: 'Day (UTC)' }).waitFor()
-  return chart.getByRole('cell').allInnerTexts()
+  await chart.getByRole('columnheader', { name: 'Date (UTC)' }).waitFor()
+  return chart.locator('tbody td:first-of-type').allInnerTexts()
 }
 
 test('no empty state is shown while the reports load', () =>
@@ -64,7 +65,7 @@ test('no empty state is shown while the reports load', () =>
     let respond
     const responded = new Promise((resolve) => (respond = resolve))
     await page.route('**/graphql', async (route) => {
-      if (route.request().postData()?.includes('query Reports')) await responded
+      if (/query (Reports|SalesBreakdown)\b/.test(route.request().postData() ?? '')) await responded
       await route.continue()
     })
     const zeros = page.getByText(/^(No sales in|No finished orders)/)
@@ -79,13 +80,21 @@ test('no empty state is shown while the reports load', () =>
 
 test('the figures match the orders', () =>
   visitConsole(shop, '/console', async (page) => {
-    const main = page.getByRole('main')
-    await main.getByRole('link', { name: '2', exact: true }).waitFor()
-    assert.equal(sumOf((await figuresOf(page, 'Confirmed orders')).map(Number)), 2)
-
-    const revenue = sumOf(sold.map(({ total }) => cents(total.amount))) - 100
-    await main.getByRole('paragraph').and(page.getByText(euros(revenue), { exact: true })).waitFor()
-    assert.equal(sumOf((await figuresOf(page, 'Revenue after refunds')).map(cents)), revenue)
+    const { salesSummary: [books] } = await operator(
+      'query ($from: Date!, $to: Date!) { salesSummary(from: $from, to: $to) { netSales { amount } averageOrderValue { amount } } }',
+      { from: daysAgo(1), to: daysAgo(0) },
+    )
+    const netSales = cents(books.netSales.amount)
+    const tile = (name) => page.locator('dl > div').filter({ has: page.getByText(name, { exact: true }) })
+    for (const [name, value] of [
+      ['Net sales', euros(netSales)],
+      ['Orders', '2'],
+      ['Average order value', `€${books.averageOrderValue.amount}`],
+      ['Orders from returning customers', '50%'],
+    ]) {
+      await tile(name).getByText(value, { exact: true }).waitFor()
+    }
+    assert.equal(sumOf((await figuresOf(page, 'Net sales')).map(cents)), netSales)
 
     const steps = await section(page, 'Conversion funnel').getByRole('listitem').allInnerTexts()
     assert.deepEqual(steps.map((step) => step.split('\n').slice(0, 2)), [
@@ -107,11 +116,32 @@ test('the figures match the orders', () =>
     const items = sold.flatMap((order) => order.items)
     const best = section(page, 'Top products').getByRole('listitem').filter({ hasText: items[0].name.split(' - ')[0] })
     await best.getByText(`${sumOf(items.map(({ quantity }) => quantity))} units`, { exact: true }).waitFor()
-    const takings = sumOf(items.map(({ lineTotal }) => cents(lineTotal.amount)))
-    await best.getByText(euros(takings), { exact: true }).waitFor()
+    await best.getByText(euros(netSales), { exact: true }).waitFor()
     const latest = section(page, 'Recent orders').locator('tbody tr')
     await latest.nth(1).waitFor()
     assert.equal(await latest.count(), 2, 'the failed checkout is left out')
+
+    // The reports take over the range, and each table adds up to the same net sales.
+    const range = page.getByRole('combobox', { name: 'Date range' })
+    await range.selectOption('Last 7 days')
+    await page.waitForURL(/range=last7/)
+    await page.getByRole('link', { name: 'Reports', exact: true }).click()
+    await page.getByRole('heading', { name: 'Reports', exact: true }).waitFor()
+    assert.equal(await range.inputValue(), 'last7')
+    const row = (text) => page.locator('tbody tr').filter({ hasText: text })
+    await row(items[0].name.split(' - ')[0]).getByRole('link').waitFor()
+    for (const [tab, name] of [['Discounts', 'No discount'], ['New and returning customers', 'Returning customers']]) {
+      await page.getByRole('navigation', { name: 'Sales by' }).getByRole('link', { name: tab }).click()
+      await row(name).waitFor()
+      await row('Total').getByText(euros(netSales), { exact: true }).waitFor()
+    }
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export' }).click()])
+    assert.match(file.suggestedFilename(), /^sales-by-customer-type-/)
+    await range.selectOption('Custom range')
+    await page.getByLabel('From (UTC)').fill('2001-01-01')
+    await page.getByRole('alert').getByText('A report covers up to 366 days').waitFor()
+    await range.selectOption('Last year')
+    await page.getByText('No sales or refunds in this period').waitFor()
   }))
 
 test('a problem shows with a link to its page, and clears, without a reload', () =>

@@ -4,15 +4,15 @@ import { useI18n } from 'vue-i18n'
 import type { ResultOf } from '@/graphql/tada'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
-import DayFilter from '../orders/DayFilter.vue'
+import PageHead from '../parts/layout/PageHead.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import { save } from '../parts/files/download'
-import { useFilters } from '../parts/lists/useFilters'
 import { usePercentText } from '../parts/values/usePercentText'
-import { usePeriod } from '../parts/time/usePeriod'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { TaxReportQuery } from './documents'
-import { useTaxNames } from './useTaxNames'
+import { TaxReportQuery } from '../taxes/documents'
+import { useTaxNames } from '../taxes/useTaxNames'
+import DateRangePicker from './DateRangePicker.vue'
+import { useDateRange } from './useDateRange'
 
 /** The tax of a period by country, region and rate. The period defaults to the current month. */
 type Row = ResultOf<typeof TaxReportQuery>['taxReport']['rows'][number]
@@ -22,9 +22,10 @@ const EVERY_MS = 300_000
 const { t } = useI18n()
 const percentText = usePercentText()
 const { countryOf } = useTaxNames()
-const { filters, retype } = useFilters('tab', 'from', 'to')
+const dates = useDateRange('thisMonth')
 
-const { period, isInvalid } = usePeriod(filters)
+const period = computed(() => dates.period)
+const isInvalid = computed(() => dates.problem !== null)
 const { data, error, fetching, isCurrent, refresh } = usePolledQuery(
   { query: TaxReportQuery, variables: period, pause: isInvalid },
   EVERY_MS,
@@ -51,20 +52,18 @@ function download() {
 </script>
 
 <template>
-  <div class="mb-3 flex flex-wrap items-center justify-between gap-2">
-    <DayFilter :from="period.from" :to="period.to" @change="retype({ ...period, ...$event })" />
+  <PageHead :title="$t('consoleReports.tax')" :text="$t('consoleTaxes.report.text')">
     <UButton icon="i-lucide-download" color="neutral" variant="outline" :disabled="!report" @click="download">
-      {{ $t('consoleTaxes.report.download') }}
+      {{ $t('console.export.action') }}
     </UButton>
-  </div>
-  <p class="mb-4 text-sm text-muted">{{ $t('consoleTaxes.report.text') }}</p>
-  <p v-if="isInvalid" role="alert" class="text-sm text-error">{{ $t('consoleTaxes.report.wrongPeriod') }}</p>
-  <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
+  </PageHead>
+  <DateRangePicker :dates="dates" class="mb-4" />
+  <FaultNotice v-if="error && !isInvalid" :fault="error" @retry="refresh" />
   <DataTable
-    v-else
+    v-else-if="!isInvalid"
     :rows="report?.rows ?? []"
     :columns="columns"
-    :label="$t('consoleTaxes.report.title')"
+    :label="$t('consoleReports.tax')"
     :row-key="keyOf"
     :fetching="fetching"
     :empty="{ title: $t('consoleTaxes.report.empty') }"
