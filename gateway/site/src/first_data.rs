@@ -3,27 +3,34 @@
 
 use std::collections::HashMap;
 
+use cart_client::storefront::{CATEGORY_PAGES, PRODUCT_PAGES};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use shop_settings::{Theme, rules};
 use tokio::time::{Instant, timeout_at};
 
 use crate::address::Route;
 use crate::edition::Edition;
+use crate::page::name_of;
 use crate::{SHOP, Site};
 
-const NAVIGATION: &str = "query Navigation($page: String, $hasSections: Boolean!) {
+const NAVIGATION: &str =
+    "query Navigation($page: String, $product: String, $hasSections: Boolean!, $hasAround: Boolean!) {
     main: menu(handle: \"main\") { items { title url items { title url } } }
     footer: menu(handle: \"footer\") { items { title url items { title url } } }
-    sections(page: $page) @include(if: $hasSections) {
+    sections(page: $page) @include(if: $hasSections) { ...section }
+    around: sections(page: $page, product: $product) @include(if: $hasAround) { ...section } }
+    fragment section on Section {
         kind heading text html imageUrl imageAlt link { title url } questions { question answer }
-        categories { name slug } products { group { name slug } price { amount currencyCode } } } }";
+        images { src: url alt caption url: linkUrl } posts { blog slug title }
+        categories { name slug } products { group { name slug } price { amount currencyCode } } }";
 
 /// The bundle's `first-data.json`.
 #[derive(Default, Deserialize)]
 struct Manifest {
     routes: HashMap<String, Preloads>,
-    /// Tags that preload each font pair.
+    /// Tags that preload each font pair: first the font of headings, and last that of text.
     fonts: HashMap<String, String>,
 }
 
@@ -64,9 +71,10 @@ pub struct FirstData {
 
 impl FirstData {
     /// Runs a page's queries. One that fails or misses the deadline is left to the app.
-    pub async fn read(site: &Site, edition: &Edition, route: &Route, fonts: &str, deadline: Instant) -> FirstData {
-        let Manifest { mut routes, fonts: mut font_tags } = manifest(site);
-        let mut first = FirstData { head: font_tags.remove(fonts).unwrap_or_default(), ..FirstData::default() };
+    pub async fn read(site: &Site, edition: &Edition, route: &Route, theme: &Theme, deadline: Instant) -> FirstData {
+        let Manifest { mut routes, fonts } = manifest(site);
+        let pair = fonts.get(&name_of(theme.fonts)).map_or("", String::as_str);
+        let mut first = FirstData { head: font_tags(theme, pair), ..FirstData::default() };
         let Some((name, slug)) = route.page() else { return first };
         let mut queries = Vec::new();
         for preloads in [routes.remove("all"), routes.remove(name)].into_iter().flatten() {
@@ -74,8 +82,18 @@ impl FirstData {
             queries.extend(preloads.queries);
         }
         queries.iter_mut().for_each(|query| insert_slug(&mut query.request, slug));
-        let page = matches!(route, Route::Page(_)).then_some(slug);
-        let navigation = json!({"query": NAVIGATION, "variables": {"page": page, "hasSections": page.is_some() || *route == Route::Home}});
+        let (page, product) = match route {
+            Route::Page(_) => (Some(slug), None),
+            Route::Product(..) => (Some(PRODUCT_PAGES), Some(slug)),
+            Route::Collection(_) => (Some(CATEGORY_PAGES), None),
+            _ => (None, None),
+        };
+        let navigation = json!({"query": NAVIGATION, "variables": {
+            "page": page,
+            "product": product,
+            "hasSections": matches!(route, Route::Home | Route::Page(_)),
+            "hasAround": matches!(route, Route::Product(..) | Route::Collection(_)),
+        }});
         let requests: Vec<Value> = queries.iter().map(|query| query.request.clone()).chain([navigation]).collect();
         let mut results =
             join_all(requests.into_iter().map(|request| timeout_at(deadline, (site.query)(request, edition.caller()))))
@@ -93,6 +111,16 @@ impl FirstData {
         }
         first
     }
+}
+
+/// Returns the tags that preload the theme's own fonts, and those of the `pair` that they do not replace.
+pub fn font_tags(theme: &Theme, pair: &str) -> String {
+    let of_pair = [pair.split_inclusive('>').next(), pair.split_inclusive('>').next_back(), None];
+    let tags = theme.font_urls().into_iter().zip(of_pair).map(|(own, of_pair)| match own.and_then(rules::font_file) {
+        Some(file) => format!("<link rel=\"preload\" as=\"font\" crossorigin href=\"/fonts/{file}\">"),
+        None => of_pair.unwrap_or_default().to_owned(),
+    });
+    tags.fold(String::new(), |all, tag| if all.contains(&tag) { all } else { all + &tag })
 }
 
 fn manifest(site: &Site) -> Manifest {

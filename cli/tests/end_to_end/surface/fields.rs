@@ -8,7 +8,7 @@ use service::Permission::{self, *};
 use super::access::Outcome::{Done, Hidden, Nothing, Unknown};
 use super::access::*;
 use super::fixtures::{PASSWORD, WEBHOOK_URL, address, new_app};
-use super::operations::PNG;
+use super::operations::{FONT, PNG};
 
 /// The service that admin fields are tested on.
 pub const OPERATED: &str = "cart";
@@ -74,6 +74,8 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "ReviewEdge",
     "ReviewSettings",
     "Section",
+    "SectionImage",
+    "FocalPoint",
     "Seller",
     "ShippingMethod",
     "ShippingSurcharges",
@@ -83,6 +85,7 @@ pub const PUBLIC_TYPES: &[&str] = &[
     "ShopperInput",
     "Swatch",
     "Theme",
+    "Palette",
     "UnitPrice",
     "UserError",
     "ValueCount",
@@ -1030,6 +1033,7 @@ fn storefront() -> Vec<FieldRule> {
         field("Query.editableMenu", staff(SettingsRead), json!({"handle": "main"})),
         field("Query.layout", staff(SettingsRead), json!({})),
         field("Query.sectionsPreview", staff(SettingsRead), json!({"sections": sections})),
+        change("Mutation.uploadFont", staff(SettingsWrite), json!({"contentBase64": FONT})),
         change("Mutation.saveMenu", staff(SettingsWrite), json!({"handle": "main", "items": [link]})),
         change("Mutation.saveSections", staff(SettingsWrite), json!({"sections": sections})),
         field("Query.visitors", staff(OrdersRead), json!({"from": "2026-01-01", "to": "2026-12-31"})),

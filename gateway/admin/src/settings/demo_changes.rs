@@ -5,7 +5,7 @@
 
 use apps::api::AppsApi;
 use cart_client::pages::PagesApi;
-use cart_client::storefront::{LayoutQuery, MenuHandle, StorefrontApi};
+use cart_client::storefront::{CATEGORY_PAGES, LayoutQuery, MenuHandle, PRODUCT_PAGES, StorefrontApi, layout_path};
 use gateway_shop::scope::Scope;
 use operations::{Act, ActFilter, OperationsApi};
 use payments_client::PaymentsClient;
@@ -88,12 +88,11 @@ async fn menus(scope: &Scope, caller: &Caller) -> Result<Vec<String>, Error> {
 }
 
 async fn layouts(scope: &Scope, caller: &Caller) -> Result<Vec<(String, bool)>, Error> {
-    let mut pages = vec![("/".to_owned(), None)];
-    for page in scope.clients.cart.list_pages(caller).await?.items {
-        pages.push((format!("/pages/{}", page.slug), Some(page.slug)));
-    }
+    let mut pages = vec![None, Some(PRODUCT_PAGES.to_owned()), Some(CATEGORY_PAGES.to_owned())];
+    pages.extend(scope.clients.cart.list_pages(caller).await?.items.into_iter().map(|page| Some(page.slug)));
     let mut saved = Vec::new();
-    for (path, page) in pages {
+    for page in pages {
+        let path = layout_path(page.as_deref());
         let layout = scope.clients.cart.get_layout(caller, &LayoutQuery { page }).await?;
         if layout.revision > 0 {
             saved.push((path, layout.has_unpublished_changes));
@@ -189,7 +188,9 @@ impl Grants {
         let tags = tags.into_iter().flatten().filter(|_| is_foreign(self.last_editor("tracking")));
         let emails = shop.email_texts.iter().map(|text| ("email_texts", format!("{} {}", text.subject, text.opening)));
         let css = shop.theme.custom_css.iter().map(|css| ("custom_css", css.chars().take(100).collect::<String>()));
-        let wording = emails.chain(css).filter(|(setting, _)| {
+        // A font can show any text as another, such as an account number.
+        let fonts = shop.theme.font_urls().into_iter().flatten().map(|url| ("font_files", url.to_owned()));
+        let wording = emails.chain(css).chain(fonts).filter(|(setting, _)| {
             let mut editors = self.editors("shop.update", setting);
             is_foreign(editors.next()) || editors.any(|editor| is_foreign(Some(editor)))
         });

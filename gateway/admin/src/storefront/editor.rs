@@ -28,7 +28,7 @@ pub struct Layout {
 
 impl Layout {
     async fn resolve(scope: &Scope, saved: storefront::Layout) -> Result<Layout, Error> {
-        let sections = Section::resolve(&scope.clients, &editor(scope)?, saved.sections).await?;
+        let sections = Section::resolve(&scope.clients, &editor(scope)?, saved.sections, None).await?;
         Ok(Layout { revision: saved.revision, has_unpublished_changes: saved.has_unpublished_changes, sections })
     }
 }
@@ -61,7 +61,9 @@ impl EditorQueries {
     async fn layout(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "A content page's slug. The home page by default.")] page: Option<String>,
+        #[graphql(desc = "A content page's slug, @product or @category. The home page by default.")] page: Option<
+            String,
+        >,
     ) -> Result<Layout> {
         let (scope, query) = (Scope::of(ctx), LayoutQuery { page });
         let read = async {
@@ -81,13 +83,16 @@ impl EditorQueries {
         &self,
         ctx: &Context<'_>,
         #[graphql(desc = "Up to 25 sections.")] sections: Vec<SectionInput>,
+        #[graphql(desc = "The slug of the product whose page this is. The sections leave it out.")] product: Option<
+            String,
+        >,
     ) -> Result<Vec<Section>> {
         let scope = Scope::of(ctx);
         let preview = async {
             CartClient::PREVIEW_SECTIONS.authorise(&scope.caller)?;
             let input = PreviewSections { sections: inputs::sections(sections)? };
             let rendered = scope.clients.cart.preview_sections(&scope.caller, input).await?;
-            Section::resolve(&scope.clients, &scope.caller, rendered.sections.unwrap_or_default()).await
+            Section::resolve(&scope.clients, &scope.caller, rendered.sections.unwrap_or_default(), product).await
         };
         preview.await.map_err(fault)
     }
@@ -109,9 +114,9 @@ pub struct SaveMenuInput {
 /// Input for `saveSections`.
 #[derive(InputObject)]
 pub struct SaveSectionsInput {
-    /// A content page's slug. The home page by default.
+    /// A content page's slug, @product or @category. The home page by default.
     page: Option<String>,
-    /// Up to 25 sections, in order.
+    /// Up to 25 sections, in order, with at most 100 links.
     sections: Vec<SectionInput>,
     /// Whether to show them to shoppers. By default, only the draft changes.
     publish: Option<bool>,
@@ -184,9 +189,15 @@ impl EditorMutations {
                 expected_revision: input.expected_revision,
             };
             // Before the lookups, whose number it limits.
-            validate(&layout)?;
+            validate(&layout).map_err(at_image_input)?;
             for (index, section) in layout.sections.iter_mut().enumerate() {
                 check_upload(scope, &format!("sections[{index}].image_url"), section.image_url.as_deref()).await?;
+                for (at, image) in section.images.iter_mut().enumerate() {
+                    check_upload(scope, &format!("sections[{index}].images[{at}].url"), Some(&image.url)).await?;
+                    if let Some(link) = &mut image.link {
+                        bind(scope, &editor(scope)?, link).await?;
+                    }
+                }
                 if let Some(link) = &mut section.link {
                     bind(scope, &editor(scope)?, link).await?;
                 }
@@ -195,6 +206,14 @@ impl EditorMutations {
         };
         SaveSectionsPayload::new(save.await)
     }
+}
+
+/// Renames an error's fields for `SectionImageInput`, whose link takes its title from `alt`.
+fn at_image_input(mut error: Error) -> Error {
+    for field in error.fields.iter_mut().filter(|field| field.field.contains(".images")) {
+        field.field = field.field.replace(".link.url", ".link_url").replace(".link.title", ".alt");
+    }
+    error
 }
 
 /// Renames an error's fields for `MenuItemInput`, which has no nested `link`.

@@ -1,6 +1,7 @@
 //! GraphQL inputs of menus and sections.
 
-use cart_client::storefront::{Link, MenuItem, Question, Section, SectionKind};
+use cart_client::storefront::{FocalPoint, Link, MenuItem, Question, Section, SectionImage, SectionKind};
+use gateway_shop::storefront::links::title;
 use graphql::{ID, InputObject};
 use service::Error;
 
@@ -45,6 +46,35 @@ struct QuestionInput {
     answer: String,
 }
 
+/// The point of an image that stays visible when the image is cropped.
+#[derive(InputObject)]
+struct FocalPointInput {
+    /// The distance from the left edge, 0 to 100 percent of the width.
+    x: i32,
+    /// The distance from the top edge, 0 to 100 percent of the height.
+    y: i32,
+}
+
+/// An image of a GALLERY or of LOGOS.
+#[derive(InputObject)]
+struct SectionImageInput {
+    /// The image's URL: from `uploadPicture`, or starting with https://.
+    url: String,
+    /// The alt text, or the name that a logo stands for, up to 512 characters.
+    alt: String,
+    /// The text below the image, up to 200 characters.
+    caption: Option<String>,
+    /// A path, or an http, https or mailto URL. The path of a category, product or page follows that target.
+    link_url: Option<String>,
+}
+
+impl From<SectionImageInput> for SectionImage {
+    fn from(SectionImageInput { url, alt, caption, link_url }: SectionImageInput) -> SectionImage {
+        let link = link_url.map(|url| Link::from(SiteLinkInput { title: title(alt.trim()), url }));
+        SectionImage { url, alt, caption, link }
+    }
+}
+
 /// A part of a page. A field that its kind does not use is refused.
 #[derive(InputObject)]
 pub struct SectionInput {
@@ -64,7 +94,7 @@ pub struct SectionInput {
     mirrored: Option<bool>,
     /// The button of a HERO, IMAGE_WITH_TEXT or PRODUCT_ROW.
     link: Option<SiteLinkInput>,
-    /// The maximum number of items in a PRODUCT_ROW or CATEGORY_TILES, 1 to 12.
+    /// The maximum number of items in a PRODUCT_ROW, CATEGORY_TILES, REVIEWS or LATEST_POSTS, 1 to 12.
     limit: Option<i32>,
     /// Up to 12 categories for CATEGORY_TILES, or one for a PRODUCT_ROW without `productIds`.
     category_ids: Option<Vec<ID>>,
@@ -72,6 +102,10 @@ pub struct SectionInput {
     product_ids: Option<Vec<ID>>,
     /// Up to 30 entries of an FAQ.
     questions: Option<Vec<QuestionInput>>,
+    /// The focal point of the image of a HERO or IMAGE_WITH_TEXT; its centre by default.
+    focal_point: Option<FocalPointInput>,
+    /// Up to 12 images for a GALLERY or LOGOS.
+    images: Option<Vec<SectionImageInput>>,
 }
 
 /// Converts sections. The cart service checks the values.
@@ -91,6 +125,8 @@ pub fn sections(inputs: Vec<SectionInput>) -> Result<Vec<Section>, Error> {
             category_ids: ids(&format!("sections[{index}].category_ids"), input.category_ids)?.unwrap_or_default(),
             product_ids: ids(&format!("sections[{index}].product_ids"), input.product_ids)?.unwrap_or_default(),
             questions: input.questions.into_iter().flatten().map(question).collect(),
+            focal_point: input.focal_point.map(|FocalPointInput { x, y }| FocalPoint { x, y }),
+            images: input.images.into_iter().flatten().map(SectionImage::from).collect(),
         })
     };
     inputs.into_iter().enumerate().map(convert).collect()

@@ -1,6 +1,6 @@
 //! The sections of a page for which the merchant has saved none.
 
-use cart_client::storefront::{LayoutQuery, RenderedSection, Section, SectionKind};
+use cart_client::storefront::{CATEGORY_PAGES, LayoutQuery, PRODUCT_PAGES, RenderedSection, Section, SectionKind};
 use products_client::ProductsApi;
 use serde::Deserialize;
 use service::{Error, Found};
@@ -16,17 +16,19 @@ struct Sample {
     category: Option<String>,
 }
 
-/// Returns a page's default sections. Only the home page has any, and they follow the `home` settings.
+/// Returns a page's default sections. Those of the home page follow the `home` settings.
 pub async fn of(scope: &Scope, query: &LayoutQuery) -> Result<Vec<RenderedSection>, Error> {
-    if query.page.is_some() {
-        return Ok(Vec::new());
+    let plain = |kind| RenderedSection { section: Section { kind, ..Section::default() }, html: None };
+    match query.page.as_deref() {
+        Some(PRODUCT_PAGES | CATEGORY_PAGES) => return Ok(vec![plain(SectionKind::PageContent)]),
+        Some(_) => return Ok(Vec::new()),
+        None => {}
     }
     let (shop, home) = (scope.shop(), translated_shop(scope).home.clone());
     let mut sections = if scope.demo.is_some() && !shop.live && !shop.demo_removed {
         of_demo(scope).await?
     } else {
-        let kinds = [SectionKind::Hero, SectionKind::CategoryTiles, SectionKind::ProductRow];
-        kinds.map(|kind| RenderedSection { section: Section { kind, ..Section::default() }, html: None }).into()
+        [SectionKind::Hero, SectionKind::CategoryTiles, SectionKind::ProductRow].map(plain).into()
     };
     if let [hero, tiles, .., row] = &mut sections[..] {
         let (hero, tiles, row) = (&mut hero.section, &mut tiles.section, &mut row.section);

@@ -1,4 +1,4 @@
-//! The storefront's menus, and the sections of its home page and content pages.
+//! The storefront's menus, and the sections of its pages.
 
 use events::rules::{filled, line, lines};
 use events::{CategoryId, ProductGroupId, ProductId};
@@ -12,6 +12,22 @@ use crate::CartClient;
 
 /// Maximum number of links in a menu, on both levels together.
 pub const MAX_MENU_LINKS: usize = 100;
+/// Maximum number of links in the sections of a page.
+const MAX_SECTION_LINKS: usize = 100;
+/// The `page` that stands for all product pages. No slug contains an @.
+pub const PRODUCT_PAGES: &str = "@product";
+/// The `page` that stands for all category pages.
+pub const CATEGORY_PAGES: &str = "@category";
+
+/// Returns the path that names a page's sections in the audit log and among the translations.
+pub fn layout_path(page: Option<&str>) -> String {
+    match page {
+        None => "/".to_owned(),
+        Some(PRODUCT_PAGES) => "/products/*".to_owned(),
+        Some(CATEGORY_PAGES) => "/collections/*".to_owned(),
+        Some(slug) => format!("/pages/{slug}"),
+    }
+}
 
 /// A link. With a category, product or page as its target, the gateway shows that target's current URL.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
@@ -118,6 +134,49 @@ pub enum SectionKind {
     ContactForm,
     /// The newsletter sign-up.
     Newsletter,
+    /// A grid of images.
+    Gallery,
+    /// A row of logos.
+    Logos,
+    /// The latest reviews with 4 or 5 stars and a text.
+    Reviews,
+    /// The latest blog posts.
+    LatestPosts,
+    /// The place of the product, or of the category's products. The pages @product and @category have exactly one.
+    PageContent,
+}
+
+/// The point of an image that stays visible when the image is cropped.
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+)]
+#[serde(deny_unknown_fields)]
+pub struct FocalPoint {
+    /// The distance from the left edge, in percent of the width.
+    #[garde(range(min = 0, max = 100))]
+    pub x: i32,
+    /// The distance from the top edge, in percent of the height.
+    #[garde(range(min = 0, max = 100))]
+    pub y: i32,
+}
+
+/// An image of a gallery, or a logo.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+pub struct SectionImage {
+    /// URL of the image: `/pictures/…` or `https://…`.
+    #[garde(length(chars, min = 1, max = 2048), custom(rules::image_url))]
+    pub url: String,
+    /// The alt text, or the name that a logo stands for.
+    #[garde(length(chars, max = 512), custom(filled), custom(line))]
+    #[schema(min_length = 1)]
+    pub alt: String,
+    /// The text below the image.
+    #[garde(inner(length(chars, max = 200), custom(line)))]
+    pub caption: Option<String>,
+    /// Where the image leads. The link's title is not shown.
+    #[garde(dive)]
+    pub link: Option<Link>,
 }
 
 /// An entry of an FAQ.
@@ -166,7 +225,7 @@ pub struct Section {
     /// The button.
     #[garde(dive)]
     pub link: Option<Link>,
-    /// Maximum number of products or categories.
+    /// Maximum number of products, categories, reviews or posts.
     #[garde(range(min = 1, max = 12))]
     pub limit: Option<i32>,
     /// Chosen categories.
@@ -181,6 +240,28 @@ pub struct Section {
     #[serde(default)]
     #[garde(length(max = 30), dive)]
     pub questions: Vec<Question>,
+    /// The image's focal point; its centre by default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub focal_point: Option<FocalPoint>,
+    /// The images of a gallery, or the logos.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 12), dive)]
+    pub images: Vec<SectionImage>,
+}
+
+impl Section {
+    /// Returns the button and the images' links.
+    pub fn links(&self) -> impl Iterator<Item = &Link> {
+        self.link.iter().chain(self.images.iter().filter_map(|image| image.link.as_ref()))
+    }
+}
+
+fn have_few_links(sections: &[Section], (): &()) -> garde::Result {
+    if sections.iter().flat_map(Section::links).count() > MAX_SECTION_LINKS {
+        return Err(garde::Error::new(format!("the sections of a page have at most {MAX_SECTION_LINKS} links")));
+    }
+    Ok(())
 }
 
 /// A section with its rich text rendered.
@@ -196,7 +277,7 @@ pub struct RenderedSection {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate)]
 #[into_params(parameter_in = Query)]
 pub struct LayoutQuery {
-    /// A content page's slug. The home page by default.
+    /// A content page's slug, @product or @category. The home page by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, min = 1, max = 60), custom(line)))]
     #[param(min_length = 1, max_length = 60)]
@@ -225,11 +306,11 @@ pub struct SectionList {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SaveSections {
-    /// A content page's slug. The home page by default.
+    /// A content page's slug, @product or @category. The home page by default.
     #[garde(inner(length(chars, min = 1, max = 60), custom(line)))]
     pub page: Option<String>,
-    /// All sections, in order.
-    #[garde(length(max = 25), dive)]
+    /// All sections, in order. Together they have at most 100 links.
+    #[garde(length(max = 25), dive, custom(have_few_links))]
     pub sections: Vec<Section>,
     /// Whether to show them to shoppers.
     #[serde(default)]

@@ -6,7 +6,7 @@ pub(crate) mod repository;
 use cart_client::CartClient;
 use cart_client::storefront::{
     Layout, LayoutQuery, Menu, MenuHandle, PreviewSections, RenderedSection, SaveMenu, SaveSections, Section,
-    SectionList, StorefrontApi,
+    SectionList, StorefrontApi, layout_path,
 };
 use database::audit::{Action, Subject};
 use service::idempotency::{self, Operation};
@@ -63,8 +63,8 @@ impl StorefrontApi for Content {
     async fn save_sections(&self, caller: &Caller, input: SaveSections) -> Result<Layout, Error> {
         validate(&input)?;
         let operation = Operation::new(CartClient::SAVE_SECTIONS, caller, None, &input)?;
-        let path = input.page.as_ref().map_or_else(|| "/".to_owned(), |slug| format!("/pages/{slug}"));
-        let operator = caller.operator()?.because(path);
+        let operator = caller.operator()?.because(layout_path(input.page.as_deref()));
+        model::check_content(input.page.as_deref(), &input.sections)?;
         let sections = render(input.sections).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

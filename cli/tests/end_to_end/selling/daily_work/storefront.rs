@@ -162,6 +162,11 @@ async fn serves_posts_and_custom_css(desk: &Desk, browser: &Browser) {
     let css = "a::after { content: '</style><i>' }";
     desk.admin.mutate("UpdateShop", "", json!({"theme": {"customCss": css}})).await;
     assert_eq!(text("/custom.css").await, css);
+    let font = json!({"contentBase64": format!("d09GMk9UVE8AAAAw{}", "A".repeat(48))});
+    let font = desk.admin.mutate("UploadFont", "url", font).await;
+    let font = browser.open(font["url"].as_str().expect("a path"), &[]).await;
+    assert_eq!(font.headers()["content-type"], "font/woff2");
+    assert!(font.text().await.expect("a body").starts_with("wOF2"));
     assert!(text("/console").await.contains(r#"href="/custom.css" disabled>"#));
     for path in ["/blogs/news", "/blogs/news.atom", "/blogs/news/harvest", "/sitemap.xml"] {
         let body = text(path).await;

@@ -19,7 +19,8 @@ database::statements! {
     PUBLISHED_SECTIONS = "SELECT bounded_sections(published) AS published FROM layouts
         WHERE slug = coalesce($1, '') AND published IS NOT NULL
         AND (page IS NULL OR (SELECT v.published FROM page_versions v WHERE id = (SELECT version FROM pages WHERE slug = $1)))";
-    SAVE_DRAFT = "INSERT INTO layouts (slug, page, revision, draft, draft_images) VALUES (coalesce($1, ''), $1, $2, $3, $4)
+    SAVE_DRAFT = "INSERT INTO layouts (slug, page, revision, draft, draft_images)
+        VALUES (coalesce($1, ''), nullif(nullif($1, '@product'), '@category'), $2, $3, $4)
         ON CONFLICT (slug) DO UPDATE SET revision = $2, draft = $3, draft_images = $4";
     PUBLISH_SECTIONS = "UPDATE layouts SET published = draft, published_images = draft_images WHERE slug = coalesce($1, '')";
     LIST_UPLOADS = "INSERT INTO shop_settings AS stored (settings)
@@ -60,7 +61,7 @@ pub async fn save_menu(tx: &Transaction, handle: MenuHandle, menu: &Menu) -> Res
     Ok(())
 }
 
-/// Reads the draft of a content page, or of the home page.
+/// Reads the draft of a page's sections.
 pub async fn layout(db: &Connection, page: Option<&str>) -> Result<Layout, Error> {
     let Some(row) = db.query_opt(LAYOUT, &[&page]).await? else { return Ok(Layout::default()) };
     Ok(Layout {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use cart_client::pages::{MAX_MARKDOWN_CHARS, MAX_TITLE_CHARS, Page, PageKind};
-use cart_client::storefront::{Menu, MenuHandle, RenderedSection, Section, SectionKind};
+use cart_client::storefront::{Menu, MenuHandle, RenderedSection, Section, SectionKind, layout_path};
 use cart_client::translations::ShopTexts;
 use service::Error;
 use shop_settings::{FieldOwner, Shop};
@@ -42,7 +42,7 @@ pub fn menu_id(handle: MenuHandle) -> String {
     format!("menu:{handle}")
 }
 
-/// Returns the id of the sections of a content page, or of the home page.
+/// Returns the id of a page's sections.
 pub fn sections_id(page: Option<&str>) -> String {
     page.map_or_else(|| "sections".to_owned(), |slug| format!("sections:{slug}"))
 }
@@ -103,10 +103,9 @@ fn own_titles(menu: &mut Menu) -> impl Iterator<Item = &mut String> {
     links.filter(|link| !link.follows_name).map(|link| &mut link.title)
 }
 
-/// Describes the sections of a content page, or of the home page.
+/// Describes a page's sections.
 pub fn sections(page: Option<&str>, sections: Vec<RenderedSection>) -> Translation {
-    let path = page.map_or_else(|| "/".to_owned(), |slug| format!("/pages/{slug}"));
-    let mut described = Translation::new(TranslatableKind::Sections, sections_id(page), &path);
+    let mut described = Translation::new(TranslatableKind::Sections, sections_id(page), &layout_path(page));
     for mut rendered in sections {
         for (label, format, max_length, text) in section_texts(&mut rendered.section) {
             described.wording(label, format, max_length, text);
@@ -146,7 +145,7 @@ pub fn translated_sections(mut sections: Vec<RenderedSection>, texts: &Texts) ->
 
 /// Returns each text with its label, format and maximum length.
 fn section_texts(section: &mut Section) -> Vec<(&'static str, TextFormat, usize, &mut String)> {
-    let Section { kind, heading, text, image_alt, link, questions, .. } = section;
+    let Section { kind, heading, text, image_alt, link, questions, images, .. } = section;
     let mut texts = Vec::new();
     texts.extend(heading.as_mut().map(|heading| ("heading", Line, 120, heading)));
     texts.extend(text.as_mut().map(|text| match kind {
@@ -155,6 +154,10 @@ fn section_texts(section: &mut Section) -> Vec<(&'static str, TextFormat, usize,
     }));
     texts.extend(image_alt.as_mut().map(|alt| ("imageAlt", Line, 512, alt)));
     texts.extend(link.as_mut().filter(|link| !link.follows_name).map(|link| ("link", Line, 100, &mut link.title)));
+    for image in images {
+        texts.push(("imageAlt", Line, 512, &mut image.alt));
+        texts.extend(image.caption.as_mut().map(|caption| ("caption", Line, 200, caption)));
+    }
     for entry in questions {
         texts.extend([("question", Line, 200, &mut entry.question), ("answer", Text, 2000, &mut entry.answer)]);
     }

@@ -15,7 +15,8 @@ database::statements! {
     PAGE_TEXTS = "SELECT v.slug, v.title, v.markdown FROM pages p JOIN page_versions v ON v.id = p.version";
     POST_TEXTS = "SELECT id, title, excerpt, markdown FROM posts";
     /// With the draft, so that it can be translated before it is published.
-    SECTION_TEXTS = "SELECT page, bounded_sections(draft) || coalesce(bounded_sections(published), '[]') AS sections FROM layouts";
+    SECTION_TEXTS = "SELECT nullif(slug, '') AS page,
+        bounded_sections(draft) || coalesce(bounded_sections(published), '[]') AS sections FROM layouts";
     METHOD_TEXTS = "SELECT language, id, texts FROM translations WHERE language = ANY($1) AND id LIKE 'shipping:%'";
     SAVE_TRANSLATED_PAGE = "WITH translated AS (
             INSERT INTO translated_pages (original, language, version) VALUES ($1, $2, $3)
