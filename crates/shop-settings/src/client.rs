@@ -7,7 +7,7 @@ use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Client, Error};
 
-use crate::{Shop, ShopChanges, rules};
+use crate::{Shop, ShopChanges};
 
 /// A font in WOFF2 or WOFF format.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
@@ -44,17 +44,7 @@ pub trait SettingsApi: Send + Sync {
 
     /// Reads an uploaded font.
     #[get("/fonts/{file}", public)]
-    async fn get_font(
-        &self,
-        caller: &Caller,
-        #[param(String, max_length = 70)]
-        #[check(known_font)]
-        file: &str,
-    ) -> Result<FontFile, Error>;
-}
-
-fn known_font(file: &str) -> Result<(), Error> {
-    rules::font_file(&format!("/fonts/{file}")).map(drop).ok_or_else(|| Error::not_found("not_found", "font not found"))
+    async fn get_font(&self, caller: &Caller, #[param(String, max_length = 70)] file: &str) -> Result<FontFile, Error>;
 }
 
 service::client! {

@@ -62,7 +62,7 @@ pub enum HeaderStyle {
     Centered,
     /// A band in the accent colour.
     Filled,
-    /// The logo between the menu and the actions.
+    /// A menu that is split into cells across the page.
     Split,
 }
 

@@ -9,7 +9,7 @@ use service::Role;
 use testkit::eventually;
 use uuid::Uuid;
 
-use super::operations::{PNG, PRODUCT_FILE};
+use super::operations::{FONT, PNG, PRODUCT_FILE};
 use super::{Person, World};
 use crate::support::app::carrier::pdf;
 use crate::support::imported;
@@ -61,6 +61,7 @@ impl<'a> Fixtures<'a> {
             "uuid",
             "picture",
             "upload",
+            "font",
             "queue",
             "event",
             "dead_letter",
@@ -131,6 +132,7 @@ impl<'a> Fixtures<'a> {
             "customer_group" => self.customer_group().await,
             "trade_customer" => self.trade_customer().await,
             "picture" => self.picture().await,
+            "font" => self.font().await,
             "upload" => self.upload().await,
             "product_file" | "file_upload" => return self.product_file().await,
             "import" => self.import().await,
@@ -291,6 +293,13 @@ impl<'a> Fixtures<'a> {
         let rate = json!({"country_code": "IS", "tax_class": Uuid::now_v7(), "percent": "11"});
         let request = self.world.request("cart", Method::POST, "/tax-rates").bearer_auth(&admin.token).json(&rate);
         id_of(&self.world.succeed(request).await.json["tax_rate"])
+    }
+
+    async fn font(&self) -> String {
+        let admin = self.world.person(Role::Admin).await;
+        let request = self.world.request("cart", Method::POST, "/fonts").bearer_auth(&admin.token);
+        let response = self.world.succeed(request.json(&json!({"content_base64": FONT}))).await.json;
+        response["url"].as_str().and_then(|url| url.rsplit('/').next()).expect("a file").to_owned()
     }
 
     async fn upload(&self) -> String {

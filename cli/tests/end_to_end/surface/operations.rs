@@ -12,6 +12,9 @@ use crate::support::imported;
 /// The minimum content that passes as a PNG image.
 pub const PNG: &[u8] = b"\x89PNG\r\n\x1a\n and nothing else";
 
+/// The minimum content that passes as a font, in Base64: a WOFF2 header that states its own length.
+pub const FONT: &str = "d09GMk9UVE8AAAAwAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+
 /// A product file without variants that could be imported, so that importing it leaves the catalogue as it is.
 pub const PRODUCT_FILE: &[u8] = b"sku,price\nUNKNOWN,5\n";
 
@@ -496,6 +499,8 @@ fn carts() -> Vec<Rule> {
         get("cart", "/shop", staff(SettingsRead)),
         patch("cart", "/shop", staff(SettingsWrite))
             .body(json!({"seller": {"city": "Leeds"}, "home": {"headline": "Welcome"}})),
+        post("cart", "/fonts", staff(SettingsWrite)).body(json!({"content_base64": FONT})),
+        get("cart", "/fonts/{file}", PUBLIC).at("/fonts/$font"),
         get("cart", "/destinations", PUBLIC),
         // The same as the default: free and untaxed shipping everywhere.
         put("cart", "/destinations/{country_code}", staff(SettingsWrite)).at("/destinations/*").body(free),

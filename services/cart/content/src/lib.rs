@@ -34,8 +34,9 @@ impl Content {
     }
 }
 
-/// Lets the products service delete the uploads that edits have removed from the content.
+/// Lets the products service delete the uploads that edits have removed from the content, and deletes unused fonts.
 pub async fn release_unused_uploads(database: &Database) -> Result<(), service::Error> {
+    database.write(|tx| Box::pin(settings::fonts::delete_unused(tx))).await?;
     database.write(|tx| Box::pin(storefront::repository::release_unused_uploads(tx))).await
 }
 
@@ -44,6 +45,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [
         pages::repository::ALL,
         posts::repository::ALL,
+        settings::fonts::ALL,
         settings::repository::ALL,
         storefront::repository::ALL,
         translations::repository::ALL,

@@ -5,6 +5,7 @@ use database::lifecycle::*;
 /// This crate's tables in the cart schema.
 pub const TABLES: &[Table] = &[
     table("shop_settings", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
+    table("fonts", Reverted, Impersonal, Unaffected),
     table("pages", Reverted, Impersonal, Unaffected),
     table("page_versions", Reverted, Impersonal, Unaffected),
     table("posts", Reverted, Impersonal, Unaffected),

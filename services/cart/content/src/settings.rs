@@ -1,5 +1,6 @@
 //! Storage of the shop settings. See ADR 39 in `docs/adr`.
 
+pub(crate) mod fonts;
 mod model;
 pub(crate) mod repository;
 
@@ -9,7 +10,7 @@ use database::Database;
 use database::audit::{Action, Operator, Subject};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
-use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop, ShopChanges};
+use shop_settings::{CurrentShop, FontFile, SettingsApi, SettingsClient, Shop, ShopChanges, UploadedFont};
 use uuid::Uuid;
 
 const UPDATE_SHOP: Action = Action::named("shop.update");
@@ -62,6 +63,7 @@ impl SettingsApi for ShopSettings {
                 let before = repository::lock(tx).await?;
                 let after = before.changed(changes, &defaults)?;
                 let (old, new) = (before.shop(&defaults)?, after.shop(&defaults)?);
+                fonts::keep(tx, &old.theme, &new.theme).await?;
                 repository::save(tx, &after).await?;
                 let operator = Operator { actor, reason: Some(model::describe(&old, &new)?) };
                 operator.record(tx, UPDATE_SHOP, Subject::new(Uuid::nil())).await?;
@@ -71,5 +73,16 @@ impl SettingsApi for ShopSettings {
         .await?;
         self.current.set(shop.clone());
         Ok(shop)
+    }
+
+    async fn upload_font(&self, caller: &Caller, font: FontFile) -> Result<UploadedFont, Error> {
+        validate(&font)?;
+        let (bytes, extension) = fonts::decode(&font)?;
+        let operation = Operation::new(SettingsClient::UPLOAD_FONT, caller, None, &font)?;
+        idempotency::write(&self.database, operation, move |tx| Box::pin(fonts::save(tx, bytes, extension))).await
+    }
+
+    async fn get_font(&self, _caller: &Caller, file: &str) -> Result<FontFile, Error> {
+        fonts::read(&self.database.read().await?, file).await
     }
 }

@@ -44,6 +44,27 @@ async fn shoppers_page_through_the_due_posts_of_one_blog_in_their_language() {
     assert_eq!(refusal(posts.save_post(&admin, edit).await), "page_changed");
     assert_eq!(posts.list_posts(&admin, &news, &PageQuery::default()).await.expect("listed").items.len(), 3);
     Box::pin(only_uploads_in_use_are_kept(&shop)).await;
+    Box::pin(only_fonts_in_use_are_kept(&shop)).await;
+}
+
+async fn only_fonts_in_use_are_kept(shop: &Shop) {
+    let admin = shop.someone(Role::Admin);
+    let settings = content::ShopSettings::new(shop.database.clone(), Default::default(), CurrentShop::default());
+    // Only a header, which states its length of 48 bytes.
+    let font = |last: char| shop_settings::FontFile { content_base64: format!("d09GMk9UVE8AAAAw{last:A>48}") };
+    let used = settings.upload_font(&admin, font('A')).await.expect("stored").url;
+    let unused = settings.upload_font(&admin, font('B')).await.expect("stored").url;
+    let choose = async |url: &str| {
+        let changes = serde_json::json!({"theme": {"text_font_url": url}});
+        settings.update_shop(&admin, serde_json::from_value(changes).expect("changes")).await
+    };
+    choose(&used).await.expect("saved");
+    let age = "UPDATE cart.fonts SET used_at = now() - interval '2 days'";
+    shop.testbed.owner().await.batch_execute(age).await.expect("aged");
+    content::release_unused_uploads(&shop.database).await.expect("released");
+    let kept = settings.get_font(&admin, &used["/fonts/".len()..]).await.expect("kept");
+    assert_eq!(kept.content_base64, font('A').content_base64);
+    assert_eq!(choose(&unused).await.expect_err("deleted").code, "validation_failed");
 }
 
 /// Each image is named by one hexadecimal digit.

@@ -60,7 +60,16 @@ impl Stored {
             changes.email_texts.drain(..).for_each(|text| shop.set_email_text(text));
             next.settings["email_texts"] = json!(shop.email_texts);
         }
-        merge(&mut next.settings, &serde_json::to_value(changes).map_err(Error::internal)?);
+        merge(&mut next.settings, &serde_json::to_value(&changes).map_err(Error::internal)?);
+        if changes.accent_color.is_some() || changes.theme.is_some() {
+            let mut shop = self.shop(defaults)?;
+            shop.change_colors(&changes)?;
+            merge(&mut next.settings, &json!({"accent_color": shop.accent_color.unwrap_or_default()}));
+            let theme = json!(shop.theme);
+            for key in ["colors", "dark_colors", "dark_mode"] {
+                next.settings["theme"][key] = theme[key].clone();
+            }
+        }
         if max_total == Some(None) {
             next.settings["cash_on_delivery"]["max_total"] = Value::Null;
         }
@@ -123,6 +132,7 @@ pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
     let announcement =
         old.theme.announcement != new.theme.announcement || old.theme.announcement_url != new.theme.announcement_url;
     let css = old.theme.custom_css != new.theme.custom_css;
+    let fonts = old.theme.font_urls() != new.theme.font_urls();
     let old = serde_json::to_value(old).map_err(Error::internal)?;
     let new = serde_json::to_value(new).map_err(Error::internal)?;
     // A setting with its default value can be absent.
@@ -142,6 +152,7 @@ pub fn describe(old: &Shop, new: &Shop) -> Result<String, Error> {
         })
         .chain(announcement.then(|| "announcement".to_owned()))
         .chain(css.then(|| "custom_css".to_owned()))
+        .chain(fonts.then(|| "font_files".to_owned()))
         .collect();
     Ok(if names.is_empty() { "no change".to_owned() } else { names.join(", ") })
 }
