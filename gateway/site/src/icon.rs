@@ -7,12 +7,10 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::response::{IntoResponse, Redirect, Response};
 use serde_json::json;
 use service::Error;
+use shop_settings::{Color, DEFAULT_ACCENT};
 
 use crate::Site;
 use crate::templates::render;
-
-/// The storefront's colour if the shop has no accent colour.
-const DEFAULT_ACCENT: &str = "#22513b";
 
 /// `GET /favicon.ico`: a redirect to the logo. Without a logo, the shop's initial or the demo's glass.
 pub async fn icon(State(site): State<Arc<Site>>) -> Result<Response, Error> {
@@ -36,8 +34,6 @@ pub async fn icon(State(site): State<Arc<Site>>) -> Result<Response, Error> {
 
 /// Whether the luma (ITU-R BT.601) of a `#rrggbb` colour is in the upper half.
 fn is_light(color: &str) -> bool {
-    u32::from_str_radix(color.trim_start_matches('#'), 16).is_ok_and(|rgb| {
-        let [_, red, green, blue] = rgb.to_be_bytes().map(u32::from);
-        299 * red + 587 * green + 114 * blue >= 128_000
-    })
+    let [red, green, blue] = Color::of(color).0.map(u32::from);
+    299 * red + 587 * green + 114 * blue >= 128_000
 }

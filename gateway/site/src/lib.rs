@@ -29,14 +29,16 @@ pub use assets::{WebFile, WebFiles};
 use axum::Router;
 use axum::extract::{FromRequestParts, State};
 use axum::http::header::{
-    ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, ETAG, HeaderValue, VARY,
-    X_FRAME_OPTIONS,
+    ACCEPT, ACCESS_CONTROL_ALLOW_ORIGIN, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, ETAG,
+    HeaderValue, VARY, X_FRAME_OPTIONS,
 };
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::from_fn_with_state;
 use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::get;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use events::Language;
 use futures_util::future::BoxFuture;
 use gateway_core::clients::Clients;
@@ -45,6 +47,7 @@ use gateway_core::session::Session;
 use gateway_core::visitors::Visitors;
 use serde_json::Value;
 use service::{Caller, Error};
+use shop_settings::{SettingsApi, rules};
 use tokio::sync::Semaphore;
 
 use crate::address::{Origin, Route};
@@ -157,6 +160,10 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         return Err(path_not_found());
     }
     let (edition, local) = Edition::of(&site, &uri, &headers).await;
+    // Not a route, so that other paths below `/fonts` can still be redirected.
+    if let Some(file) = rules::font_file(uri.path()) {
+        return font(&site, &edition.caller(), file).await;
+    }
     let (path, route) = (local.path().trim_matches('/'), Route::of(&local));
     if route == Route::Unknown
         && edition.prefix.is_none()
@@ -218,6 +225,14 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
 async fn custom_css(State(site): State<Arc<Site>>) -> Response {
     let headers = [(CONTENT_TYPE, "text/css; charset=utf-8"), (CACHE_CONTROL, "no-cache")];
     (headers, site.gate.shop.get().theme.custom_css.clone().unwrap_or_default()).into_response()
+}
+
+/// Serves an uploaded font. It is named by its contents, so it never changes.
+async fn font(site: &Site, caller: &Caller, file: &str) -> Result<Response, Error> {
+    let font = site.clients.settings.get_font(caller, file).await?;
+    let kind = (CONTENT_TYPE, if file.ends_with('2') { "font/woff2" } else { "font/woff" });
+    let headers = [kind, (CACHE_CONTROL, "public, max-age=31536000, immutable"), (ACCESS_CONTROL_ALLOW_ORIGIN, "*")];
+    Ok((headers, STANDARD.decode(font.content_base64).map_err(Error::internal)?).into_response())
 }
 
 /// Responds with the one page that the console may show in a frame.

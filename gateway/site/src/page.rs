@@ -11,6 +11,7 @@ use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::Error;
 use sha2::{Digest, Sha256};
+use shop_settings::Palette;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout_at};
 
@@ -122,8 +123,8 @@ impl PageCache {
     }
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> (Outcome, FirstData) {
-        let (deadline, fonts) = (Instant::now() + READ_TIMEOUT, name_of(describer.shop.theme.fonts));
-        let first_data = FirstData::read(site, describer.edition, route, &fonts, deadline);
+        let deadline = Instant::now() + READ_TIMEOUT;
+        let first_data = FirstData::read(site, describer.edition, route, &describer.shop.theme, deadline);
         if route.page().is_none() {
             return (if *route == Route::Unlisted { Outcome::Unlisted } else { Outcome::NotFound }, first_data.await);
         }
@@ -216,9 +217,19 @@ fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
     let Describer { shop, edition, .. } = describer;
     let offered: Vec<&str> = shop.languages.iter().map(|language| language.as_str()).collect();
     let translated: Vec<&str> = editions.iter().filter_map(|other| Some(other.prefix?.as_str())).collect();
+    let theme = &shop.theme;
+    let mut palettes =
+        theme.palettes().map(Palette::parsed).map(|[page, text, accent]| format!("{page} {text} {accent}"));
     let attributes = [
         ("fonts", name_of(shop.theme.fonts)),
         ("corners", name_of(shop.theme.corners)),
+        ("spacing", unless_default(theme.spacing)),
+        ("header", unless_default(theme.header)),
+        ("buttons", unless_default(theme.buttons)),
+        ("cards", unless_default(theme.cards)),
+        ("colors", palettes.next().unwrap_or_default()),
+        ("dark-colors", palettes.next().unwrap_or_default()),
+        ("dark-mode", if theme.dark_mode { "" } else { "off" }.to_owned()),
         ("languages", offered.join(" ")),
         ("translated", translated.join(" ")),
         ("tag-analytics", shop.tracking.google_analytics_id.clone().unwrap_or_default()),
@@ -236,8 +247,12 @@ fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
 }
 
 /// Returns the GraphQL name of a theme's choice.
-fn name_of(choice: impl serde::Serialize) -> String {
+pub(crate) fn name_of(choice: impl serde::Serialize) -> String {
     json!(choice).as_str().unwrap_or_default().to_uppercase()
+}
+
+fn unless_default<T: serde::Serialize + Default + PartialEq>(choice: T) -> String {
+    if choice == T::default() { String::new() } else { name_of(choice) }
 }
 
 /// Serialises JSON for a `script` element, in which entities are not decoded and `</script>` would end the text.

@@ -105,7 +105,9 @@ async fn page(site: &Site, headers: &HeaderMap, next: &str, notice: Notice) -> R
         "enter": language.text("Enter the shop"),
         "staff": language.text("Staff login"),
     });
+    let palettes = shop.theme.palettes().map(|it| json!({"colors": it, "on_accent": it.on_accent().to_string()}));
     let data = json!({
+        "palettes": Vec::from_iter(palettes), "dark_mode": shop.theme.dark_mode,
         "name": shop.name, "logo": shop.logo_url, "seller": shop.seller, "language": language, "texts": texts,
         "message": shop.password_page.message, "next": next, "notice": notice, "revision": shop.revision,
     });

@@ -12,7 +12,7 @@ use crate::address::{APP_PATHS, Origin, Route};
 use crate::catalogue::Listed;
 use crate::content::Describer;
 use crate::edition::{Edition, indexed, market_of, split_language};
-use crate::first_data::FirstData;
+use crate::first_data::{FirstData, font_tags};
 use crate::page::{Outcome, fill};
 use crate::{feed, sitemap};
 
@@ -151,6 +151,35 @@ fn only_missing_and_private_pages_are_noindex() {
         assert_eq!(select(&page, "link[rel=icon]", "href"), ["/favicon.ico?v=0"]);
         assert!(select(&page, "link[rel=canonical]", "").is_empty());
     }
+}
+
+#[test]
+fn the_page_names_only_the_themes_own_choices() {
+    let root = |theme: Value| {
+        let shop = Shop { theme: serde_json::from_value(theme).unwrap(), ..Shop::default() };
+        let (_, page) = parsed(&Describer { shop: &shop, edition: &edition("/"), translated: &[] }, Outcome::Unlisted);
+        ["spacing", "header", "buttons", "cards", "colors", "dark-colors", "dark-mode"]
+            .map(|name| page.root_element().attr(&format!("data-{name}")).unwrap_or("-"))
+            .join(",")
+    };
+    let colors = json!({"background": "#ffffff", "text": "#111111", "accent": "#aa0000"});
+    let both = json!({"header": "filled", "colors": colors, "dark_colors": colors});
+    let light = json!({"cards": "tiled", "colors": colors, "dark_colors": colors, "dark_mode": false});
+    assert_eq!(root(json!({})), "-,-,-,-,-,-,-");
+    assert_eq!(root(both), "-,FILLED,-,-,#ffffff #111111 #aa0000,#ffffff #111111 #aa0000,-");
+    assert_eq!(root(light), "-,-,-,TILED,#ffffff #111111 #aa0000,-,off");
+}
+
+#[test]
+fn an_uploaded_font_is_preloaded_instead_of_the_one_that_it_replaces() {
+    let url = format!("/fonts/{}.woff2", "a".repeat(64));
+    let tags = |theme: Value, pair: &str| font_tags(&serde_json::from_value(theme).unwrap(), pair);
+    let own = format!(r#"<link rel="preload" as="font" crossorigin href="{url}">"#);
+    assert_eq!(tags(json!({}), "<heading><text>"), "<heading><text>");
+    assert_eq!(tags(json!({}), "<both>"), "<both>");
+    assert_eq!(tags(json!({"heading_font_url": url}), "<heading><text>"), format!("{own}<text>"));
+    assert_eq!(tags(json!({"text_font_url": url}), "<both>"), format!("<both>{own}"));
+    assert_eq!(tags(json!({"heading_font_url": url, "text_font_url": url}), "<both>"), own);
 }
 
 #[test]

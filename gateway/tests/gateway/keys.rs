@@ -51,6 +51,7 @@ const OF_REAL_SERVICES: &[&str] = &[
     "updateCustomerGroup",
     "deleteCustomerGroup",
     "setCustomerGroup",
+    "uploadFont",
     "saveMenu",
     "saveSections",
     "sendContactMessage",

@@ -46,7 +46,7 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Staff and API keys", "staff invitation apikey totp recoverycode admin"),
     ("Webhooks and apps", "webhook app"),
     ("Running a shop", "deadletter outbox saga queues operator search backup recovery problems poison secrets"),
-    ("Settings and connections", "shop renderemail setup connect demo field"),
+    ("Settings and connections", "shop font renderemail setup connect demo field"),
     ("Customers and accounts", "customer user account guest address email password profile session logout mydata me"),
 ];
 

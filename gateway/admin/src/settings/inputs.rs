@@ -6,9 +6,9 @@ use gateway_core::scalars::MoneyInput;
 use graphql::{ID, InputObject, MaybeUndefined};
 use service::Error;
 use shop_settings::{
-    BankTransferChanges, CashOnDeliveryChanges, CornerStyle, EmailText, FilterChanges, FontPair, HomeChanges,
-    InvoiceChanges, InvoiceTiming, PasswordPageChanges, ReturnChanges, ReviewChanges, ReviewInvitees, SellerChanges,
-    ShopChanges, ThemeChanges, TrackingChanges,
+    BankTransferChanges, ButtonStyle, CardStyle, CashOnDeliveryChanges, CornerStyle, EmailText, FilterChanges,
+    FontPair, HeaderStyle, HomeChanges, InvoiceChanges, InvoiceTiming, Palette, PasswordPageChanges, ReturnChanges,
+    ReviewChanges, ReviewInvitees, SellerChanges, ShopChanges, ThemeChanges, ThemeSpacing, TrackingChanges,
 };
 
 /// Input for `updateShop`. An omitted field keeps its value. Null or "" clears an optional text.
@@ -21,7 +21,8 @@ pub struct UpdateShopInput {
     live: Option<bool>,
     /// The logo's URL: from `uploadPicture`, or starting with https://.
     logo_url: MaybeUndefined<String>,
-    /// The accent colour, e.g. #1a7f5a. Pages and emails adjust it for contrast.
+    /// The accent colour, e.g. #1a7f5a, which is also `theme.colors.accent`. A shop without theme colours gets them with
+    /// a new accent that has a contrast of 4.5:1 on white; any other accent is adjusted when it is shown.
     accent_color: MaybeUndefined<String>,
     /// The business that runs the shop.
     seller: Option<SellerInput>,
@@ -210,6 +211,26 @@ struct ThemeInput {
     announcement_url: MaybeUndefined<String>,
     /// A style sheet for the storefront, up to 20,000 characters, without @import or URLs that have a host.
     custom_css: MaybeUndefined<String>,
+    /// The colours. Their accent is also `accentColor`. Null removes them, and the dark colours.
+    colors: MaybeUndefined<Palette>,
+    /// The colours of dark mode, which need `colors`. Null removes them.
+    dark_colors: MaybeUndefined<Palette>,
+    /// Whether shoppers get a dark mode. With `colors`, it needs `darkColors`.
+    dark_mode: Option<bool>,
+    /// The space between the parts of a page.
+    spacing: Option<ThemeSpacing>,
+    /// The layout of the header.
+    header: Option<HeaderStyle>,
+    /// The look of buttons.
+    buttons: Option<ButtonStyle>,
+    /// The look of products in lists.
+    cards: Option<CardStyle>,
+    /// The font of headings: a path from `uploadFont`.
+    heading_font_url: MaybeUndefined<String>,
+    /// The font of text: a path from `uploadFont`.
+    text_font_url: MaybeUndefined<String>,
+    /// The font of bold text: a path from `uploadFont`.
+    bold_font_url: MaybeUndefined<String>,
 }
 
 /// Changes to the password page.
@@ -283,6 +304,16 @@ impl UpdateShopInput {
                 announcement: text(theme.announcement),
                 announcement_url: text(theme.announcement_url),
                 custom_css: text(theme.custom_css),
+                colors: theme.colors.into(),
+                dark_colors: theme.dark_colors.into(),
+                dark_mode: theme.dark_mode,
+                spacing: theme.spacing,
+                header: theme.header,
+                buttons: theme.buttons,
+                cards: theme.cards,
+                heading_font_url: text(theme.heading_font_url),
+                text_font_url: text(theme.text_font_url),
+                bold_font_url: text(theme.bold_font_url),
             }),
             tracking: self.tracking.map(|ids| TrackingChanges {
                 google_analytics_id: text(ids.google_analytics_id),
