@@ -3,10 +3,8 @@
 use events::Language;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use shop_settings::{Shop, VatId};
+use shop_settings::{Color, MIN_CONTRAST, Palette, Shop, VatId};
 
-/// WCAG AA contrast ratio for text.
-const MIN_CONTRAST: f64 = 4.5;
 /// A colour with at most this contrast to white has 7:1 to black.
 const MAX_DARK_MODE_CONTRAST: f64 = 3.0;
 
@@ -52,14 +50,20 @@ pub(crate) fn name(shop: &Shop) -> Option<String> {
 /// Returns the template variable `shop`.
 pub(crate) fn variable(shop: &Shop, backend_url: &str, language: Language) -> Value {
     let absolute = |url: &str| if url.starts_with('/') { format!("{backend_url}{url}") } else { url.to_owned() };
-    let accent = shop.accent_color.as_deref().and_then(parse_color);
+    let (accent, theme) = (shop.accent_color.as_deref().map(Color::of), &shop.theme);
+    let mut palettes = theme.palettes().map(colors);
+    let theme = palettes.next().map(|light| {
+        json!({"colors": light, "dark_colors": palettes.next(), "fonts": theme.fonts, "corners": theme.corners,
+            "header": theme.header, "buttons": theme.buttons})
+    });
     json!({
         "name": shop.name,
         "is_named": name(shop).is_some(),
         "logo_url": shop.logo_url.as_deref().map(absolute),
-        "accent_color": accent.map(hex),
-        "link_color": accent.map(readable_on_white).map(hex),
-        "dark_mode_color": accent.map(visible_on_dark).map(hex),
+        "accent_color": accent.map(|color| color.to_string()),
+        "link_color": accent.map(readable_on_white),
+        "dark_mode_color": accent.map(visible_on_dark),
+        "theme": theme,
         "seller": shop.seller,
         "locale": shop.locale.as_deref().unwrap_or(language.as_str()),
         "time_zone": shop.time_zone.name(),
@@ -98,38 +102,30 @@ pub(crate) fn footer(shop: &Shop, language: Language) -> Vec<String> {
         .collect()
 }
 
-fn parse_color(text: &str) -> Option<[u8; 3]> {
-    let [_, red, green, blue] = u32::from_str_radix(text.strip_prefix('#')?, 16).ok()?.to_be_bytes();
-    Some([red, green, blue])
-}
-
-fn hex([red, green, blue]: [u8; 3]) -> String {
-    format!("#{red:02x}{green:02x}{blue:02x}")
+/// Returns a palette's colours, and those that the layout derives from them.
+fn colors(palette: &Palette) -> Value {
+    let [background, text, accent] = palette.parsed();
+    let shade = background.mix(text, 5);
+    let muted = background.mix(text, 70).towards(text, MIN_CONTRAST, shade);
+    let derived = [("shade", shade), ("rule", background.mix(text, 15)), ("muted", muted)];
+    let own = [("background", background), ("text", text), ("accent", accent), ("on_accent", palette.on_accent())];
+    own.into_iter().chain(derived).map(|(name, color)| (name, color.to_string())).collect()
 }
 
 /// Darkens a colour until text in it is readable on white.
-fn readable_on_white(mut color: [u8; 3]) -> [u8; 3] {
-    while contrast_with_white(color) < MIN_CONTRAST {
-        color = color.map(|channel| channel - channel.div_ceil(20));
+fn readable_on_white(mut color: Color) -> String {
+    while color.contrast(Color::WHITE) < MIN_CONTRAST {
+        color = Color(color.0.map(|channel| channel - channel.div_ceil(20)));
     }
-    color
+    color.to_string()
 }
 
 /// Lightens a colour until it stands out on a dark page, and black text is readable on it.
-fn visible_on_dark(mut color: [u8; 3]) -> [u8; 3] {
-    while contrast_with_white(color) > MAX_DARK_MODE_CONTRAST {
-        color = color.map(|channel| channel + (u8::MAX - channel).div_ceil(20));
+fn visible_on_dark(mut color: Color) -> String {
+    while color.contrast(Color::WHITE) > MAX_DARK_MODE_CONTRAST {
+        color = Color(color.0.map(|channel| channel + (u8::MAX - channel).div_ceil(20)));
     }
-    color
-}
-
-fn contrast_with_white(color: [u8; 3]) -> f64 {
-    let linear = |channel: u8| {
-        let value = f64::from(channel) / 255.0;
-        if value <= 0.04045 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) }
-    };
-    let [red, green, blue] = color.map(linear);
-    1.05 / (0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05)
+    color.to_string()
 }
 
 #[cfg(test)]
@@ -138,9 +134,23 @@ mod tests {
 
     #[test]
     fn only_a_light_accent_is_darkened() {
-        assert_eq!(parse_color("#1F5C45").map(readable_on_white).map(hex).unwrap(), "#1f5c45");
-        for light in [[255, 255, 255], [255, 221, 0]] {
-            assert!((MIN_CONTRAST..5.5).contains(&contrast_with_white(readable_on_white(light))));
+        assert_eq!(readable_on_white(Color::of("#1F5C45")), "#1f5c45");
+        for light in [Color::WHITE, Color([255, 221, 0])] {
+            assert!((MIN_CONTRAST..5.5).contains(&Color::of(&readable_on_white(light)).contrast(Color::WHITE)));
+        }
+    }
+
+    #[test]
+    fn derived_colours_are_readable() {
+        for (background, text, accent, on_accent) in [
+            ("#fff8f0", "#666666", "#7a1f1f", "#fff8f0"),
+            ("#101010", "#999999", "#1d4ed8", "#ffffff"),
+            ("#ffffff", "#000000", "#ffdd00", "#000000"),
+        ] {
+            let all = colors(&Palette { background: background.into(), text: text.into(), accent: accent.into() });
+            let color = |name: &str| Color::of(all[name].as_str().unwrap());
+            assert_eq!(all["on_accent"], on_accent);
+            assert!(["background", "shade"].iter().all(|on| color("muted").contrast(color(on)) >= MIN_CONTRAST));
         }
     }
 }

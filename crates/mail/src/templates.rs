@@ -358,6 +358,25 @@ mod tests {
     }
 
     #[test]
+    fn every_email_has_only_the_colours_of_a_dark_theme() {
+        let templates = Templates::load(&[&ORDERS, &USERS], None, "https://shop.test", "https://api.test").unwrap();
+        for (header, buttons) in [("filled", "outline"), ("centered", "pill")] {
+            let colors = serde_json::json!({"background": "#101820", "text": "#f2e8d0", "accent": "#e0a030"});
+            let theme = serde_json::json!({"colors": colors, "header": header, "buttons": buttons});
+            let shop = serde_json::json!({"logo_url": "/pictures/a.png", "accent_color": "#e0a030", "theme": theme});
+            let shop: Shop = serde_json::from_value(shop).unwrap();
+            let known = branding::variable(&shop, "", Language::English)["theme"]["colors"].to_string();
+            for (template, examples) in &templates.examples {
+                let email = templates.write(&shop, template, Language::English, "Ada", &examples[0]).unwrap().unwrap();
+                let starts = ["color: ", "background: ", "solid "].map(|property| email.html.split(property).skip(1));
+                for color in starts.into_iter().flatten().filter(|rest| rest.starts_with('#')) {
+                    assert!(known.contains(&color[..7]), "{template}: {}", &color[..7]);
+                }
+            }
+        }
+    }
+
+    #[test]
     fn the_greeting_has_the_name_of_the_buyer_but_no_message() {
         for (name, language, greeting) in [
             ("Dr. Zoë O'Neil", Language::English, "Hello Dr. Zoë O'Neil,"),
