@@ -3,8 +3,12 @@
 ;(() => {
   for (const name of ['localStorage', 'sessionStorage']) standInFor(name)
   const stored = localStorage.getItem('prost.theme')
-  const dark = stored === 'dark' || (stored !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
-  document.documentElement.classList.add(dark ? 'dark' : 'light')
+  const root = document.documentElement
+  const { colors, darkColors, darkMode } = /^\/console(\/|$)/i.test(location.pathname) ? {} : root.dataset
+  const dark = !darkMode && (stored === 'dark' || (stored !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches))
+  root.classList.add(dark ? 'dark' : 'light')
+  // Until the app has started, the page is only its background.
+  if (colors) root.style.setProperty('--ui-bg', ((dark && darkColors) || colors).split(' ')[0])
 
   /** A browser that blocks storage throws on every access. Replace it with storage in memory. */
   function standInFor(name) {

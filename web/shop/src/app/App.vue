@@ -6,12 +6,10 @@ import { useI18n } from 'vue-i18n'
 import { localeContextInjectionKey } from '@nuxt/ui/composables/useLocale'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import en from '@nuxt/ui/runtime/locale/en.js'
-import { useTheme } from './theme/useTheme'
 
 // Replaces Nuxt UI's UApp with the parts that are used here. The toaster loads with the first toast.
 const AppOverlays = defineAsyncComponent(() => import('./AppOverlays.vue'))
 
-useTheme()
 const { locale, t } = useI18n()
 // Translates only the components in use: each of Nuxt UI's own locales would add 1 kB to the first visit.
 const uiLocale = computed(() => {

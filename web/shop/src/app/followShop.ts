@@ -2,32 +2,38 @@ import { watch } from 'vue'
 import type { Router } from 'vue-router'
 import { isShopping } from '@/graphql/shopperHeaders'
 import { firstLoad, loadBranding } from '@/shop/load'
-import { startShop, useShop } from '@/shop/useShop'
+import { PLAIN_THEME, startShop, useShop } from '@/shop/useShop'
 import { CONSOLE_LOCALES, i18n, restored, speak } from './i18n'
 import { isConsolePath, preferredLocale, translatedLocales, urlLocale } from './i18n/preferred'
+import { useTheme } from './theme/useTheme'
 
 /** The first page waits this long for the settings, and then renders with their fallbacks. */
 const SETTINGS_WAIT_MS = 3_000
 /** The test banner moves the page down and the markets can change its prices, so they are worth a short wait. */
 const BANNER_WAIT_MS = 150
 
-const CONSOLE_THEME = { fonts: 'MODERN', corners: 'SOFT' }
-
 const timeout = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 
 /** Holds back the first page until the shop settings apply, and keeps colour, theme and language in line with them. */
 export function followShop(router: Router) {
   const { shop } = useShop()
+  const { isDark } = useTheme()
   let branding: Awaited<ReturnType<typeof loadBranding>>
+  function applyTheme() {
+    const theme = isConsolePath(location.pathname) ? PLAIN_THEME : shop.value.theme
+    const { fonts, corners, spacing, header, buttons, cards } = theme
+    const wantsDark = isDark.value && theme.darkMode
+    const dark = branding?.applyBranding(shop.value.accentColor, theme, wantsDark) ?? wantsDark
+    Object.assign(document.documentElement.dataset, { fonts, corners, spacing, header, buttons, cards })
+    document.documentElement.classList.toggle('dark', dark)
+    document.documentElement.classList.toggle('light', !dark)
+  }
   async function brand() {
     branding ??= await loadBranding(shop.value)
-    branding?.applyBranding(shop.value)
+    applyTheme()
   }
   watch(shop, brand)
-  watch([shop, router.currentRoute], ([{ theme }, { path }]) => {
-    const { fonts, corners } = isConsolePath(path) ? CONSOLE_THEME : theme
-    Object.assign(document.documentElement.dataset, { fonts, corners })
-  })
+  watch([isDark, router.currentRoute], applyTheme)
 
   const ready = Promise.all([
     restored,

@@ -25,7 +25,7 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
 </script>
 
 <template>
-  <article class="group relative">
+  <article class="product-card group relative">
     <div class="overflow-hidden rounded-md">
       <ProductImage
         :src="product.imageUrl"
@@ -46,7 +46,7 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
     <p v-if="product.group?.rating?.average" class="pointer-events-none min-h-6">
       <StarRating :value="product.group.rating.average" :count="product.group.rating.count" />
     </p>
-    <p class="mt-1 flex flex-wrap items-baseline gap-x-3 text-toned">
+    <p class="card-price mt-1 flex flex-wrap items-baseline gap-x-3 text-toned">
       <CardPrice :product="product" />
       <UnitPrice v-if="isSingle && product.unitPrice && !product.netPrice" :value="product.unitPrice" />
       <span v-if="isSingle && stockLevel(product) === 'low'" class="text-sm text-warning">

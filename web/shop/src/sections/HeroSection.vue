@@ -4,6 +4,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useShop } from '@/shop/useShop'
 import ProductImage from '@/ui/ProductImage.vue'
 import type { Section } from './documents'
+import { cropOf } from './focalPoint'
 import SectionButton from './SectionButton.vue'
 
 /** A headline on the section's image, beside product images, or alone. */
@@ -20,7 +21,7 @@ const LAYOUTS = {
     frame: 'pt-5 md:pt-8',
     text: 'relative md:col-start-1 md:row-start-1 md:m-12 md:max-w-md md:self-end md:rounded-md md:bg-default md:p-10',
   },
-  products: { frame: 'pt-10 md:grid-cols-2 md:items-center md:pt-14', text: '' },
+  products: { frame: 'hero-products pt-10 md:grid-cols-2 md:items-center md:pt-14', text: '' },
   plain: { frame: 'pt-16 md:pt-28', text: 'mx-auto flex max-w-4xl flex-col items-center text-center' },
 }
 
@@ -36,7 +37,7 @@ const layout = computed(
 </script>
 
 <template>
-  <section class="page grid grid-cols-1 gap-x-12 gap-y-8 pb-10 md:pb-14" :class="layout.frame">
+  <section class="hero page grid grid-cols-1 gap-x-12 gap-y-8 pb-10 md:pb-14" :class="layout.frame">
     <div
       v-if="section.imageUrl"
       class="relative max-md:aspect-[4/3] md:col-start-1 md:row-start-1 md:min-h-[min(36rem,44vw)]"
@@ -46,6 +47,7 @@ const layout = computed(
         :alt="section.imageAlt ?? ''"
         :eager="leading"
         size="banner"
+        :style="cropOf(section)"
         class="absolute size-full rounded-md object-cover!"
       />
     </div>

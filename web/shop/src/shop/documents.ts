@@ -36,6 +36,16 @@ export const ShopQuery = graphql(`
         corners
         announcement
         announcementUrl
+        spacing
+        header
+        buttons
+        cards
+        darkMode
+        headingFontUrl
+        textFontUrl
+        boldFontUrl
+        colors { background text accent }
+        darkColors { background text accent }
       }
       filters {
         limitTags

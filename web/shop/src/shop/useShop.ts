@@ -5,6 +5,24 @@ import { setMarkets } from './market'
 
 export type { Shop } from './load'
 
+/** The look of the console, and of a shop that has chosen nothing. */
+export const PLAIN_THEME: Shop['theme'] = {
+  fonts: 'MODERN',
+  corners: 'SOFT',
+  spacing: 'REGULAR',
+  header: 'PLAIN',
+  buttons: 'SOLID',
+  cards: 'PLAIN',
+  colors: null,
+  darkColors: null,
+  darkMode: true,
+  headingFontUrl: null,
+  textFontUrl: null,
+  boldFontUrl: null,
+  announcement: null,
+  announcementUrl: null,
+}
+
 /** Applies until the settings are loaded. It has no name, because a wrong one is worse than none. */
 const FALLBACK: Shop = {
   name: '',
@@ -24,7 +42,7 @@ const FALLBACK: Shop = {
   lowStockThreshold: 5,
   reminders: { abandonedCheckout: false, backInStock: false },
   seller: {},
-  theme: { fonts: 'MODERN', corners: 'SOFT', announcement: null, announcementUrl: null },
+  theme: PLAIN_THEME,
   filters: { limitTags: false, tags: [], hidden: [] },
   bankTransfer: { enabled: false, days: 7 },
 }

@@ -8,5 +8,6 @@ export const needsConsent = Boolean(tagAnalytics ?? tagAds ?? tagMeta)
 
 /** Reports an event. A shop without tags loads no code for it, and a failure never reaches the shopper. */
 export function track(report: (events: typeof Events) => unknown) {
-  if (needsConsent || tagPlausible) import('./events').then(report).catch(console.warn)
+  // A frame is a preview in the console.
+  if ((needsConsent || tagPlausible) && window.parent === window) import('./events').then(report).catch(console.warn)
 }

@@ -9,7 +9,7 @@ const catalogLanguage = useCatalogLanguage()
 <template>
   <aside
     :aria-label="$t('app.announcement')"
-    class="bg-primary text-center text-sm font-medium wrap-anywhere text-inverted print:hidden"
+    class="shop-announcement bg-primary text-center text-sm font-medium wrap-anywhere text-inverted print:hidden"
   >
     <!-- A full load, so that the link follows the redirect of a changed slug. -->
     <a

@@ -7,7 +7,7 @@ defineProps<{ items: readonly MenuItem[] }>()
 </script>
 
 <template>
-  <nav :aria-label="$t('app.mainMenu')" class="relative z-20 border-b border-default print:hidden">
+  <nav :aria-label="$t('app.mainMenu')" class="shop-menu relative z-20 border-b border-default print:hidden">
     <div class="page">
       <ul class="-mx-3 flex min-h-11 flex-wrap text-[0.9375rem] text-toned">
         <MainMenuItem v-for="(item, index) in items" :key="index" :item="item" />

@@ -52,7 +52,7 @@ const LINK =
     </template>
     <template #footer>
       <LanguageSwitch v-if="shop.languages.length > 1" />
-      <ThemeSwitch />
+      <ThemeSwitch v-if="shop.theme.darkMode" />
     </template>
   </ModalPanel>
 </template>

@@ -18,7 +18,7 @@ const quickLinks = computed(() => {
 </script>
 
 <template>
-  <footer class="mt-20 border-t border-default bg-muted">
+  <footer class="shop-footer mt-20 border-t border-default bg-muted">
     <div class="page grid gap-x-8 gap-y-12 py-16 md:grid-cols-12">
       <div class="md:col-span-4">
         <p class="max-w-[18ch] font-heading text-heading font-semibold wrap-anywhere text-highlighted">

@@ -23,7 +23,7 @@ const isMenuOpen = ref(false)
 </script>
 
 <template>
-  <header class="sticky top-0 z-30 border-b border-default bg-default">
+  <header class="shop-header sticky top-0 z-30 border-b border-default bg-default">
     <div
       class="page grid grid-cols-[minmax(0,1fr)_4.5rem] items-center gap-x-4 gap-y-2 py-2.5 md:h-(--ui-header-height) md:grid-cols-[minmax(0,1fr)_minmax(0,1fr)_1fr] md:py-0"
     >
@@ -40,7 +40,7 @@ const isMenuOpen = ref(false)
         <RouterLink
           :to="{ name: 'home' }"
           :aria-label="$t('app.home', { name: shop.name })"
-          class="min-w-0 leading-tight"
+          class="shop-logo min-w-0 leading-tight"
           :class="shop.name.length > 14 ? 'text-lg md:text-xl' : 'text-[1.625rem]'"
         >
           <ShopLogo />
@@ -55,7 +55,7 @@ const isMenuOpen = ref(false)
         <LaterPart>
           <MarketSwitch v-if="markets.length > 0" class="max-lg:hidden" />
           <LanguageSwitch v-if="shop.languages.length > 1" class="max-md:hidden" />
-          <ThemeSwitch class="max-md:hidden" />
+          <ThemeSwitch v-if="shop.theme.darkMode" class="max-md:hidden" />
           <div class="flex size-8"><AccountButton /></div>
           <CartButton />
         </LaterPart>

@@ -1,19 +1,11 @@
 import { useLocalStorage, usePreferredDark } from '@vueuse/core'
-import { computed, watchEffect } from 'vue'
+import { computed } from 'vue'
 
 export type ThemeChoice = 'system' | 'light' | 'dark'
 
 const choice = useLocalStorage<ThemeChoice>('prost.theme', 'system')
+const systemIsDark = usePreferredDark()
+const isDark = computed(() => choice.value === 'dark' || (choice.value === 'system' && systemIsDark.value))
 
-/** The chosen theme, or else the system's. `public/theme.js` applies it before the first paint. */
-export function useTheme() {
-  const systemIsDark = usePreferredDark()
-  const isDark = computed(() => choice.value === 'dark' || (choice.value === 'system' && systemIsDark.value))
-
-  watchEffect(() => {
-    document.documentElement.classList.toggle('dark', isDark.value)
-    document.documentElement.classList.toggle('light', !isDark.value)
-  })
-
-  return { choice, isDark }
-}
+/** The chosen mode, or else the system's. `public/theme.js` applies it before the first paint, and `followShop.ts` afterwards. */
+export const useTheme = () => ({ choice, isDark })

@@ -33,8 +33,7 @@ useEventListener(
     :aria-label="$t('consolePages.preview')"
     class="flex min-w-0 flex-col overflow-hidden rounded-md border border-accented bg-muted"
   >
-    <div class="flex flex-wrap justify-center gap-1 border-b border-default p-1.5">
-      <slot />
+    <div class="flex justify-center gap-1 border-b border-default p-1.5">
       <UButton
         v-for="({ icon }, name) in DEVICES"
         :key="name"

@@ -1,0 +1,26 @@
+import { paletteOf } from './themeForm'
+import type { Look } from './themeForm'
+
+/** The themes that come with Prost. Their names are not translated. */
+export const SHIPPED: Record<string, Look> = {
+  Atelier: {
+    ...{ fonts: 'ELEGANT', header: 'CENTERED', buttons: 'OUTLINE', cards: 'PORTRAIT', corners: 'SQUARE', spacing: 'AIRY', darkMode: true },
+    colors: paletteOf('#fbf9f5', '#1c1917', '#1c1917'),
+    darkColors: paletteOf('#151312', '#f3eee6', '#d9c5a0'),
+  },
+  Market: {
+    ...{ fonts: 'FRIENDLY', header: 'FILLED', buttons: 'PILL', cards: 'FRAMED', corners: 'ROUND', spacing: 'REGULAR', darkMode: true },
+    colors: paletteOf('#fffcf7', '#3a2113', '#c2410c'),
+    darkColors: paletteOf('#20150f', '#fdf1e3', '#fba85c'),
+  },
+  Volt: {
+    ...{ fonts: 'MODERN', header: 'SPLIT', buttons: 'BOLD', cards: 'TILED', corners: 'SQUARE', spacing: 'COMPACT', darkMode: false },
+    colors: paletteOf('#0c0d10', '#f5f6f7', '#d2ff3c'),
+    darkColors: paletteOf('#0c0d10', '#f5f6f7', '#d2ff3c'),
+  },
+  Grove: {
+    ...{ fonts: 'CLASSIC', header: 'PLAIN', buttons: 'SOLID', cards: 'PLAIN', corners: 'SOFT', spacing: 'AIRY', darkMode: true },
+    colors: paletteOf('#e7ecdf', '#17271d', '#2c5a3c'),
+    darkColors: paletteOf('#14201a', '#e9efe2', '#b3d19a'),
+  },
+}
