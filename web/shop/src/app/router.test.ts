@@ -70,7 +70,7 @@ describe('the console', () => {
     ['CATALOGUE_READ', 'console-products'],
     ['CUSTOMERS_READ', 'console-customers'],
     ['DISCOUNTS_READ', 'console-discounts'],
-    ['SETTINGS_READ', 'console-destinations'],
+    ['SETTINGS_READ', 'console-storefront'],
     ['SYSTEM_READ', 'console-staff'],
   ] as const)('starts for %s at %s', (permission, name) => {
     expect(landing('/console', permission)).toBe(name)
@@ -84,6 +84,6 @@ describe('the console', () => {
 
   it('names a permission for every page that is not for all staff', () => {
     const open = pages.filter(({ path, meta }) => path.startsWith('/console/') && !meta.permission)
-    expect(open.map(({ name }) => name).sort()).toEqual(['console-denied', 'console-find', 'console-security'])
+    expect(open.map(({ name }) => name).sort()).toEqual(['console-denied', 'console-find', 'console-security', 'console-settings'])
   })
 })

@@ -3,15 +3,12 @@ import { RouterView } from 'vue-router'
 import ShopLogo from '@/shop/ShopLogo.vue'
 import TestBanner from '@/shop/TestBanner.vue'
 import { useShop } from '@/shop/useShop'
-import { useSession } from '@/account/useSession'
 import ConsoleNav from './ConsoleNav.vue'
 import ConsoleTools from './ConsoleTools.vue'
 import FindBox from './find/FindBox.vue'
-import SettingsTabs from './settings/SettingsTabs.vue'
 import PasswordReminder from './storefront/PasswordReminder.vue'
 import { useHealth } from './useHealth'
 
-const { can } = useSession()
 const { testMode } = useShop()
 // Keeps the readings of the trend lines from page to page.
 useHealth()
@@ -33,10 +30,7 @@ useHealth()
         <p class="text-sm text-muted max-sm:sr-only">{{ $t('console.title') }}</p>
         <ConsoleTools class="ml-auto lg:hidden" />
       </div>
-      <FindBox
-        v-if="can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ')"
-        class="px-4 pt-3 lg:px-3 lg:pt-5"
-      />
+      <FindBox class="px-4 pt-3 lg:px-3 lg:pt-5" />
       <ConsoleNav class="lg:flex-1" />
       <ConsoleTools class="hidden px-3 pb-4 lg:flex" />
     </header>
@@ -44,7 +38,6 @@ useHealth()
       <div class="mx-auto" :class="{ 'max-w-[78rem]': $route.name !== 'console-storefront' }">
         <TestBanner v-if="testMode" class="mb-5 rounded" />
         <PasswordReminder />
-        <SettingsTabs v-if="$route.path.startsWith('/console/settings')" />
         <RouterView />
       </div>
     </main>

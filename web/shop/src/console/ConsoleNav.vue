@@ -4,6 +4,7 @@ import { RouterLink, useRoute } from 'vue-router'
 import { navigationAt } from './navigation'
 import AttentionCount from './parts/values/AttentionCount.vue'
 import { useMayOpen } from './parts/access/useMayOpen'
+import { keepingRange } from './reports/useDateRange'
 import { useOpenReturns } from './returns/useReturns'
 import { useProblems } from './status/useStatus'
 
@@ -21,11 +22,11 @@ const sections = computed(() => navigationAt(route.path, (name) => mayOpen({ nam
 /** Items that need attention, by page. */
 const counts = computed<Record<string, number>>(() => ({
   'console-returns': openReturns.value,
-  'console-messages': urgentCount.value,
+  'console-settings': urgentCount.value,
 }))
 const countOf = (pages: readonly { name: string }[]) =>
   pages.reduce((sum, { name }) => sum + (counts.value[name] ?? 0), 0)
-const total = computed(() => countOf(sections.value.flatMap(({ pages }) => pages)))
+const total = computed(() => countOf(sections.value.flatMap((section) => [section, ...section.pages])))
 
 const isMenuOpen = ref(false)
 const toggle = useTemplateRef('toggle')
@@ -62,7 +63,7 @@ function closeMenu() {
     >
       <li v-for="section in sections" :key="section.text" class="break-inside-avoid">
         <RouterLink
-          :to="{ name: section.name }"
+          :to="keepingRange(route, section.name)"
           :aria-current="section.isCurrent ? 'page' : undefined"
           :class="LINK"
           class="font-medium"
@@ -74,6 +75,7 @@ function closeMenu() {
             :class="section.isOpen ? 'text-primary' : 'text-dimmed'"
           />
           {{ $t(section.text) }}
+          <AttentionCount v-if="countOf([section]) > 0" :count="countOf([section])" class="ml-auto" />
           <AttentionCount
             v-if="!section.isOpen && countOf(section.pages) > 0"
             :count="countOf(section.pages)"
@@ -83,7 +85,7 @@ function closeMenu() {
         <ul v-if="section.pages.length > 0" :class="{ 'lg:hidden': !section.isOpen }">
           <li v-for="page in section.pages" :key="page.name">
             <RouterLink
-              :to="{ name: page.firstTab ?? page.name }"
+              :to="keepingRange(route, page.name)"
               :aria-current="page.isCurrent ? 'page' : undefined"
               :class="LINK"
               class="pl-9"

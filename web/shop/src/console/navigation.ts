@@ -1,13 +1,13 @@
+import { isSetting } from './settings/routes'
+
 interface NavPage {
   /** The route's name. */
   name: string
   text: string
-  /** The route that the link opens instead. */
-  firstTab?: string
 }
 
 /** The navigation's entries. Each is a page itself, with its sub-entries in `pages`. */
-const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
+export const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
   { name: 'console', text: 'console.overview', icon: 'i-lucide-house' },
   {
     name: 'console-orders',
@@ -65,30 +65,16 @@ const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-invoices', text: 'consoleInvoices.title' },
     ],
   },
-  {
-    name: 'console-settings',
-    text: 'consoleSettings.title',
-    icon: 'i-lucide-settings',
-    pages: [
-      { name: 'console-connections', text: 'consoleConnections.title' },
-      { name: 'console-destinations', text: 'console.destinations' },
-      { name: 'console-taxes', text: 'consoleTaxes.title' },
-      { name: 'console-fields', text: 'consoleFields.title' },
-      { name: 'console-staff', text: 'consoleStaff.title' },
-      { name: 'console-api-keys', text: 'consoleApiKeys.title' },
-      { name: 'console-webhooks', text: 'consoleWebhooks.title' },
-      { name: 'console-apps', text: 'consoleApps.title' },
-      { name: 'console-setup', text: 'consoleSetup.title' },
-      { name: 'console-move', text: 'consoleMove.title' },
-      { name: 'console-messages', text: 'console.system', firstTab: 'console-status' },
-      { name: 'console-security', text: 'consoleSecurity.title' },
-    ],
-  },
+  { name: 'console-settings', text: 'consoleSettings.title', icon: 'i-lucide-settings' },
 ]
 
-/** A page is also current on its subpages. Its path follows from its name. */
-const isAt = (path: string, name: string) =>
-  name === 'console' ? /^\/console\/?$/.test(path) : `${path}/`.startsWith(`${name.replace('console-', '/console/')}/`)
+export const pathOfPage = (name: string) => `/${name.replace('-', '/')}`
+
+/** A page is also current on its subpages, and Settings on those of all its topics. */
+function isAt(path: string, name: string) {
+  if (name === 'console-settings') return isSetting(path)
+  return name === 'console' ? /^\/console\/?$/.test(path) : `${path}/`.startsWith(`${pathOfPage(name)}/`)
+}
 
 /** The entries that a user sees at `path`. If they may not open an entry's own page, it leads to its first sub-entry. */
 export function navigationAt(path: string, mayOpen: (name: string) => boolean) {

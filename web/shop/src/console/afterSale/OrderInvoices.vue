@@ -92,7 +92,7 @@ async function issue() {
       <p aria-live="polite" class="text-muted">{{ missing ? $t(`consoleAfterSale.invoices.${missing}`) : '' }}</p>
       <RouterLink
         v-if="missing === 'inactive' && can('SETTINGS_WRITE')"
-        :to="{ name: 'console-settings' }"
+        to="/console/settings/invoices"
         class="py-1 font-medium text-primary hover:underline"
       >
         {{ $t('consoleAfterSale.invoices.settings') }}

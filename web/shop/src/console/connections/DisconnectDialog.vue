@@ -26,7 +26,6 @@ async function confirm() {
     :text="$t(`consoleConnections.${kind}.effect`)"
     :confirm="$t('consoleConnections.disconnect')"
     destructive
-    :disabled="!password"
     :pending="pending"
     :errors="userErrors"
     :fault="fault"

@@ -14,6 +14,7 @@ const { user } = useSession()
       v-model="password"
       name="password"
       type="password"
+      required
       autocomplete="current-password"
       :label="$t('consoleConnections.fields.password')"
       :help="$t('consoleConnections.help.password', { email: user?.email })"

@@ -98,9 +98,15 @@ const wasSubmitted = ref(false)
 const mistakes = computed(() => {
   const { shipping, freeFrom, taxPercent } = read(form.value)
   return {
-    shipping: (wasSubmitted.value || form.value.shipping) && shipping === null ? t('consoleDestinations.wrongAmount') : undefined,
+    shipping:
+      (wasSubmitted.value || form.value.shipping) && shipping === null
+        ? t('consoleDestinations.wrongAmount')
+        : undefined,
     freeFrom: freeFrom === null ? t('consoleDestinations.wrongAmount') : undefined,
-    taxPercent: (wasSubmitted.value || form.value.taxPercent) && taxPercent === null ? t('consoleDestinations.wrongPercent') : undefined,
+    taxPercent:
+      (wasSubmitted.value || form.value.taxPercent) && taxPercent === null
+        ? t('consoleDestinations.wrongPercent')
+        : undefined,
   }
 })
 
@@ -221,25 +227,27 @@ async function confirm() {
       :description="$t('consoleDestinations.taxIncludedText')"
     />
     <details :open="hadShippingTaxOptions" class="open:space-y-3">
-<summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">{{ $t('consoleDestinations.shippingTaxOptions') }}</summary>
-    <UCheckbox
-      v-if="form.taxIncluded"
-      v-model="form.shippingExcludesTax"
-      :label="$t('consoleDestinations.shippingExcludesTax')"
-      :description="$t('consoleDestinations.shippingExcludesTaxText')"
-    />
-    <SelectField
-      :model-value="form.shippingTax"
-      :label="$t('consoleDestinations.shippingTax')"
-      :options="shippingTaxes"
-      @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
-    />
-    <SelectField
-      v-if="form.shippingTax !== 'UNTAXED'"
-      v-model="form.shippingTaxClass"
-      :label="$t('consoleDestinations.shippingTaxClass')"
-      :options="shippingClasses"
-    />
+      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+        {{ $t('consoleDestinations.shippingTaxOptions') }}
+      </summary>
+      <UCheckbox
+        v-if="form.taxIncluded"
+        v-model="form.shippingExcludesTax"
+        :label="$t('consoleDestinations.shippingExcludesTax')"
+        :description="$t('consoleDestinations.shippingExcludesTaxText')"
+      />
+      <SelectField
+        :model-value="form.shippingTax"
+        :label="$t('consoleDestinations.shippingTax')"
+        :options="shippingTaxes"
+        @update:model-value="form.shippingTax = $event as Zone['shippingTax']"
+      />
+      <SelectField
+        v-if="form.shippingTax !== 'UNTAXED'"
+        v-model="form.shippingTaxClass"
+        :label="$t('consoleDestinations.shippingTaxClass')"
+        :options="shippingClasses"
+      />
     </details>
     <UCheckbox
       v-if="hasSuggestedRates"
@@ -247,6 +255,8 @@ async function confirm() {
       :label="$t('consoleDestinations.confirmRates')"
       :description="$t('consoleDestinations.confirmRatesHelp', { day })"
     />
-    <p v-if="wasSubmitted && missing" role="alert" class="text-sm text-error">{{ $t('consoleDestinations.missing', { field: $t(missing) }) }}</p>
+    <p v-if="wasSubmitted && missing" role="alert" class="text-sm text-error">
+      {{ $t('consoleDestinations.missing', { field: $t(missing) }) }}
+    </p>
   </ActionDialog>
 </template>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import CustomerTable from '../customers/CustomerTable.vue'
@@ -9,10 +10,15 @@ import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import PlaceList from './PlaceList.vue'
+import { search } from './places'
 import { useFind } from './useFind'
+import { usePlaces } from './usePlaces'
 
 const { filters } = useFilters('q')
 const { found, imported, products, productsError, total, error, fetching, retry } = useFind(() => filters.value.q)
+const places = usePlaces()
+const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
 </script>
 
 <template>
@@ -20,6 +26,10 @@ const { found, imported, products, productsError, total, error, fetching, retry 
     :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')"
     :text="$t('console.findHint')"
   />
+  <section v-if="pages.length > 0" class="mb-10">
+    <SectionHead :title="$t('consoleSettings.places')" />
+    <PlaceList :places="pages" />
+  </section>
   <div v-if="found" role="status" class="max-w-prose text-sm text-warning *:mb-6">
     <p v-if="found.unreachable.length > 0">
       {{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}
@@ -31,7 +41,9 @@ const { found, imported, products, productsError, total, error, fetching, retry 
     <USkeleton v-for="index in 5" :key="index" class="h-8 w-full" />
   </div>
   <p
-    v-else-if="found && total === 0 && !imported.error.value && !productsError && found.unreachable.length === 0"
+    v-else-if="
+      found && total + pages.length === 0 && !imported.error.value && !productsError && found.unreachable.length === 0
+    "
     class="max-w-prose border-t border-default py-10 text-muted"
   >
     {{ $t('console.foundNothing') }}

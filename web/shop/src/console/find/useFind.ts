@@ -1,11 +1,14 @@
 import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
+import { useSession } from '@/account/useSession'
 import { useCustomers } from '../customers/useCustomers'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import { useLacks } from '../parts/access/useLacks'
 import { filterOf } from '../products/productFilter'
 import { FindQuery, FoundProductsQuery } from './documents'
+
+const NOTHING = { search: { users: [], orders: [], deadLetters: { items: [] }, unsentEvents: [], truncated: [], unreachable: [] }, customer: null }
 
 /** Searches everything by text, id or email prefix. Sends no query for an empty text. */
 export function useFind(text: MaybeRefOrGetter<string>) {
@@ -22,15 +25,18 @@ export function useFind(text: MaybeRefOrGetter<string>) {
     requestPolicy: 'cache-and-network',
   })
   const products = computed(() => (skipsProducts.value ? [] : (catalogue.data.value?.products.edges.map(({ node }) => node) ?? [])))
+  const { can } = useSession()
+  const maySearch = computed(() => can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ'))
   const { data, error, fetching, executeQuery } = useQuery({
     query: FindQuery,
     variables: computed(() => ({ text: toValue(text), id: toValue(text), withCustomers: !lacksCustomers.value })),
-    pause: computed(() => toValue(text) === ''),
+    pause: computed(() => !maySearch.value || toValue(text) === ''),
     requestPolicy: 'cache-and-network',
   })
   const found = computed(() => {
-    if (!data.value?.search || byName.fetching.value || imported.fetching.value || catalogue.fetching.value) return undefined
-    const { search, customer } = data.value
+    const result = maySearch.value || toValue(text) === '' ? data.value : NOTHING
+    if (!result?.search || byName.fetching.value || imported.fetching.value || catalogue.fetching.value) return undefined
+    const { search, customer } = result
     const customers = customer ? [customer] : byName.customers.value
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
     return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.next.value !== null }

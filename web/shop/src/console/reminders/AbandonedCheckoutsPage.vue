@@ -32,7 +32,7 @@ const keyOf = ({ id }: (typeof rows.value)[number]) => id
 
 <template>
   <PageHead :title="$t('consoleReminders.title')" :text="$t('consoleReminders.lead')">
-    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reminders" color="neutral" variant="outline">
+    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/email#reminders" color="neutral" variant="outline">
       {{ $t('consoleReminders.settings') }}
     </UButton>
   </PageHead>

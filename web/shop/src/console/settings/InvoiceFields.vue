@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { RouterLink } from 'vue-router'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import type { Settings, SettingsForm } from './settingsForm'
@@ -24,7 +25,12 @@ const state = computed(() => {
 </script>
 
 <template>
-  <p class="border-l-2 py-1 pl-4 text-sm" :class="saved.active ? 'border-primary' : 'border-warning'">{{ state }}</p>
+  <p class="border-l-2 py-1 pl-4 text-sm" :class="saved.active ? 'border-primary' : 'border-warning'">
+    {{ state }}
+    <RouterLink to="/console/settings/general#seller" class="text-primary underline">
+      {{ $t('consoleSettings.invoices.seller') }}
+    </RouterLink>
+  </p>
   <UFormField name="invoices.timing">
     <SelectField
       v-model="form['invoices.timing']"

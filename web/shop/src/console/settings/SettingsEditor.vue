@@ -9,10 +9,9 @@ import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
-import AccentField from './AccentField.vue'
+import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
 import CheckField from './CheckField.vue'
 import FilterFields from './FilterFields.vue'
-import ImageField from './ImageField.vue'
 import InvoiceFields from './InvoiceFields.vue'
 import LanguageFields from './LanguageFields.vue'
 import PaymentFields from './PaymentFields.vue'
@@ -84,22 +83,7 @@ onBeforeRouteUpdate(mayLeave)
   >
     <SettingsSection v-if="shows('general')" id="general">
       <TextField v-model="form.name" name="name" :label="$t('consoleSettings.fields.name')" />
-      <ImageField
-        v-model="form.logoUrl"
-        name="logoUrl"
-        :label="$t('consoleSettings.fields.logoUrl')"
-        :help="$t('consoleSettings.help.logoUrl')"
-      />
-      <AccentField v-model="form.accentColor" />
       <RegionFields v-model:form="form" />
-      <TextField
-        v-model="form.backorderDays"
-        name="backorderDays"
-        :label="$t('consoleSettings.fields.backorderDays')"
-        :help="$t('consoleSettings.help.backorderDays')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
     </SettingsSection>
 
     <SettingsSection v-if="shows('languages')" id="languages">
@@ -111,9 +95,6 @@ onBeforeRouteUpdate(mayLeave)
       <UFormField name="home.text" :label="$t('consoleSettings.fields.text')" :help="$t('consoleSettings.help.text')">
         <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
       </UFormField>
-      <UButton :to="{ name: 'console-storefront' }" color="neutral" variant="outline">
-        {{ $t('consoleSettings.editHome') }}
-      </UButton>
     </SettingsSection>
 
     <SettingsSection v-if="shows('filters')" id="filters"><FilterFields v-model:form="form" /></SettingsSection>
@@ -148,7 +129,52 @@ onBeforeRouteUpdate(mayLeave)
       </UFormField>
     </SettingsSection>
 
-    <SettingsSection v-if="shows('payments')" id="payments"><PaymentFields v-model:form="form" /></SettingsSection>
+    <SettingsSection v-if="shows('stripe')" id="stripe">
+      <CheckField
+        v-model="form.stripeDashboardMethods"
+        name="stripeDashboardMethods"
+        :label="$t('consoleSettings.fields.stripeDashboardMethods')"
+        :help="$t('consoleSettings.help.stripeDashboardMethods')"
+      />
+    </SettingsSection>
+    <SettingsSection v-if="shows('manual')" id="manual"><PaymentFields v-model:form="form" /></SettingsSection>
+    <SettingsSection v-if="shows('limits')" id="limits">
+      <TextField
+        v-model="form.minimumOrderValue"
+        name="minimumOrderValue"
+        :label="$t('consoleSettings.fields.minimumOrderValue', { currency: form.currency })"
+        :help="$t('consoleSettings.help.minimumOrderValue')"
+        inputmode="decimal"
+        class="max-w-32"
+      />
+      <MissingRateNotice v-if="form.minimumOrderValue" message="consoleSettings.payments.minimumWithoutRate" />
+      <TextField
+        v-model="form.maxOpenOrders"
+        name="maxOpenOrders"
+        :label="$t('consoleSettings.fields.maxOpenOrders')"
+        :help="$t('consoleSettings.help.maxOpenOrders')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
+    </SettingsSection>
+    <SettingsSection v-if="shows('stock')" id="stock">
+      <TextField
+        v-model="form.lowStockThreshold"
+        name="lowStockThreshold"
+        :label="$t('consoleSettings.fields.lowStockThreshold')"
+        :help="$t('consoleSettings.help.lowStockThreshold')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
+      <TextField
+        v-model="form.backorderDays"
+        name="backorderDays"
+        :label="$t('consoleSettings.fields.backorderDays')"
+        :help="$t('consoleSettings.help.backorderDays')"
+        inputmode="numeric"
+        class="max-w-32"
+      />
+    </SettingsSection>
 
     <SettingsSection v-if="shows('invoices')" id="invoices">
       <InvoiceFields v-model:form="form" :saved="settings.invoices" />
@@ -206,6 +232,16 @@ onBeforeRouteUpdate(mayLeave)
       />
     </SettingsSection>
 
+    <SettingsSection v-if="shows('notifications')" id="notifications">
+      <TextField
+        v-model="form.notificationEmails"
+        name="notificationEmails"
+        :label="$t('consoleSettings.fields.notificationEmails')"
+        :help="$t('consoleSettings.help.notificationEmails')"
+        inputmode="email"
+      />
+    </SettingsSection>
+
     <SettingsSection v-if="shows('reminders')" id="reminders">
       <CheckField
         v-model="form['reminders.abandonedCheckout']"
@@ -228,24 +264,6 @@ onBeforeRouteUpdate(mayLeave)
         :help="$t('consoleReminders.stockHelp')"
       />
       <p v-if="!sendsEmail" class="text-sm text-warning">{{ $t('consoleReminders.noEmail') }}</p>
-    </SettingsSection>
-
-    <SettingsSection v-if="shows('notifications')" id="notifications">
-      <TextField
-        v-model="form.notificationEmails"
-        name="notificationEmails"
-        :label="$t('consoleSettings.fields.notificationEmails')"
-        :help="$t('consoleSettings.help.notificationEmails')"
-        inputmode="email"
-      />
-      <TextField
-        v-model="form.lowStockThreshold"
-        name="lowStockThreshold"
-        :label="$t('consoleSettings.fields.lowStockThreshold')"
-        :help="$t('consoleSettings.help.lowStockThreshold')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
     </SettingsSection>
 
     <SettingsSection v-if="shows('legal')" id="legal">

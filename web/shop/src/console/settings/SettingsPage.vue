@@ -1,30 +1,43 @@
 <script setup lang="ts">
-import { watchEffect } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import ConnectionSection from '../connections/ConnectionSection.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import { useMayOpen } from '../parts/access/useMayOpen'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SettingsEditor from './SettingsEditor.vue'
-import { pathOf, topicOf, TOPICS } from './topics'
+import { CONNECTIONS, pathOf, titleOf, TOPICS } from './topics'
 import { useSettings } from './useSettings'
 
-const { topic = 'general' } = defineProps<{ topic?: string }>()
-const [route, router] = [useRoute(), useRouter()]
+const props = defineProps<{ topic: string }>()
+const { t } = useI18n()
+const mayOpen = useMayOpen()
 const { settings, error, reload } = useSettings()
 
-// A link can name a section instead of its topic, as in `/console/settings#payments`.
-watchEffect(() => {
-  const wanted = topicOf(route.hash.slice(1)) ?? topicOf(topic) ?? 'general'
-  if (wanted !== topic) void router.replace(pathOf(wanted))
-})
+const current = computed(() => TOPICS.find(({ id }) => id === props.topic))
+const sections = computed(() => current.value?.sections ?? [])
+const related = computed(() => TOPICS.find((one) => one.id === current.value?.related && mayOpen(pathOf(one))))
+const title = computed(() => t(`consoleSettings.topics.${props.topic}.title`))
+usePageTitle(() => title.value)
 </script>
 
 <template>
-  <PageHead :title="$t('consoleSettings.title')" :text="$t('consoleSettings.lead')" />
-  <ReadOnlyUnless v-if="settings" permission="SETTINGS_WRITE">
-    <SettingsEditor :key="topic" :sections="TOPICS[topic] ?? []" :settings="settings" @stale="reload" />
-  </ReadOnlyUnless>
-  <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
-  <LoadingLines v-else :count="8" />
+  <PageHead :title="title">
+    <UButton v-if="related" :to="pathOf(related)" :icon="related.icon" color="neutral" variant="outline">
+      {{ $t(titleOf(related)) }}
+    </UButton>
+  </PageHead>
+  <template v-for="(kinds, id) in CONNECTIONS" :key="id">
+    <ConnectionSection v-if="sections.includes(id)" :id="id" :kinds="kinds" />
+  </template>
+  <template v-if="sections.some((id) => !CONNECTIONS[id])">
+    <ReadOnlyUnless v-if="settings" permission="SETTINGS_WRITE">
+      <SettingsEditor :key="topic" :sections="sections" :settings="settings" @stale="reload" />
+    </ReadOnlyUnless>
+    <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
+    <LoadingLines v-else :count="8" />
+  </template>
 </template>

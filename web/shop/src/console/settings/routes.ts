@@ -1,4 +1,5 @@
 import type { RouteRecordRaw } from 'vue-router'
+import { placeOf } from './topics'
 
 /** The list of settings, and the pages that belong to it. */
 export const settingsRoutes: RouteRecordRaw[] = [
@@ -12,19 +13,26 @@ export const settingsRoutes: RouteRecordRaw[] = [
     path: 'taxes',
     name: 'console-taxes',
     component: () => import('../taxes/TaxesPage.vue'),
+    beforeEnter: ({ query: { tab, ...query } }) => tab !== 'report' || { name: 'console-tax-report', query },
     meta: { title: 'consoleTaxes.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#set-tax-rates' },
   },
   {
     path: 'settings',
     name: 'console-settings',
-    component: () => import('./SettingsPage.vue'),
-    meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
+    component: () => import('./TopicsPage.vue'),
+    // A link can name a topic or section in its hash, as in `/console/settings#payments`.
+    beforeEnter: ({ hash }) => placeOf(hash.slice(1)) ?? true,
+    meta: { title: 'consoleSettings.title', help: 'merchants/merchant-guide#change-the-shop-settings' },
   },
   {
     path: 'settings/:topic',
     name: 'console-settings-topic',
     component: () => import('./SettingsPage.vue'),
     props: true,
+    beforeEnter: ({ params, path, hash }) => {
+      const place = placeOf(hash.slice(1)) ?? placeOf(String(params.topic)) ?? '/console/settings'
+      return place.split('#')[0] === path || place
+    },
     meta: { title: 'consoleSettings.title', permission: 'SETTINGS_READ', help: 'merchants/merchant-guide#change-the-shop-settings' },
   },
   {
@@ -51,12 +59,7 @@ export const settingsRoutes: RouteRecordRaw[] = [
     component: () => import('../security/SecurityPage.vue'),
     meta: { title: 'consoleSecurity.title', help: 'merchants/permissions#two-factor-authentication' },
   },
-  {
-    path: 'connections',
-    name: 'console-connections',
-    component: () => import('../connections/ConnectionsPage.vue'),
-    meta: { title: 'consoleConnections.title', permission: 'SETTINGS_READ', help: 'merchants/going-live#connect-payments-and-email' },
-  },
+  { path: 'connections', redirect: { name: 'console-settings', query: { q: 'connections' } } },
   {
     path: 'setup',
     name: 'console-setup',
@@ -153,3 +156,5 @@ export const settingsRoutes: RouteRecordRaw[] = [
     meta: { title: 'consoleWebhooks.webhook', permission: 'SYSTEM_READ', help: 'developers/webhooks#the-delivery-log' },
   },
 ]
+
+export const isSetting = (path: string) => settingsRoutes.some((route) => `${path}/`.startsWith(`/console/${route.path}/`))

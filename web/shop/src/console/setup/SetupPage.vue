@@ -31,10 +31,10 @@ const { connections, error: connectionsError, refresh: refreshConnections } = us
 
 /** The pages on which each step is done, by the key of their link's text. */
 const LINKS: Record<string, Record<string, string>> = {
-  SHOP_DETAILS: { settings: '/console/settings' },
+  SHOP_DETAILS: { settings: '/console/settings/general' },
   PRODUCTS: { import: '/console/products/import', product: '/console/products/new' },
   SHIPPING: { zones: '/console/destinations' },
-  PAYMENTS: { transfer: '/console/settings#payments' },
+  PAYMENTS: { transfer: '/console/settings/payments#manual' },
   LEGAL_PAGES: { pages: '/console/pages' },
 }
 

@@ -11,20 +11,20 @@ const props = defineProps<{ problems: readonly Problem[]; detailed?: boolean }>(
 const { isAdmin } = useSession()
 const mayOpen = useMayOpen()
 
-const CONNECTIONS = { text: 'consoleConnections.open', to: { name: 'console-connections' } }
+const setting = (topic: string) => ({ text: 'consoleStatus.links.review', to: `/console/settings/${topic}` })
 const TAXES = { text: 'consoleDestinations.toTaxes', to: { name: 'console-taxes' } }
 const DETAILS = { text: 'consoleStatus.links.details', to: { name: 'console-status' } }
 
 /** The page on which a kind of problem is solved. The others are solved on the server. */
 const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
-  no_payment_method: { text: 'consoleStatus.links.review', to: { name: 'console-settings', hash: '#payments' } },
-  payment_key_refused: CONNECTIONS,
-  emails_failing: CONNECTIONS,
-  backups_off: CONNECTIONS,
+  no_payment_method: setting('payments'),
+  payment_key_refused: setting('payments'),
+  emails_failing: setting('email'),
+  backups_off: setting('backups'),
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
   invoice_rate_missing: { text: 'consoleStatus.links.review', to: { name: 'console-price-lists' } },
-  vat_checks_refused: { text: 'consoleStatus.links.review', to: { name: 'console-settings' } },
+  vat_checks_refused: setting('general#seller'),
   apps_failing: { text: 'consoleApps.open', to: { name: 'console-apps' } },
   webhooks_failing: { text: 'consoleStatus.links.webhooks', to: { name: 'console-webhooks' } },
   orders_stuck: { text: 'consoleStatus.links.orders', to: { name: 'console-sagas' } },

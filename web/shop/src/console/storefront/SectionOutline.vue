@@ -11,9 +11,10 @@ import RowToggle from './RowToggle.vue'
 import { ICONS, MAX_SECTIONS, formOf } from './sectionForm'
 import type { Kind, SectionForm } from './sectionForm'
 import SectionSettings from './SectionSettings.vue'
+import { SHARED_PAGES } from './useTargets'
 
 /** A page's sections, with the fields of the open one. */
-const props = defineProps<{ hasStaffEmail: boolean }>()
+const props = defineProps<{ slug: string; hasStaffEmail: boolean }>()
 const sections = defineModel<SectionForm[]>({ required: true })
 const openId = defineModel<string>('openId', { required: true })
 const { t } = useI18n()
@@ -21,14 +22,21 @@ const isReadOnly = useLacks('SETTINGS_WRITE')
 const sendsEmail = useSendsEmail()
 const isAdding = ref(false)
 
-const nameOf = ({ heading, kind }: SectionForm) => heading.trim() || t(`consoleStorefront.kinds.${kind}`)
+const isContent = ({ kind }: SectionForm) => kind === 'PAGE_CONTENT'
+const nameOf = (section: SectionForm) =>
+  section.heading.trim() ||
+  t(
+    isContent(section)
+      ? `consoleStorefront.content.${SHARED_PAGES[props.slug]}`
+      : `consoleStorefront.kinds.${section.kind}`,
+  )
 
 /** Why a form cannot be sent, and where to change that. */
 function obstaclesOf({ kind }: SectionForm) {
   if ((kind === 'CONTACT_FORM' || kind === 'NEWSLETTER') && !sendsEmail.value)
-    return [{ text: t('consoleStorefront.noEmail'), to: '/console/connections' }]
+    return [{ text: t('consoleStorefront.noEmail'), to: '/console/settings/email' }]
   return kind === 'CONTACT_FORM' && !props.hasStaffEmail
-    ? [{ text: t('consoleStorefront.noStaffEmail'), to: '/console/settings#notifications' }]
+    ? [{ text: t('consoleStorefront.noStaffEmail'), to: '/console/settings/email#notifications' }]
     : []
 }
 
@@ -47,10 +55,16 @@ function add(kind: Kind) {
     :label="$t('consoleStorefront.sections')"
     :name-of="nameOf"
     :readonly="isReadOnly"
+    :is-fixed="isContent"
     removable
   >
     <template #default="{ item }">
+      <p v-if="isContent(item)" class="flex min-h-11 flex-1 items-center gap-2 px-1.5 font-medium text-highlighted">
+        <UIcon name="i-lucide-lock" class="size-4 shrink-0 text-muted" />
+        {{ nameOf(item) }}
+      </p>
       <RowToggle
+        v-else
         :id="item.id"
         v-model="openId"
         :title="nameOf(item)"
@@ -59,6 +73,7 @@ function add(kind: Kind) {
         :muted="item.hidden"
       />
       <IconButton
+        v-if="!isContent(item)"
         :icon="item.hidden ? 'i-lucide-eye-off' : 'i-lucide-eye'"
         :label="$t('consoleStorefront.hide', { name: nameOf(item) })"
         :aria-pressed="item.hidden"

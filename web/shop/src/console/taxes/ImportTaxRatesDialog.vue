@@ -15,8 +15,10 @@ const { run, pending, failure } = useTaxImport()
 
 const file = shallowRef<File>()
 const replace = ref(false)
+const lacksFile = ref(false)
 
 async function confirm() {
+  lacksFile.value = !file.value
   if (!file.value || pending.value) return
   const result = await run(file.value, { replace: replace.value })
   if (result)
@@ -40,13 +42,13 @@ function close() {
     :text="$t('consoleTaxes.import.text')"
     :confirm="$t('consoleTaxes.import.action')"
     :destructive="replace"
-    :disabled="!file"
     :pending="pending"
     :errors="[]"
     @update:open="close"
     @confirm="confirm"
   >
     <TableFileField v-model="file" />
+    <p v-if="lacksFile && !file" role="alert" class="text-sm text-error">{{ $t('consoleTaxes.import.noFile') }}</p>
     <UCheckbox
       v-model="replace"
       :label="$t('consoleTaxes.import.replace')"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue'
+import { computed, ref, useId, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { homeCountry } from '@/checkout/address/countries'
 import { useAction } from '@/graphql/useAction'
@@ -39,7 +39,10 @@ const categories = computed(() =>
   UNTAXED_CATEGORIES.map((value) => ({ value, text: t(`consoleTaxes.categories.${value}`) })),
 )
 
+const advanced = useTemplateRef('advanced')
+
 async function confirm() {
+  if (advanced.value && readPriority(form.value.priority) === null) advanced.value.open = true
   const saved = input.value && (await run({ ...input.value, id: props.rate?.id ?? null }))
   if (!saved) return
   const { resultingPercent, warnings } = saved
@@ -59,7 +62,6 @@ async function confirm() {
     :title="rate ? $t('consoleTaxes.editOf', { rate: nameOf(rate) }) : $t('consoleTaxes.new')"
     :text="rate ? $t('consoleTaxes.set.editText') : $t('consoleTaxes.set.newText')"
     :confirm="$t('console.save')"
-    :disabled="!input"
     :pending="pending"
     :errors="userErrors"
     :fault="fault"
@@ -79,7 +81,7 @@ async function confirm() {
         required
         :error="form.percent && percent === null ? $t('consoleTaxes.wrongPercent') : undefined"
       >
-        <UInput v-model="form.percent" inputmode="decimal" class="w-full" autocomplete="off" />
+        <UInput v-model="form.percent" required inputmode="decimal" class="w-full" autocomplete="off" />
       </UFormField>
       <UFormField :label="$t('consoleTaxes.name')" :help="$t('consoleTaxes.help.name')">
         <UInput v-model="form.name" maxlength="200" class="w-full" autocomplete="off" />
@@ -101,7 +103,7 @@ async function confirm() {
         />
       </UFormField>
     </template>
-    <details :open="rate !== null && isAdvanced(rate)">
+    <details ref="advanced" :open="rate !== null && isAdvanced(rate)">
       <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
         {{ $t('consoleTaxes.advanced') }}
       </summary>

@@ -22,5 +22,5 @@ const items = computed(() =>
 </script>
 
 <template>
-  <URadioGroup v-model="scheme" :legend="$t('consoleTaxes.scheme.title')" :items="items" required />
+  <URadioGroup v-model="scheme" :legend="$t('consoleTaxes.scheme.title')" :items="items" />
 </template>

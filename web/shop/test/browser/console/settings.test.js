@@ -25,13 +25,10 @@ async function update(input) {
 }
 
 test('settings are saved after a field error and a concurrent change', () =>
-  visitConsole(shop, '/console/settings', async (page) => {
+  visitConsole(shop, '/console/settings/general', async (page) => {
     const save = () => page.getByRole('button', { name: 'Save', exact: true }).click()
     await page.getByLabel('Shop name').fill('Acme <b>Outfitters')
-    await page.getByLabel('Accent colour').fill('#ffee00')
     await page.getByLabel('Legal name').fill('Acme LLC')
-    await page.locator('#general input[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer: PIXEL })
-    await page.getByRole('button', { name: 'Remove image' }).waitFor()
 
     await page.getByLabel('Contact email').fill('nobody')
     await save()
@@ -44,9 +41,11 @@ test('settings are saved after a field error and a concurrent change', () =>
     await page.waitForFunction(() => document.querySelector('[name="seller.city"]').value === 'Portland')
     await save()
     await page.getByText('All changes saved').waitFor()
-    await page.getByRole('banner').getByRole('img', { name: 'Acme <b>Outfitters' }).waitFor()
+    await page.getByRole('banner').getByText('Acme <b>Outfitters').waitFor()
 
-    await page.getByRole('link', { name: 'Languages' }).click()
+    await page.getByRole('main').getByRole('link', { name: 'Settings', exact: true }).click()
+    await page.getByLabel('Find a setting').fill('default language')
+    await page.getByRole('link', { name: 'Languages', exact: true }).click()
     await page.getByRole('checkbox', { name: 'German' }).uncheck()
     await save()
     await page.getByText('All changes saved').waitFor()
@@ -55,6 +54,9 @@ test('settings are saved after a field error and a concurrent change', () =>
 test('the storefront follows the settings, with a readable accent colour in both themes', async () => {
   const { page, complaints, leave } = await visitor(shop, { device: 'phone', locale: 'de-DE' })
   const featured = await anyProduct(page)
+  const upload = 'mutation ($input: UploadPictureInput!) { uploadPicture(input: $input) { url } }'
+  const { uploadPicture } = await operator(upload, { input: { contentBase64: PIXEL.toString('base64') } })
+  await update({ logoUrl: uploadPicture.url, accentColor: '#ffee00' })
   await update({ home: { headline: 'Gear for the trail', featuredProductIds: [featured.id] } })
   await load(page, '/')
   await page.getByRole('heading', { level: 1, name: 'Gear for the trail' }).waitFor()

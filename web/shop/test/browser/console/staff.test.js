@@ -85,9 +85,12 @@ test('an invitation creates a staff account, once', async () => {
 test('Fulfilment sees only its pages, without an error', async () => {
   await load(page, '/console')
   const names = await pageNames()
-  for (const name of ['Orders', 'Returns', 'Products', 'Your security']) assert.ok(names.includes(name), `${name} in ${names}`)
-  for (const name of ['Customers', 'Discounts', 'Prices and stock', 'Shipping', 'Staff', 'System']) assert.ok(!names.includes(name), name)
+  for (const name of ['Orders', 'Returns', 'Products', 'Settings']) assert.ok(names.includes(name), `${name} in ${names}`)
+  for (const name of ['Customers', 'Discounts', 'Prices and stock']) assert.ok(!names.includes(name), name)
   await visitEveryPage()
+  const topic = (name) => page.getByRole('main').getByRole('link', { name, exact: true })
+  await topic('Your security').waitFor()
+  for (const name of ['Staff', 'System']) assert.equal(await topic(name).count(), 0, name)
 
   await page.goto('/console/customers')
   await heading('No access').waitFor()

@@ -63,7 +63,7 @@ test('the merchant adds a zone with pickup, a reduced rate and two products', as
   const { page, complaints } = merchant
   const dialog = page.getByRole('dialog')
   await open(page, 'Settings')
-  await open(page, 'Shipping')
+  await page.getByRole('link', { name: 'Shipping', exact: true }).click()
   await page.getByRole('button', { name: 'Add shipping zone' }).click()
   await dialog.getByLabel('Country').selectOption('Germany')
   await dialog.getByLabel('Shipping rate').fill('4.90')
@@ -92,8 +92,7 @@ test('the merchant adds a zone with pickup, a reduced rate and two products', as
   for (const { name, price, taxClass } of PRODUCTS) {
     await open(page, 'Products')
     await page.getByRole('link', { name: 'Add product' }).first().click()
-    await page.getByLabel('Title').fill(name)
-    await page.getByLabel('SKU').fill(name.toUpperCase())
+    await page.getByLabel('Title', { exact: true }).fill(name)
     await page.getByLabel('Price', { exact: true }).fill(price)
     await page.getByLabel('Tax class').fill(taxClass)
     await page.getByRole('spinbutton', { name: 'Quantity' }).fill('10')

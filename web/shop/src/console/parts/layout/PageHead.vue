@@ -1,10 +1,23 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { RouterLink, useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
+import { i18n } from '@/app/i18n'
+import { isSetting } from '../../settings/routes'
 
 /** A page's heading with an optional language, a link to its parent page, and its actions. */
-defineProps<{ title: string; lang?: string; text?: string; up?: { to: RouteLocationRaw; text: string } }>()
+const props = defineProps<{
+  title: string
+  lang?: string
+  text?: string
+  up?: { to: RouteLocationRaw; text: string }
+}>()
 const router = useRouter()
+const parent = computed(() => {
+  const { name, path } = router.currentRoute.value
+  const isTopic = isSetting(path) && name !== 'console-settings'
+  return props.up ?? (isTopic ? { to: '/console/settings', text: i18n.global.t('consoleSettings.title') } : undefined)
+})
 
 /** Returning to the list restores its filters, page and scroll position. */
 function goUp(to: RouteLocationRaw) {
@@ -18,14 +31,14 @@ function goUp(to: RouteLocationRaw) {
 <template>
   <div class="mb-6 flex flex-wrap items-end justify-between gap-x-6 gap-y-4">
     <div class="min-w-0">
-      <RouterLink v-if="up" v-slot="{ href }" :to="up.to" custom>
+      <RouterLink v-if="parent" v-slot="{ href }" :to="parent.to" custom>
         <a
           :href="href"
           class="mb-1 -ml-1 inline-flex items-center gap-1 py-1 text-sm text-muted hover:text-primary"
-          @click.exact.prevent="goUp(up.to)"
+          @click.exact.prevent="goUp(parent.to)"
         >
           <UIcon name="i-lucide-chevron-left" class="size-4" />
-          {{ up.text }}
+          {{ parent.text }}
         </a>
       </RouterLink>
       <div class="flex flex-wrap items-center gap-x-4 gap-y-1">
