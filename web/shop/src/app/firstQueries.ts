@@ -4,7 +4,7 @@ import type { TypedDocumentNode } from '@urql/core'
 import { CategoriesQuery, CategoryCoversQuery, CategoryQuery, ProductQuery, ProductsQuery } from '@/catalog/documents'
 import { readListState, toVariables } from '@/catalog/listState'
 import { ContentPageQuery } from '@/pages/documents'
-import { HomeQuery } from '@/sections/documents'
+import { HomeQuery, SectionsAroundQuery } from '@/sections/documents'
 import { ShopQuery, SellingQuery } from '@/shop/documents'
 import { SIZES } from '@/ui/imageSizes'
 import { MenusQuery } from './shell/documents'
@@ -22,6 +22,7 @@ function cached<Data, Variables>(document: TypedDocumentNode<Data, Variables>, v
   return { ...request(stringifyDocument(formatDocument(document as never))), variables, image: preload }
 }
 
+const around = (page: string, product: string | null) => cached(SectionsAroundQuery, { page, product })
 const categories = cached(CategoriesQuery)
 const list = (category: string) => cached(ProductsQuery, toVariables(readListState({}, category)), image('card', '/products/edges/0/node/imageUrl'))
 
@@ -32,12 +33,12 @@ export const FIRST_QUERIES = {
   products: { page: 'catalog/ProductListPage.vue', queries: [list(''), categories] },
   category: {
     page: 'catalog/ProductListPage.vue',
-    queries: [cached(CategoryQuery, { slug }, image('large', '/categoryBySlug/imageUrl')), list(slug), categories],
+    queries: [cached(CategoryQuery, { slug }, image('large', '/categoryBySlug/imageUrl')), list(slug), categories, around('@category', null)],
   },
   categories: { page: 'catalog/CategoriesPage.vue', queries: [cached(CategoryCoversQuery)] },
   product: {
     page: 'catalog/ProductPage.vue',
-    queries: [cached(ProductQuery, { slug }, image('large', '/productGroup/variants/0/imageUrl', '/productGroup/images/0')), categories],
+    queries: [cached(ProductQuery, { slug }, image('large', '/productGroup/variants/0/imageUrl', '/productGroup/images/0')), categories, around('@product', slug)],
   },
   page: { page: 'pages/ContentPage.vue', queries: [cached(ContentPageQuery, { slug })] },
 }

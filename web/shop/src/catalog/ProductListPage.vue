@@ -4,6 +4,8 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import NotFoundPage from '@/app/NotFoundPage.vue'
 import { usePageTitle } from '@/app/usePageTitle'
+import SectionList from '@/sections/SectionList.vue'
+import { useSectionsAround } from '@/sections/useSectionsAround'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import PageTurns from '@/ui/PageTurns.vue'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -41,6 +43,7 @@ const { state, change, pageAt, isRedirecting, variables } = useListState(() => p
 const details = useCategory(() => state.value.category)
 const { products, next, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
 const menu = useMenuUrls()
+const { above, below, isUnsettled } = useSectionsAround('category', () => props.slug)
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
 
@@ -71,8 +74,14 @@ usePageTitle(() => title.value)
 </script>
 
 <template>
+  <SectionList v-if="details !== null" :sections="above" place="above" titled />
   <NotFoundPage v-if="details === null" />
-  <div v-else class="page" :class="state.category ? 'pt-4 md:pt-8' : 'pt-8 md:pt-14'">
+  <div
+    v-else
+    class="page"
+    :class="[state.category ? 'pt-4 md:pt-8' : 'pt-8 md:pt-14', { 'opacity-0': isUnsettled }]"
+    data-section
+  >
     <div class="flex gap-x-12 gap-y-5 max-md:flex-col md:items-center">
       <div class="min-w-0 grow">
         <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
@@ -189,5 +198,8 @@ usePageTitle(() => title.value)
         <PlainButton size="xl" @click="close">{{ $t('catalog.list.showResults') }}</PlainButton>
       </template>
     </ModalPanel>
+  </div>
+  <div v-if="details && facets && below.length > 0" class="mt-10">
+    <SectionList :sections="below" place="below" titled />
   </div>
 </template>

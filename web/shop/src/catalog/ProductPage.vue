@@ -6,6 +6,8 @@ import { usePageDescription } from '@/app/usePageDescription'
 import { usePageTitle } from '@/app/usePageTitle'
 import { track } from '@/tracking/track'
 import { ProductReviews, StarRating } from '@/reviews/parts'
+import SectionList from '@/sections/SectionList.vue'
+import { useSectionsAround } from '@/sections/useSectionsAround'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import LaterPart from '@/ui/LaterPart.vue'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -45,6 +47,7 @@ const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue')
 
 const { t } = useI18n()
 const { product, variants, variant, details, choose, isGone, error, waiting, retry } = useProduct(() => props.slug)
+const { above, below, isUnsettled } = useSectionsAround('product', () => props.slug)
 const { categories } = useCategories()
 const catalogLanguage = useCatalogLanguage()
 const { money, formatDate } = useFormat()
@@ -79,7 +82,8 @@ useStructuredData(
 </script>
 
 <template>
-  <div class="page pt-5 md:pt-6">
+  <SectionList v-if="!isGone" :sections="above" place="above" titled />
+  <div class="page pt-5 md:pt-6" :class="{ 'opacity-0': isUnsettled }" data-section>
     <template v-if="product && variant">
       <CategoryPath :path="pathTo(categories, variant.category?.id)" class="mb-4" />
 
@@ -250,4 +254,5 @@ useStructuredData(
       </div>
     </div>
   </div>
+  <div v-if="variant && below.length > 0" class="mt-10"><SectionList :sections="below" place="below" titled /></div>
 </template>

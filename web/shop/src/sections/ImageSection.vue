@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import ProductImage from '@/ui/ProductImage.vue'
 import type { Section } from './documents'
+import { cropOf } from './focalPoint'
 import SectionButton from './SectionButton.vue'
 import SectionIntro from './SectionIntro.vue'
 
@@ -14,6 +15,7 @@ defineProps<{ section: Section }>()
       :src="section.imageUrl"
       :alt="section.imageAlt ?? ''"
       size="banner"
+      :style="cropOf(section)"
       class="aspect-[4/3]! w-full rounded-md object-cover!"
       :class="{ 'md:order-last': section.mirrored }"
     />

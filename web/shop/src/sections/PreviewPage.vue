@@ -1,17 +1,24 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
-import { onMounted, shallowRef, watch } from 'vue'
+import { defineAsyncComponent, onMounted, provide, shallowRef, watch } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
+import { listPage, productPage } from '@/catalog/pages'
 import RichText from '@/ui/RichText.vue'
 import { endFirstPage } from '@/ui/turns'
+import { loadKinds } from './kinds'
 import type { PreviewMessage, PreviewReady } from './preview'
 import SectionList from './SectionList.vue'
+import { previewedKey } from './useSectionsAround'
 
 /** Shows the unsaved sections that the console's editor sends to its frame. */
 const shown = shallowRef<PreviewMessage>()
+provide(previewedKey, () => shown.value?.sections ?? [])
+
+const PAGES = { product: defineAsyncComponent(productPage), category: defineAsyncComponent(listPage) }
 
 // Sections must render at once, to be scrolled to.
 endFirstPage()
+void loadKinds()
 
 useEventListener('message', ({ origin, source, data }: MessageEvent<PreviewMessage | undefined>) => {
   if (origin !== location.origin || source !== window.parent || data?.type !== 'preview') return
@@ -21,7 +28,7 @@ onMounted(() => window.parent.postMessage({ type: 'preview-ready' } satisfies Pr
 
 function scrollToFocus() {
   const index = shown.value?.focus
-  const section = document.querySelector<HTMLElement>(`[data-section="${index}"]`)
+  const section = document.querySelectorAll<HTMLElement>('[data-section]')[index ?? -1]
   // `scrollIntoView` would scroll the editor too.
   if (section)
     window.scrollTo({
@@ -35,9 +42,9 @@ function scrollToFocus() {
 watch([() => shown.value?.focus, () => shown.value?.sections.length], scrollToFocus, { flush: 'post' })
 useEventListener('resize', scrollToFocus)
 
-/** Links, forms and the header's tools do nothing. Menus and questions still open. */
+/** Links, forms, buttons and the header's tools do nothing. Menus and questions still open. */
 function block(event: Event) {
-  if (!(event.target as Element).closest('a, form, [data-tools]')) return
+  if (!(event.target as Element).closest('a, form, main button, [data-tools]')) return
   event.preventDefault()
   event.stopPropagation()
 }
@@ -53,5 +60,6 @@ if (window.parent !== window) {
     <h1 class="text-title font-semibold wrap-anywhere text-highlighted">{{ shown.page.title }}</h1>
     <RichText :html="shown.page.html" class="mt-8 max-w-prose text-toned empty:hidden" />
   </article>
-  <SectionList :sections="shown?.sections ?? []" :titled="Boolean(shown?.page)" />
+  <component :is="PAGES[shown.example.type]" v-if="shown?.example" :slug="shown.example.slug" />
+  <SectionList v-else :sections="shown?.sections ?? []" :titled="Boolean(shown?.page)" />
 </template>

@@ -6,11 +6,12 @@ import en from '@/app/i18n/en'
 import { setShop } from '@/shop/useShop'
 import { endFirstPage } from '@/ui/turns'
 import type { Section } from './documents'
+import { loadKinds } from './kinds'
 import SectionList from './SectionList.vue'
 
 const component = { render: () => null }
 const routes = [{ path: '/products', component }, { path: '/:unknown(.*)*', name: 'not-found', component }]
-const BLANK = { hidden: false, mirrored: false, productIds: [], questions: [], products: [], categories: [] }
+const BLANK = { hidden: false, mirrored: false, productIds: [], questions: [], images: [], reviews: [], posts: [], products: [], categories: [] }
 
 function show(sections: Partial<Section>[], props = {}) {
   setShop({ name: 'Acme' })
@@ -38,4 +39,19 @@ it.each([
 ])('a link to %s stays in the app: %s', (url, isInApp) => {
   const page = show([{ kind: 'HERO', link: { title: 'Go', url } }])
   expect([page.get('a').attributes('href'), page.findComponent(RouterLink).exists()]).toEqual([url, isInApp])
+})
+
+it('shows nothing below a kind that is loading, and leaves out sections without content', async () => {
+  const images = [{ url: '/pictures/a.png', alt: 'Leaves', caption: 'First flush', linkUrl: '/products' }]
+  const page = show([{ kind: 'GALLERY', images }, { kind: 'LOGOS' }, { kind: 'REVIEWS' }, { kind: 'LATEST_POSTS' }, hero('Below')], { titled: true })
+  expect(page.text()).toBe('')
+  await loadKinds()
+  await page.vm.$nextTick()
+  expect(page.findAll('section').map((found) => found.text())).toEqual(['First flush', 'Below'])
+  expect(page.get('a[href="/products"] img').attributes('alt')).toBe('Leaves')
+})
+
+it('crops a hero around its focal point', () => {
+  const page = show([{ kind: 'HERO', imageUrl: '/pictures/a.png', focalPoint: { x: 10, y: 90 } }])
+  expect(page.get('img').attributes('style')).toContain('object-position: 10% 90%')
 })

@@ -12,6 +12,10 @@ export const SectionFields = graphql(
       html
       imageUrl
       imageAlt
+      focalPoint { x y }
+      images { url alt caption linkUrl }
+      reviews { id rating text authorName verified group { id name slug } }
+      posts { id blog slug title summary imageUrl publishedAt }
       mirrored
       link {
         title
@@ -52,6 +56,18 @@ export const HomeQuery = graphql(
             id
           }
         }
+      }
+    }
+  `,
+  [SectionFields],
+)
+
+/** The sections of all product pages or of all category pages. */
+export const SectionsAroundQuery = graphql(
+  `
+    query SectionsAround($page: String!, $product: String) {
+      sections(page: $page, product: $product) {
+        ...SectionFields
       }
     }
   `,

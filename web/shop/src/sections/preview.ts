@@ -13,6 +13,8 @@ export interface PreviewMessage {
   sections: readonly Section[]
   /** A content page's title and sanitised text. Absent for the home page. */
   page?: { title: string; html: string }
+  /** The product or category on whose page the sections are shown. */
+  example?: { type: 'product' | 'category'; slug: string }
   /** The index in `sections` to scroll to. */
   focus?: number
 }

@@ -23,6 +23,8 @@ export const MenusQuery = graphql(
       footer: menu(handle: "footer") {
         ...MenuFields
       }
+      product: sections(page: "@product") { kind }
+      category: sections(page: "@category") { kind }
     }
   `,
   [MenuFields],

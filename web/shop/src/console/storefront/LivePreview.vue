@@ -9,7 +9,7 @@ import { usePreview } from './useSections'
 const props = defineProps<{ slug: string; sections: readonly SectionForm[]; openId: string }>()
 
 const visible = computed(() => props.sections.filter(({ hidden }) => !hidden))
-const { resolved, page, isCurrent, error } = usePreview(props.slug, () => visible.value)
+const { resolved, page, example, isCurrent, error } = usePreview(props.slug, () => visible.value)
 
 const message = computed(() => {
   if (!resolved.value || !isCurrent.value) return undefined
@@ -18,6 +18,7 @@ const message = computed(() => {
     type: 'preview',
     sections: resolved.value,
     page: page.value,
+    example: example.value,
     focus: index < 0 ? undefined : index,
   } satisfies PreviewMessage)
 })

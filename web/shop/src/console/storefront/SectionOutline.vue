@@ -20,6 +20,7 @@ const openId = defineModel<string>('openId', { required: true })
 const { t } = useI18n()
 const isReadOnly = useLacks('SETTINGS_WRITE')
 const sendsEmail = useSendsEmail()
+const { PAGE_CONTENT: fixedIcon, ...addable } = ICONS
 const isAdding = ref(false)
 
 const isContent = ({ kind }: SectionForm) => kind === 'PAGE_CONTENT'
@@ -27,7 +28,7 @@ const nameOf = (section: SectionForm) =>
   section.heading.trim() ||
   t(
     isContent(section)
-      ? `consoleStorefront.content.${SHARED_PAGES[props.slug]}`
+      ? `consoleStorefront.content.${SHARED_PAGES.get(props.slug)}`
       : `consoleStorefront.kinds.${section.kind}`,
   )
 
@@ -60,7 +61,7 @@ function add(kind: Kind) {
   >
     <template #default="{ item }">
       <p v-if="isContent(item)" class="flex min-h-11 flex-1 items-center gap-2 px-1.5 font-medium text-highlighted">
-        <UIcon name="i-lucide-lock" class="size-4 shrink-0 text-muted" />
+        <UIcon :name="fixedIcon" class="size-4 shrink-0 text-muted" />
         {{ nameOf(item) }}
       </p>
       <RowToggle
@@ -113,7 +114,7 @@ function add(kind: Kind) {
     </UButton>
     <div v-if="isAdding" role="group" :aria-label="$t('consoleStorefront.add')" class="grid grid-cols-2 gap-2">
       <button
-        v-for="(icon, kind) in ICONS"
+        v-for="(icon, kind) in addable"
         :key="kind"
         type="button"
         class="flex items-center gap-2 rounded-md bg-muted p-3 text-left text-sm hover:bg-elevated"

@@ -6,6 +6,8 @@ import CategorySelect from '../products/CategorySelect.vue'
 import { useCategoryTree } from '../products/useProducts'
 import ImageField from '../settings/ImageField.vue'
 import ChosenList from './ChosenList.vue'
+import FocalPointField from './FocalPointField.vue'
+import ImageList from './ImageList.vue'
 import LinkFields from './LinkFields.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
 import QuestionList from './QuestionList.vue'
@@ -21,7 +23,7 @@ const LIMITS = Array.from({ length: MAX_CHOSEN }, (_, index) => ({ value: String
 
 const is = (...kinds: Kind[]) => kinds.includes(form.value.kind)
 const limit = computed({
-  get: () => String(form.value.limit ?? (is('PRODUCT_ROW') ? 4 : 6)),
+  get: () => String(form.value.limit ?? (is('PRODUCT_ROW') ? 4 : is('CATEGORY_TILES') ? 6 : 3)),
   set: (text) => (form.value.limit = Number(text)),
 })
 const categoryId = computed({
@@ -64,7 +66,9 @@ const chosen = computed({
       :name="`${path}.imageUrl`"
       :label="$t('consoleStorefront.fields.image')"
       :help="$t('consoleStorefront.help.image')"
+      @update:model-value="form.focalPoint = null"
     />
+    <FocalPointField v-if="form.imageUrl" v-model="form.focalPoint" :src="form.imageUrl" />
     <TextField
       v-if="form.imageUrl"
       v-model="form.imageAlt"
@@ -98,6 +102,11 @@ const chosen = computed({
       />
       <SelectField v-model="limit" :label="$t('consoleStorefront.fields.limit')" :options="LIMITS" />
     </template>
+  </template>
+  <ImageList v-else-if="is('GALLERY', 'LOGOS')" v-model="form.images" :kind="form.kind" :path="`${path}.images`" />
+  <template v-else-if="is('REVIEWS', 'LATEST_POSTS')">
+    <SelectField v-model="limit" :label="$t('consoleStorefront.fields.limit')" :options="LIMITS" />
+    <p class="text-muted">{{ $t(`consoleStorefront.help.${form.kind}`) }}</p>
   </template>
   <QuestionList v-else-if="is('FAQ')" v-model="form.questions" :path="`${path}.questions`" />
   <p v-else-if="is('CONTACT_FORM', 'NEWSLETTER')" class="text-muted">{{ $t(`consoleStorefront.help.${form.kind}`) }}</p>

@@ -17,6 +17,7 @@ import { invalidFields } from './sectionForm'
 import SectionOutline from './SectionOutline.vue'
 import { useSectionsEditor } from './useSections'
 import type { Stage } from './useSections'
+import { SHARED_PAGES } from './useTargets'
 
 /** Edits a page's sections. Give it a new key when the slug changes. */
 const props = defineProps<{ slug: string; settings: Settings }>()
@@ -103,10 +104,13 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
       <div class="min-w-0 space-y-6" :class="{ 'max-lg:hidden': showsPreview }">
         <section>
           <SectionHead :title="$t('consoleStorefront.sections')" />
-          <p v-if="slug" class="mb-2 text-sm text-muted">{{ $t('consoleStorefront.belowText') }}</p>
+          <p v-if="slug" class="mb-2 text-sm text-muted">
+            {{ $t(`consoleStorefront.${SHARED_PAGES.has(slug) ? 'aroundContent' : 'belowText'}`) }}
+          </p>
           <SectionOutline
             v-model="items"
             v-model:open-id="openId"
+            :slug="slug"
             :has-staff-email="Boolean(settings.notificationEmails?.length || settings.seller.email)"
           />
         </section>

@@ -8,7 +8,7 @@ import PageHead from '../parts/layout/PageHead.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { useSettings } from '../settings/useSettings'
 import StorefrontEditor from './StorefrontEditor.vue'
-import { useContentPages } from './useTargets'
+import { SHARED_PAGES, useContentPages, useExample } from './useTargets'
 
 const { t } = useI18n()
 const { filters, change } = useFilters('page')
@@ -18,9 +18,15 @@ const pages = useContentPages()
 const slug = computed(() => filters.value.page)
 const options = computed(() => [
   { value: '', text: t('consoleStorefront.home') },
+  ...[...SHARED_PAGES].map(([value, type]) => ({ value, text: t(`consoleStorefront.shared.${type}`) })),
   ...(pages.value ?? []).map((page) => ({ value: page.slug, text: page.title })),
 ])
 const isMissing = computed(() => pages.value && !options.value.some(({ value }) => value === slug.value))
+const example = useExample(() => slug.value)
+const shopPath = computed(() => {
+  if (example.value) return `/${example.value.type === 'product' ? 'products' : 'collections'}/${example.value.slug}`
+  return slug.value && !SHARED_PAGES.has(slug.value) ? `/pages/${encodeURIComponent(slug.value)}` : '/'
+})
 
 const selected = ref('')
 watch(slug, (now) => (selected.value = now), { immediate: true })
@@ -42,13 +48,7 @@ async function open(page: string) {
       class="w-44"
       @update:model-value="open"
     />
-    <UButton
-      :to="slug ? `/pages/${encodeURIComponent(slug)}` : '/'"
-      target="_blank"
-      color="neutral"
-      variant="ghost"
-      icon="i-lucide-external-link"
-    >
+    <UButton :to="shopPath" target="_blank" color="neutral" variant="ghost" icon="i-lucide-external-link">
       {{ $t('consoleProducts.inShop') }}
     </UButton>
   </PageHead>

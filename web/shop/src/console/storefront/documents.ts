@@ -12,6 +12,8 @@ export const LayoutFields = graphql(`
       text
       imageUrl
       imageAlt
+      focalPoint { x y }
+      images { url alt caption linkUrl }
       mirrored
       limit
       categoryIds
@@ -53,8 +55,8 @@ export const SaveSectionsMutation = graphql(`
 
 export const SectionsPreviewQuery = graphql(
   `
-    query SectionsPreview($sections: [SectionInput!]!) {
-      sectionsPreview(sections: $sections) {
+    query SectionsPreview($sections: [SectionInput!]!, $product: String) {
+      sectionsPreview(sections: $sections, product: $product) {
         ...SectionFields
       }
     }
@@ -68,6 +70,15 @@ export const PreviewedPageQuery = graphql(`
       title
       html
     }
+  }
+`)
+
+export const ExamplesQuery = graphql(`
+  query PreviewExamples {
+    products(first: 20, filter: { grouped: true }) {
+      edges { node { id draft imageUrl group { id slug } category { id slug } } }
+    }
+    categories { id slug }
   }
 `)
 

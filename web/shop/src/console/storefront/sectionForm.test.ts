@@ -17,3 +17,9 @@ it('accepts only paths and http, https and mailto URLs as links', () => {
   expect([...valid, '', 'about', '//shop.example', '/a b', 'https://', 'ftp://shop.example'].filter(isLink)).toEqual(valid)
   expect(['shop.example/a', 'a@shop.example', 'bikes'].map(completedUrl)).toEqual(['https://shop.example/a', 'mailto:a@shop.example', null])
 })
+
+it('previews an image without alt text or with an unfinished link, but does not save it', () => {
+  const gallery = formOf({ kind: 'GALLERY', images: [{ url: '/pictures/a.png', alt: '', caption: null, linkUrl: 'te' }] })
+  expect(invalidFields([gallery])).toEqual(['sections.0.images.0.alt', 'sections.0.images.0.linkUrl'])
+  expect(previewInputOf(gallery).images).toEqual([{ url: '/pictures/a.png', alt: '…', caption: null, linkUrl: null }])
+})

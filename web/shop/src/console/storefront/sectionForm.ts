@@ -12,15 +12,28 @@ export const MAX_SECTIONS = 25
 export const MAX_CHOSEN = 12
 
 export const ICONS: Record<Kind, string> = {
+  PAGE_CONTENT: 'i-lucide-lock',
   HERO: 'i-lucide-panel-top',
   IMAGE_WITH_TEXT: 'i-lucide-image',
   PRODUCT_ROW: 'i-lucide-tag',
   CATEGORY_TILES: 'i-lucide-layout-grid',
   RICH_TEXT: 'i-lucide-type',
+  GALLERY: 'i-lucide-images',
+  LOGOS: 'i-lucide-award',
+  REVIEWS: 'i-lucide-message-square-quote',
+  LATEST_POSTS: 'i-lucide-newspaper',
   FAQ: 'i-lucide-messages-square',
   CONTACT_FORM: 'i-lucide-message-square-text',
   NEWSLETTER: 'i-lucide-mail',
 }
+
+export const imageFormOf = (image: Partial<Saved['images'][number]> & { url: string }) => ({
+  id: newId(),
+  imageUrl: image.url,
+  alt: image.alt ?? '',
+  caption: image.caption ?? '',
+  linkUrl: image.linkUrl ?? '',
+})
 
 /** A saved section, or a new one, as the editor holds it. Fields that its kind does not use stay empty. */
 export const formOf = (section: Partial<Saved> & { kind: Kind }) => ({
@@ -31,6 +44,8 @@ export const formOf = (section: Partial<Saved> & { kind: Kind }) => ({
   text: section.text ?? '',
   imageUrl: section.imageUrl ?? '',
   imageAlt: section.imageAlt ?? '',
+  focalPoint: section.focalPoint ? { x: section.focalPoint.x, y: section.focalPoint.y } : null,
+  images: (section.images ?? []).map(imageFormOf),
   mirrored: section.mirrored ?? false,
   link: { title: section.link?.title ?? '', url: section.link?.url ?? '' },
   limit: section.limit ?? null,
@@ -48,6 +63,8 @@ export const inputOf = (form: SectionForm) => ({
   text: form.text.trim() || null,
   imageUrl: form.imageUrl || null,
   imageAlt: (form.imageUrl && form.imageAlt.trim()) || null,
+  focalPoint: form.imageUrl && form.focalPoint ? { ...form.focalPoint } : null,
+  images: form.images.map(({ imageUrl, alt, caption, linkUrl }) => ({ url: imageUrl, alt: alt.trim(), caption: caption.trim() || null, linkUrl: linkUrl.trim() || null })),
   mirrored: form.mirrored,
   link: hasLink(form) ? trimmedLink(form.link) : null,
   limit: form.limit,
@@ -56,11 +73,12 @@ export const inputOf = (form: SectionForm) => ({
   questions: form.questions.map(({ question, answer }) => ({ question: question.trim(), answer: answer.trim() })),
 })
 
-/** Completes or leaves out half-typed links and questions, for which the server would refuse the whole preview. */
+/** Completes or leaves out half-typed links, images and questions, for which the server would refuse the whole preview. */
 export function previewInputOf(form: SectionForm) {
   const { link, questions, ...input } = inputOf(form)
   return {
     ...input,
+    images: input.images.map((image) => ({ ...image, alt: image.alt || '…', linkUrl: null })),
     link: link?.title ? { ...link, url: isLink(link.url) ? link.url : '/' } : null,
     questions: questions.filter(({ question }) => question).map(({ question, answer }) => ({ question, answer: answer || '…' })),
   }
@@ -69,6 +87,9 @@ export function previewInputOf(form: SectionForm) {
 export const invalidFields = (sections: readonly SectionForm[]) =>
   sections.flatMap((form, index) => [
     ...(hasLink(form) ? invalidLinkFields(form.link, `sections.${index}.link`) : []),
+    ...form.images.flatMap(({ alt, linkUrl }, at) =>
+      [...(isBlank(alt) ? ['alt'] : []), ...(isBlank(linkUrl) || isLink(linkUrl) ? [] : ['linkUrl'])].map((field) => `sections.${index}.images.${at}.${field}`),
+    ),
     ...form.questions.flatMap((entry, at) =>
       (['question', 'answer'] as const).filter((field) => isBlank(entry[field])).map((field) => `sections.${index}.questions.${at}.${field}`),
     ),

@@ -2,12 +2,27 @@ import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { PostsQuery } from '@/blog/documents'
 import { PageTableQuery } from '../pages/documents'
-import { ProductMatchesQuery } from './documents'
+import { ExamplesQuery, ProductMatchesQuery } from './documents'
 
 /** The content pages, with the drafts for those who may see them. */
 export function useContentPages() {
   const { data } = useQuery({ query: PageTableQuery, variables: {}, requestPolicy: 'cache-and-network' })
   return computed(() => data.value?.pages)
+}
+
+/** The keys of the layouts that all product pages and all category pages share. */
+export const SHARED_PAGES = new Map<string, 'product' | 'category'>([['@product', 'product'], ['@category', 'category']])
+
+/** A product or category of the shop to show a shared layout on: if possible a published product with an image, and its category. */
+export function useExample(page: () => string) {
+  const type = computed(() => SHARED_PAGES.get(page()))
+  const { data } = useQuery({ query: ExamplesQuery, variables: {}, pause: computed(() => !type.value) })
+  return computed(() => {
+    const products = data.value?.products.edges.map(({ node }) => node) ?? []
+    const product = products.find(({ draft, imageUrl }) => !draft && imageUrl) ?? products[0]
+    const slug = (type.value === 'product' ? product?.group : (product?.category ?? data.value?.categories[0]))?.slug
+    return type.value && slug ? { type: type.value, slug } : undefined
+  })
 }
 
 /** The names of the blogs with recent posts. */

@@ -32,6 +32,7 @@ onBeforeUnmount(() => emit('dirty', false))
 const title = computed(() => {
   const { kind, objectId, title } = props.translation
   if (kind === 'MENU') return t(`consoleTranslations.names.${title}`)
+  if (objectId.startsWith('sections:@')) return t(`consoleStorefront.shared.${objectId.split('@')[1]}`)
   return objectId === 'sections'
     ? t('consoleTranslations.names.home')
     : title || t('consoleTranslations.names.standard')

@@ -4,7 +4,14 @@ import { useI18n } from 'vue-i18n'
 import IconButton from './IconButton.vue'
 
 /** A list that is reordered by dragging or with buttons. The default slot is an item's row, and `below` follows it. */
-const props = defineProps<{ label: string; nameOf: (item: Item) => string; removable?: boolean; readonly?: boolean }>()
+const props = defineProps<{
+  label: string
+  nameOf: (item: Item) => string
+  removable?: boolean
+  /** Whether an item cannot be removed. */
+  isFixed?: (item: Item) => boolean
+  readonly?: boolean
+}>()
 defineSlots<{
   default: (scope: { item: Item; index: number }) => unknown
   below?: (scope: { item: Item; index: number }) => unknown
@@ -90,6 +97,7 @@ function dragOver(event: DragEvent, index: number) {
             />
             <IconButton
               v-if="removable"
+              :class="{ invisible: isFixed?.(item) }"
               icon="i-lucide-trash-2"
               :label="$t('console.list.remove', { name: nameOf(item) })"
               @click="remove(item, index)"
