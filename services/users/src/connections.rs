@@ -29,7 +29,7 @@ pub(crate) const SEALED: Column = Column {
     format: Format::Text,
     may_be_plain: false,
     label: "CASE name WHEN 'email' THEN 'Mail server' ELSE 'Bucket for backups' END",
-    remedy: "Connect it again under Settings > Connections.",
+    remedy: "Connect it again under Settings > Email or Settings > Backups.",
 };
 
 /// The saved settings of a connection.

@@ -21,7 +21,7 @@ const SEALED: Column = Column {
     format: Format::Text,
     may_be_plain: false,
     label: "CASE name WHEN 'stripe' THEN 'Stripe' ELSE 'PayPal' END",
-    remedy: "Connect it again under Settings > Connections.",
+    remedy: "Connect it again under Settings > Payments.",
 };
 
 /// The service's columns of secrets.

@@ -35,7 +35,8 @@ describe.each(folders)('the texts in %s', (folder) => {
   })
 
   it('use British spelling and the manual’s terms', () => {
-    expect([...en].filter(([, text]) => REJECTED.test(text.replace(/\{\w+\}|Online Store >/g, '')))).toEqual([])
+    // Synonyms are searched, not shown, and list other spellings on purpose.
+    expect([...en].filter(([key, text]) => !key.startsWith('consoleSettings.synonyms.') && REJECTED.test(text.replace(/\{\w+\}|Online Store >/g, '')))).toEqual([])
   })
 
   it.each(folder.includes('/console/') ? CONSOLE_LOCALES : LOCALES)('are complete in %s, with the same placeholders', (locale) => {

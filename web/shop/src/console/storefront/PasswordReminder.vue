@@ -19,7 +19,7 @@ const { data } = usePolledQuery({ query: PasswordPageQuery, variables: {} }, EVE
     <UIcon name="i-lucide-lock" class="size-4 shrink-0 text-warning" />
     <span>
       {{ $t('consoleStorefront.locked') }}
-      <RouterLink v-if="can('SETTINGS_READ')" to="/console/settings#password" class="text-primary underline">
+      <RouterLink v-if="can('SETTINGS_READ')" to="/console/settings/password" class="text-primary underline">
         {{ $t('consoleStorefront.managePassword') }}
       </RouterLink>
     </span>

@@ -55,7 +55,7 @@ test('the storefront follows the settings, with a readable accent colour in both
   const { page, complaints, leave } = await visitor(shop, { device: 'phone', locale: 'de-DE' })
   const featured = await anyProduct(page)
   const upload = 'mutation ($input: UploadPictureInput!) { uploadPicture(input: $input) { url } }'
-  const { uploadPicture } = await operator(upload, { input: { contentBase64: PIXEL.toString('base64') } })
+  const { uploadPicture } = await operator(upload, { input: { contentBase64: PIXEL.toString('base64'), contentType: 'image/png' } })
   await update({ logoUrl: uploadPicture.url, accentColor: '#ffee00' })
   await update({ home: { headline: 'Gear for the trail', featuredProductIds: [featured.id] } })
   await load(page, '/')
