@@ -59,6 +59,21 @@ test('a section is added and moved by keyboard, and stays a draft until it is pu
   await status(/^Published/)
 })
 
+test('a section is published above all products, which keep their own heading', async () => {
+  await page.getByRole('combobox').filter({ hasText: 'Product pages' }).selectOption('Product pages')
+  await button('Move “Product details” up').waitFor()
+  await button('Add section').click()
+  await page.getByRole('group', { name: 'Add section' }).getByRole('button', { name: 'Hero' }).click()
+  await field('Heading').fill('Free returns')
+  await button('Move “Free returns” up').click()
+  const preview = page.frameLocator('iframe')
+  await preview.getByRole('heading', { name: 'Free returns', level: 2 }).waitFor()
+  await preview.locator('article h1').waitFor()
+  assert.equal(await preview.locator('h1').count(), 1)
+  await button('Publish').click()
+  await status(/^Published/)
+})
+
 test('a menu item is added, and a missing path becomes a redirect', async () => {
   await publicHtml('/old-beans')
   await follow('Menus')
