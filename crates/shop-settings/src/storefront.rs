@@ -64,6 +64,8 @@ pub enum HeaderStyle {
     Filled,
     /// A menu that is split into cells across the page.
     Split,
+    /// A band in the accent colour that includes the hero.
+    Cover,
 }
 
 /// The look of buttons.
@@ -94,6 +96,8 @@ pub enum CardStyle {
     Portrait,
     /// On a tinted tile.
     Tiled,
+    /// With an arched image.
+    Arched,
 }
 
 /// The storefront's appearance.
