@@ -2,18 +2,18 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
-import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
-import { CreateProductMutation } from './documents'
 import OptionValueFields from './OptionValueFields.vue'
 import { formOf, problemsOf, statusOf, toVariantInput } from './productForm'
 import type { Product, ProductForm } from './productForm'
 import QuantityField from './QuantityField.vue'
 import StatusSelect from './StatusSelect.vue'
+import { useCreateVariant } from './useCreateVariant'
 import { placeErrors, stateOf, useProductRules } from './useProductRules'
 import VariantFields from './VariantFields.vue'
 import VariantImageField from './VariantImageField.vue'
+import { proposedSku } from './variants'
 
 /** Adds a variant, starting from the price, weight and stock policy of `product`. */
 const props = defineProps<{ product: Product }>()
@@ -21,7 +21,7 @@ const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
 const translate = useProductRules()
-const { run, pending, userErrors, fault } = useAction(CreateProductMutation)
+const { create, pending, userErrors, fault } = useCreateVariant()
 const errors = computed(() => placeErrors(userErrors.value, 'variant'))
 
 const quantity = ref(0)
@@ -34,9 +34,11 @@ const form = ref<ProductForm>({
   barcode: '',
   imageUrl: '',
 })
+const proposal = computed(() => proposedSku({ name: form.value.name, sku: '' }, form.value.options))
 
 async function add() {
-  if (!(await run(toVariantInput(props.product.group.id, form.value, quantity.value)))) return
+  const input = toVariantInput(props.product.group.id, form.value, quantity.value)
+  if (!(await create(input, form.value, proposal.value))) return
   toast.add({ title: t('consoleProducts.variants.added'), icon: 'i-lucide-check' })
   emit('done')
 }
@@ -61,7 +63,7 @@ async function add() {
         <OptionValueFields v-model="form.options" :group="product.group" />
         <StatusSelect v-model="form.status" />
         <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-        <VariantFields v-model:form="form" :unstocked="quantity === 0">
+        <VariantFields v-model:form="form" :unstocked="quantity === 0" :proposed-sku="proposal">
           <template #quantity><QuantityField v-if="form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
         </VariantFields>
         <ActionErrors domain="console" :errors="errors.general" :fault="fault" />

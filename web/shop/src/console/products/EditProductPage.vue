@@ -6,21 +6,14 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
-import MetadataSection from '../metadata/MetadataSection.vue'
+import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
-import BundleSection from './bundle/BundleSection.vue'
-import CustomFieldsSection from './CustomFieldsSection.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
-import EditProductForm from './EditProductForm.vue'
-import FilesSection from './files/FilesSection.vue'
-import InputsSection from './inputs/InputsSection.vue'
-import PriceHistory from './PriceHistory.vue'
-import { isBundle, statusOf } from './productForm'
-import SafetySection from './SafetySection.vue'
+import ProductEditor from './ProductEditor.vue'
+import { statusOf } from './productForm'
 import StatusTag from './StatusTag.vue'
-import StockPanel from './StockPanel.vue'
 import { useProduct } from './useProducts'
 import VariantsSection from './VariantsSection.vue'
 
@@ -84,42 +77,27 @@ const isDirty = ref(false)
     </template>
   </PageHead>
   <FaultNotice v-if="error && !product" :fault="error" @retry="retry" />
-  <div v-else-if="fetching && !product" aria-hidden="true" class="max-w-2xl space-y-5">
-    <USkeleton v-for="index in 5" :key="index" class="h-12 w-full" />
-  </div>
+  <LoadingLines v-else-if="fetching && !product" :count="8" />
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
     <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />
-    <EditProductForm :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event">
+    <ProductEditor
+      :key="scope"
+      v-slot="{ cells, refresh }"
+      :product="product"
+      :scope="scope"
+      @dirty="isDirty = $event"
+      @changed="retry"
+    >
       <VariantsSection
         :product="product"
+        :cells="cells"
         :has-unsaved-changes="isDirty"
         class="border-t border-default pt-5"
-        @changed="retry"
+        @changed="refresh"
         @replace="router.replace({ name: 'console-product', params: { id: $event } })"
       />
-      <FilesSection
-        v-if="scope === 'simple'"
-        :product="product"
-        class="border-t border-default pt-5"
-        @changed="retry"
-      />
-      <InputsSection :id="product.id" :currency="product.price.currencyCode" @saved="retry" />
-    </EditProductForm>
-    <div v-if="scope === 'simple'" class="grid gap-x-12 gap-y-8 md:grid-cols-2">
-      <StockPanel v-if="product.stockPolicy !== 'UNTRACKED' && !isBundle(product)" :id="product.id" />
-      <PriceHistory :product="product" />
-    </div>
-    <BundleSection v-if="scope === 'simple'" :product="product" class="border-t border-default pt-5" @changed="retry" />
-    <CustomFieldsSection :group-id="product.group.id" @saved="retry" />
-    <SafetySection :group="product.group" />
-    <MetadataSection
-      v-if="scope === 'simple'"
-      :id="product.id"
-      owner="product"
-      class="border-t border-default pt-5"
-      @saved="retry"
-    />
+    </ProductEditor>
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />
     <DeleteDialog
       v-if="isDeleting"

@@ -4,7 +4,14 @@ import type { NewVariant } from './useNewProduct'
 import { titleOf } from './variants'
 
 /** One row per combination of a new product's options. The placeholders show the defaults. */
-defineProps<{ variants: readonly NewVariant[]; form: ProductForm }>()
+const props = defineProps<{ variants: readonly NewVariant[]; form: ProductForm }>()
+
+const cellsOf = (defaultSku: string) =>
+  [
+    { name: 'sku', label: 'sku', placeholder: defaultSku, spellcheck: false } as const,
+    { name: 'price', label: 'fields.price', placeholder: props.form.price, inputmode: 'decimal' } as const,
+    { name: 'quantity', label: 'stock.quantity', placeholder: '0', inputmode: 'numeric' } as const,
+  ].slice(0, props.form.stockPolicy === 'UNTRACKED' ? 2 : 3)
 </script>
 
 <template>
@@ -23,43 +30,15 @@ defineProps<{ variants: readonly NewVariant[]; form: ProductForm }>()
             {{ titleOf(options) }}
             <span v-if="entry.isCreated" class="font-normal text-success">{{ $t('consoleProducts.saved') }}</span>
           </label>
-          <template v-if="entry.isIncluded">
-            <UFormField :name="`sku-${key}`" :label="$t('consoleProducts.sku')" size="xs">
-              <UInput
-                v-model="entry.sku"
-                size="md"
-                :placeholder="defaultSku"
-                class="w-full"
-                autocomplete="off"
-                spellcheck="false"
-              />
-            </UFormField>
-            <UFormField :name="`price-${key}`" :label="$t('consoleProducts.fields.price')" size="xs">
-              <UInput
-                v-model="entry.price"
-                size="md"
-                :placeholder="form.price"
-                inputmode="decimal"
-                class="w-full"
-                autocomplete="off"
-              />
-            </UFormField>
-            <UFormField
-              v-if="form.stockPolicy !== 'UNTRACKED'"
-              :name="`quantity-${key}`"
-              :label="$t('consoleProducts.stock.quantity')"
-              size="xs"
-            >
-              <UInput
-                v-model="entry.quantity"
-                size="md"
-                placeholder="0"
-                inputmode="numeric"
-                class="w-full"
-                autocomplete="off"
-              />
-            </UFormField>
-          </template>
+          <UFormField
+            v-for="{ name, label, ...input } in entry.isIncluded ? cellsOf(defaultSku) : []"
+            :key="name"
+            :name="`${name}-${key}`"
+            :label="$t(`consoleProducts.${label}`)"
+            size="xs"
+          >
+            <UInput v-model="entry[name]" v-bind="input" size="md" class="w-full" autocomplete="off" />
+          </UFormField>
         </fieldset>
       </li>
     </ul>

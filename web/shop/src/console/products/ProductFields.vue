@@ -23,13 +23,12 @@ const form = defineModel<ProductForm>('form', { required: true })
       <UFormField name="images" :label="$t('consoleProducts.fields.images')" :help="$t('consoleProducts.images.help')">
         <ImagesField v-model="form.images" />
       </UFormField>
-      <AltTexts v-if="saved && form.images.length > 0" v-model="form.imageAlts" :images="form.images" />
+      <AltTexts v-if="form.images.length > 0" v-model="form.imageAlts" :images="form.images" />
       <slot />
     </div>
     <div class="min-w-0 space-y-5">
       <StatusSelect v-model="form.status" :saved="saved?.status" />
       <UCheckbox
-        v-if="saved"
         v-model="form.unlisted"
         :label="$t('consoleProducts.fields.unlisted')"
         :description="$t('consoleProducts.help.unlisted')"
@@ -56,7 +55,7 @@ const form = defineModel<ProductForm>('form', { required: true })
           <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
         </UFormField>
       </FormSection>
-      <SellingFields v-if="saved" v-model:form="form" />
+      <SellingFields v-model:form="form" />
     </div>
   </div>
 </template>

@@ -3,7 +3,7 @@ import FormSection from './FormSection.vue'
 import type { ProductForm } from './productForm'
 import ProductSearch from './ProductSearch.vue'
 
-/** A saved product's quantity rule and related products. */
+/** A product's quantity rule and related products. */
 const form = defineModel<ProductForm>('form', { required: true })
 
 const LIMITS = ['min', 'max', 'step'] as const

@@ -5,11 +5,9 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
-import SectionHead from '../parts/layout/SectionHead.vue'
 import AdjustForm from '../stock/AdjustForm.vue'
 import ShortOrders from '../stock/ShortOrders.vue'
 import StockHistory from '../stock/StockHistory.vue'
-import ThresholdForm from '../stock/ThresholdForm.vue'
 import { useLocations } from '../stock/useLocations'
 import { useIncoming, useVariantStock } from '../stock/useStock'
 
@@ -31,7 +29,6 @@ function reload() {
 
 <template>
   <section>
-    <SectionHead :title="$t('consoleStock.title')" />
     <FaultNotice v-if="error" :fault="error" @retry="retry" />
     <LoadingLines v-else-if="!variant?.stock" :count="4" />
     <div v-else class="space-y-4 text-sm">
@@ -77,9 +74,6 @@ function reload() {
         </li>
       </ul>
       <AdjustForm v-if="can('CATALOGUE_WRITE')" :variant="variant" @attempted="reload" />
-      <fieldset :disabled="!can('CATALOGUE_WRITE')">
-        <ThresholdForm :id="id" :threshold="variant.lowStockThreshold" />
-      </fieldset>
     </div>
     <StockHistory :id="id" :key="revision" />
   </section>

@@ -11,9 +11,9 @@ import { useCurrencies, useTaxClasses } from './useProducts'
 
 /**
  * The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. `unstocked`: it is
- * new, and no stock was entered.
+ * new, and no stock was entered. `proposedSku`: it is new, and gets this SKU unless another is entered.
  */
-const props = defineProps<{ forSeveral?: boolean; unstocked?: boolean; bundle?: boolean }>()
+const props = defineProps<{ forSeveral?: boolean; unstocked?: boolean; bundle?: boolean; proposedSku?: string }>()
 const form = defineModel<ProductForm>('form', { required: true })
 
 const { t } = useI18n()
@@ -126,10 +126,9 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
       <UFormField
         name="sku"
         :label="$t('consoleProducts.sku')"
-        required
-        :help="forSeveral ? $t('consoleProducts.help.baseSku') : undefined"
+        :help="proposedSku === undefined ? undefined : $t(`consoleProducts.help.${forSeveral ? 'baseSku' : 'newSku'}`)"
       >
-        <UInput v-model="form.sku" class="w-full" autocomplete="off" spellcheck="false" />
+        <UInput v-model="form.sku" :placeholder="proposedSku" class="w-full" autocomplete="off" spellcheck="false" />
       </UFormField>
       <UFormField v-if="!forSeveral" name="barcode" :label="$t('consoleProducts.fields.barcode')">
         <UInput v-model="form.barcode" class="w-full" autocomplete="off" spellcheck="false" />

@@ -7,18 +7,31 @@ import ProductImage from '@/ui/ProductImage.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
 import DataTable from '../parts/lists/DataTable.vue'
+import LocationSelect from './LocationSelect.vue'
 import type { Group } from './productForm'
 import StatusTag from './StatusTag.vue'
 import StockFigure from './StockFigure.vue'
+import { useFormPart } from './useFormParts'
 import type { VariantRow } from './useProducts'
+import type { Cells } from './useVariantCells'
+import VariantCell from './VariantCell.vue'
 import { filterVariants, titleOf } from './variants'
 
 /** All variants of a product, filtered and paged in the browser. */
-const props = defineProps<{ variants: readonly VariantRow[]; options: Group['options']; fetching: boolean }>()
+const props = defineProps<{
+  variants: readonly VariantRow[]
+  options: Group['options']
+  cells: Cells
+  fetching: boolean
+}>()
 const emit = defineEmits<{ edit: [variant: VariantRow]; delete: [variant: VariantRow] }>()
 
 const PER_PAGE = 25
 const FILTERS_FROM = 8
+const TURNS = [
+  { step: -1, icon: 'i-lucide-chevron-left', label: 'console.previousPage' },
+  { step: 1, icon: 'i-lucide-chevron-right', label: 'console.nextPage' },
+]
 
 const { can } = useSession()
 const { t } = useI18n()
@@ -35,7 +48,15 @@ const wantedPage = ref(0)
 const lastPage = computed(() => Math.max(Math.ceil(matches.value.length / PER_PAGE) - 1, 0))
 const page = computed(() => Math.min(wantedPage.value, lastPage.value))
 const rows = computed(() => matches.value.slice(page.value * PER_PAGE, (page.value + 1) * PER_PAGE))
-watch([search, chosen], () => (wantedPage.value = 0))
+watch([search, chosen], () => (wantedPage.value = 0), { flush: 'sync' })
+// After Save, the first cell with an error must be in view.
+watch(useFormPart(), () => {
+  const wrong = props.cells.edited.value.find((row) => row.error || props.cells.problemOf(row))?.variant.id
+  if (!wrong || rows.value.some(({ id }) => id === wrong)) return
+  search.value = ''
+  chosen.clear()
+  wantedPage.value = Math.floor(props.variants.findIndex(({ id }) => id === wrong) / PER_PAGE)
+})
 watch(
   () => props.options,
   (options) => {
@@ -53,8 +74,16 @@ const columns = computed(() => [
   { id: 'image', header: t('consoleProducts.fields.imageUrl'), hideHeader: true, class: 'w-0 max-sm:hidden' },
   { id: 'variant', header: t('consoleProducts.variants.variant'), class: 'w-full' },
   { id: 'status', header: t('consoleProducts.fields.status'), class: 'max-sm:hidden' },
-  { id: 'stock', header: t('consoleProducts.sections.inventory') },
-  { id: 'price', header: t('consoleProducts.fields.price'), numeric: true },
+  {
+    id: 'stock',
+    header: t(can('CATALOGUE_WRITE') ? 'consoleProducts.grid.stock' : 'consoleProducts.sections.inventory'),
+    class: 'max-sm:px-1',
+  },
+  {
+    id: 'price',
+    header: `${t('consoleProducts.fields.price')} (${[...new Set(rows.value.map(({ price }) => price.currencyCode))].join(', ')})`,
+    class: 'max-sm:px-1',
+  },
   ...(can('CATALOGUE_WRITE')
     ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0 max-sm:pl-0' }]
     : []),
@@ -62,6 +91,7 @@ const columns = computed(() => [
 </script>
 
 <template>
+  <LocationSelect v-if="can('CATALOGUE_WRITE')" :cells="cells" class="mb-3 sm:w-64" />
   <div v-if="hasFilters" class="mb-3 flex flex-wrap gap-3">
     <UInput
       v-model="search"
@@ -96,7 +126,7 @@ const columns = computed(() => [
       <button
         type="button"
         :lang="catalogLanguage"
-        class="cursor-pointer text-left font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
+        class="cursor-pointer text-left font-medium whitespace-normal text-highlighted [overflow-wrap:anywhere] hover:underline"
         @click="emit('edit', row)"
       >
         {{ titleOf(row.options) || row.sku }}
@@ -106,14 +136,32 @@ const columns = computed(() => [
     </template>
     <template #status="{ row }"><StatusTag :status="row.draft ? 'draft' : 'active'" /></template>
     <template #stock="{ row }">
-      <StockFigure
-        :quantity="row.stockPolicy === 'UNTRACKED' ? null : row.stockQuantity"
-        :in-stock="row.inStock"
-        :backordered="row.backorderedQuantity"
-        :threshold="row.lowStockThreshold"
-      />
+      <VariantCell
+        :id="row.id"
+        :cells="cells"
+        column="stock"
+        :label="`${$t('consoleProducts.grid.stock')}: ${titleOf(row.options)}`"
+        in-table
+      >
+        <StockFigure
+          :quantity="row.stockPolicy === 'UNTRACKED' ? null : row.stockQuantity"
+          :in-stock="row.inStock"
+          :backordered="row.backorderedQuantity"
+          :threshold="row.lowStockThreshold"
+        />
+      </VariantCell>
     </template>
-    <template #price="{ row }"><MoneyText :value="row.price" /></template>
+    <template #price="{ row }">
+      <VariantCell
+        :id="row.id"
+        :cells="cells"
+        column="price"
+        :label="`${$t('consoleProducts.fields.price')}: ${titleOf(row.options)}`"
+        in-table
+      >
+        <MoneyText :value="row.price" />
+      </VariantCell>
+    </template>
     <template #actions="{ row }">
       <UButton
         v-if="variants.length > 1"
@@ -121,7 +169,6 @@ const columns = computed(() => [
         color="neutral"
         variant="ghost"
         size="sm"
-        class="relative"
         :aria-label="$t('consoleProducts.delete.of', { name: titleOf(row.options) })"
         @click="emit('delete', row)"
       />
@@ -129,22 +176,15 @@ const columns = computed(() => [
   </DataTable>
   <nav v-if="lastPage > 0" class="mt-3 flex items-center gap-2 text-sm" :aria-label="$t('console.pagesOfList')">
     <UButton
+      v-for="{ step, icon, label } in TURNS"
+      :key="step"
       color="neutral"
       variant="outline"
       size="sm"
-      icon="i-lucide-chevron-left"
-      :disabled="page === 0"
-      :aria-label="$t('console.previousPage')"
-      @click="wantedPage = page - 1"
-    />
-    <UButton
-      color="neutral"
-      variant="outline"
-      size="sm"
-      icon="i-lucide-chevron-right"
-      :disabled="page === lastPage"
-      :aria-label="$t('console.nextPage')"
-      @click="wantedPage = page + 1"
+      :icon="icon"
+      :disabled="page + step < 0 || page + step > lastPage"
+      :aria-label="$t(label)"
+      @click="wantedPage = page + step"
     />
     <p class="text-muted" role="status">
       {{

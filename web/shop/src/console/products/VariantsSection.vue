@@ -12,12 +12,13 @@ import OptionsDialog from './OptionsDialog.vue'
 import type { Product } from './productForm'
 import { useVariants } from './useProducts'
 import type { VariantRow } from './useProducts'
+import type { Cells } from './useVariantCells'
 import VariantImagesDialog from './VariantImagesDialog.vue'
 import { titleOf } from './variants'
 import VariantTable from './VariantTable.vue'
 
 /** A product's options and variants. `replace` names another variant for the page's URL when `product` is deleted. */
-const props = defineProps<{ product: Product; hasUnsavedChanges: boolean }>()
+const props = defineProps<{ product: Product; cells: Cells; hasUnsavedChanges: boolean }>()
 const emit = defineEmits<{ changed: []; replace: [id: string] }>()
 const { can } = useSession()
 const catalogLanguage = useCatalogLanguage()
@@ -30,11 +31,7 @@ const dialog = ref<'options' | 'add' | 'price' | 'images' | null>(null)
 const editing = shallowRef<VariantRow | null>(null)
 const deleting = shallowRef<VariantRow | null>(null)
 
-function close() {
-  dialog.value = null
-  editing.value = null
-  deleting.value = null
-}
+const close = () => (dialog.value = editing.value = deleting.value = null)
 
 function finish() {
   const other = deleting.value?.id === props.product.id && variants.value.find(({ id }) => id !== props.product.id)
@@ -89,6 +86,7 @@ function finish() {
       <VariantTable
         v-else
         :variants="variants"
+        :cells="cells"
         :options="group.options"
         :fetching="fetching"
         @edit="editing = $event"

@@ -223,20 +223,6 @@ export const VariantMetadataQuery = graphql(`
   }
 `)
 
-export const UpdateProductSafetyMutation = graphql(`
-  mutation UpdateProductSafety($input: UpdateProductGroupInput!) {
-    updateProductGroup(input: $input) {
-      group {
-        id
-        version
-        manufacturer
-        safetyInformation
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
-
 export const UpdateProductsMutation = graphql(`
   mutation UpdateProducts($input: UpdateProductsInput!) {
     updateProducts(input: $input) {

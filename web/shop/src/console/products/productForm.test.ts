@@ -31,8 +31,9 @@ const update = (changes: Partial<ProductForm>, original = riesling) => toUpdateI
 const sent = { id: 'p1', expectedVersion: 4 }
 
 describe('validation', () => {
-  it('requires a title, a price and a SKU', () => {
-    expect(problemsOf(emptyForm('EUR')).map(({ name }) => name)).toEqual(['name', 'price', 'sku'])
+  it('requires a title and a price, and a SKU only once the product has one', () => {
+    expect(problemsOf(emptyForm('EUR')).map(({ name }) => name)).toEqual(['name', 'price'])
+    expect(problemsOf({ ...riesling, sku: '' }, riesling)).toEqual([{ name: 'sku', problem: 'skuRequired' }])
     expect(problemsOf(riesling)).toEqual([])
     expect(problemsOf({ ...riesling, slug: '緑茶-grün-2' })).toEqual([])
   })

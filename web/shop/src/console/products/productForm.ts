@@ -36,6 +36,8 @@ export interface ProductForm {
   categoryIds: string[]
   seoTitle: string
   seoDescription: string
+  manufacturer: string
+  safetyInformation: string
   imageAlts: { url: string; alt: string }[]
   swatches: { value: string; color: string }[]
   unlisted: boolean
@@ -91,6 +93,8 @@ export function emptyForm(currencyCode: string): ProductForm {
     categoryIds: [],
     seoTitle: '',
     seoDescription: '',
+    manufacturer: '',
+    safetyInformation: '',
     imageAlts: [],
     swatches: [],
     unlisted: false,
@@ -137,6 +141,8 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     categoryIds: product.categories.map(({ id }) => id),
     seoTitle: group.seoTitle ?? '',
     seoDescription: group.seoDescription ?? '',
+    manufacturer: group.manufacturer ?? '',
+    safetyInformation: group.safetyInformation ?? '',
     imageAlts: group.imageAlts.map(({ url, alt }) => ({ url, alt })),
     swatches: group.swatches.map(({ value, color }) => ({ value, color })),
     unlisted: product.unlisted,
@@ -226,7 +232,7 @@ export function problemsOf(form: ProductForm, original?: ProductForm): Problem[]
     compareAtProblem(form),
     form.cost.trim() !== '' && priceProblem('cost', form.cost, form.currencyCode),
     ruleProblem(form),
-    skuProblem('sku', form.sku),
+    (original !== undefined || form.sku.trim() !== '') && skuProblem('sku', form.sku),
     tooLong('barcode', form.barcode),
     tooLong('taxClass', form.taxClass, MAX_TAX_CLASS_LENGTH),
     tooLong('shippingClass', form.shippingClass, MAX_TAX_CLASS_LENGTH),
@@ -271,6 +277,8 @@ function inputsOf(form: ProductForm) {
     categoryIds: { categoryIds: form.categoryIds },
     seoTitle: { seoTitle: form.seoTitle.trim() || null },
     seoDescription: { seoDescription: form.seoDescription.replace(/\s+/g, ' ').trim() || null },
+    manufacturer: { manufacturer: form.manufacturer.trim() || null },
+    safetyInformation: { safetyInformation: form.safetyInformation.trim() || null },
     imageAlts: { imageAlts: alts.sort((a, b) => a.url.localeCompare(b.url)) },
     swatches: { swatches: [...form.swatches].sort((a, b) => a.value.localeCompare(b.value)) },
     options: form.options.length > 0 ? { options: form.options.map(({ name, value }) => ({ name, value: value.trim() })) } : {},
@@ -349,7 +357,7 @@ export function toUpdateInput(id: string, form: ProductForm, original: ProductFo
   return { id, expectedVersion: version, ...inputOf(form, changed) }
 }
 
-export function toGroupInput(id: string, form: ProductForm, original: ProductForm, version: number): GroupInput {
+export function toGroupInput(id: string, form: ProductForm, original: ProductForm, version?: number): GroupInput {
   const changed = changedFields(form, original)
   return {
     id,
@@ -360,10 +368,12 @@ export function toGroupInput(id: string, form: ProductForm, original: ProductFor
 }
 
 /** `form` without its changes to the fields that only `updateProductGroup` takes. */
-export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, imageAlts, swatches, unlisted, quantityRule, related }: ProductForm): ProductForm => ({
+export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, manufacturer, safetyInformation, imageAlts, swatches, unlisted, quantityRule, related }: ProductForm): ProductForm => ({
   ...form,
   seoTitle,
   seoDescription,
+  manufacturer,
+  safetyInformation,
   imageAlts,
   swatches,
   unlisted,

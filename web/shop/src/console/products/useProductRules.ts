@@ -3,7 +3,7 @@ import type { UserError } from '@/graphql/errors'
 import { useFormat } from '@/ui/useFormat'
 import type { Problem, Scope } from './productForm'
 
-const SHARED = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds', 'seoTitle', 'seoDescription', 'quantityRule']
+const SHARED = ['name', 'slug', 'description', 'images', 'brand', 'tags', 'categoryIds', 'seoTitle', 'seoDescription', 'manufacturer', 'safetyInformation', 'quantityRule']
 const OF_VARIANT = ['sku', 'barcode', 'price', 'compareAtPrice', 'cost', 'taxClass', 'stockPolicy', 'weightGrams', 'shippingClass', 'tariffCode', 'originCountry', 'requiresShipping', 'netContent']
 const SHOWN: Record<Scope, string[]> = { simple: [...SHARED, ...OF_VARIANT], group: SHARED, variant: [...OF_VARIANT, 'options'] }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { combinationsOf, editedOptionProblems, filterVariants, keepsVariantsDistinct, newOptionProblems, titleOf, toOptionsInput } from './variants'
+import { combinationsOf, editedOptionProblems, filterVariants, keepsVariantsDistinct, newOptionProblems, proposedSku, titleOf, toOptionsInput } from './variants'
 
 const size = { name: 'Size', values: ['S', 'M', ' M '] }
 const color = { name: 'Color', values: ['Red', 'Blue'] }
@@ -11,6 +11,12 @@ it('combines each distinct value of each option', () => {
   expect(titles(variants)).toEqual(['S / Red', 'S / Blue', 'M / Red', 'M / Blue'])
   expect(combinationsOf([size, { name: '', values: [] }])).toHaveLength(2)
 })
+
+it.each([
+  ['Grüner Tee (100 g)', '', 'GRUNER-TEE-100-G-S-RED'],
+  ['緑茶', '', '緑茶-S-RED'],
+  ['Tea', 'T 1/2', 'T 1/2-S-Red'],
+])('proposes a SKU for %s', (name, sku, proposal) => expect(proposedSku({ name, sku }, variants[0]?.options)).toBe(proposal))
 
 it('requires distinct option names, values, and at most 100 variants', () => {
   expect(newOptionProblems([size, color])).toEqual([])

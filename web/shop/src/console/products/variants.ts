@@ -37,8 +37,18 @@ export function combinationsOf(options: readonly NewOption[]): Option[][] {
   )
 }
 
-export const suggestedSku = (base: string, options: readonly Option[]) =>
-  [base.trim(), ...options.map(({ value }) => value)].filter(Boolean).join('-')
+const MAX_SKU_PART_LENGTH = 40
+
+function skuPart(text: string) {
+  const letters = text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').normalize().toUpperCase()
+  return [...letters.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')].slice(0, MAX_SKU_PART_LENGTH).join('').replace(/^-|-$/g, '')
+}
+
+/** "Linen apron" in size "Small" gets LINEN-APRON-SMALL. After a SKU that was entered, the values stay as written. */
+export function proposedSku({ name, sku }: Pick<ProductForm, 'name' | 'sku'>, options: readonly Option[] = []) {
+  const values = options.map(({ value }) => value)
+  return (sku.trim() ? [sku.trim(), ...values] : [name, ...values].map(skuPart)).filter(Boolean).join('-') || (name.trim() && 'SKU')
+}
 
 function nameProblems(options: readonly { name: string }[]): Problem[] {
   const names = options.map(({ name }) => name.trim().toLowerCase())

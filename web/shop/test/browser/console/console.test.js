@@ -73,10 +73,10 @@ describe('products', () => {
       await page.getByText('Enter a title.').waitFor()
       await page.getByText('Enter an amount like 12.50.').waitFor()
 
-      await page.getByLabel('Title').fill('Test Tonic')
+      await page.getByLabel('Title', { exact: true }).fill('Test Tonic')
       await page.getByLabel('SKU').fill('BEE-TRI-330')
       await page.getByLabel('Price', { exact: true }).fill('2,40')
-      await page.locator('input[type=file]').setInputFiles({ name: 'tonic.png', mimeType: 'image/png', buffer: PIXEL })
+      await page.locator('input[type=file]').first().setInputFiles({ name: 'tonic.png', mimeType: 'image/png', buffer: PIXEL })
       await page.getByRole('img', { name: 'Image 1' }).waitFor()
       await page.getByRole('button', { name: 'Save' }).click()
       await page.getByText('Another product has this SKU.').waitFor()
@@ -101,6 +101,7 @@ describe('products', () => {
       await enter(page.getByRole('button', { name: 'Save' }))
       await page.getByText('All changes saved').waitFor()
 
+      await enter(page.getByRole('button', { name: 'Stock adjustments and history' }), 'Shift+Tab')
       await page.getByLabel('Counted on hand').waitFor()
       await tab(page.getByLabel('Counted on hand'))
       await page.keyboard.type('40')
@@ -114,6 +115,7 @@ describe('products', () => {
   test('concurrent edits are merged', () =>
     withConsole(`/console/products?q=${SKU}`, async (page) => {
       await page.getByRole('link', { name: 'Test Tonic' }).click()
+      await page.getByLabel('Quantity', { exact: true }).waitFor()
       await page.getByLabel('Description', { exact: true }).fill('Bitter, on purpose.')
 
       const { products } = await operator(`{ products(first: 1, filter: { q: "${SKU}" }) { edges { node { id } } } }`)

@@ -73,7 +73,7 @@ test('creates a draft with variants, and continues after a SKU that is taken', (
     await large.getByText('Another product has this SKU.').waitFor()
     await field(large, 'SKU').fill('')
     await button(page, 'Save').click()
-    await rowOf(page, 'Large').getByText('30 in stock').waitFor()
+    assert.equal(await field(page, 'On hand: Large').inputValue(), '30')
 
     const { variants, descriptionHtml } = await apron()
     assert.equal(descriptionHtml, '<p><b>Washed &lt;linen&gt;</b></p>')
@@ -125,7 +125,7 @@ test('edits options and variants, and keeps the formatted description', async ()
     await button(page, 'Large / Blue').click()
     await field(dialog, 'Price').fill('24')
     await confirm(page, 'Save')
-    await rowOf(page, 'Large / Blue').getByText('€24.00').waitFor()
+    await page.waitForFunction((cell) => cell.value === '24.00', await field(page, 'Price: Large / Blue').elementHandle())
 
     await button(page, 'Add variant').click()
     await field(dialog, 'Size').fill('Large')
@@ -139,10 +139,13 @@ test('edits options and variants, and keeps the formatted description', async ()
     await page.waitForURL(`**/${variants[1].id}`)
 
     await field(page, 'Brand').fill('Flax')
+    await field(page, 'Price: Large / Red').fill('26')
+    await field(page, 'On hand: Large / Red').fill('4')
     await save(page)
   })
   const edited = await apron()
   assert.equal(edited.descriptionHtml, descriptionHtml)
+  assert.deepEqual([edited.variants[1].price.amount, edited.variants[1].stockQuantity], ['26.00', 4])
   assert.deepEqual(
     edited.variants.map(({ name, brand }) => [name, brand]),
     [

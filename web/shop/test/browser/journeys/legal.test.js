@@ -95,8 +95,8 @@ test('a product shows its safety information and what its price includes', async
   const { id } = await anyProduct(page)
   await visitConsole(shop, `/console/products/${id}`, async (editor) => {
     await editor.getByLabel('Safety information').fill('Keep away from <children>')
-    await editor.getByRole('button', { name: 'Update product safety' }).click()
-    await editor.getByRole('button', { name: 'Update product safety' }).waitFor({ state: 'detached' })
+    await editor.getByRole('button', { name: 'Save', exact: true }).click()
+    await editor.getByText('All changes saved').waitFor()
   })
   await page.goto(`/products/${id}`)
   await page.getByText('Keep away from <children>').waitFor()

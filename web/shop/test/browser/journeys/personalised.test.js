@@ -35,12 +35,15 @@ test('a guest buys engraved mugs and an e-book, downloads it, and exchanges a mu
 
   await logInAsOperator(staff, `/console/products/${mug}`)
   await press(staff, 'Add input')
-  await dialog.getByLabel('Label').fill('Engraving')
-  await dialog.getByLabel('Surcharge (EUR)').fill('3')
-  await dialog.getByRole('checkbox', { name: 'Required' }).check()
-  await confirm('Save')
+  const input = staff.getByRole('group', { name: /^(Add input|Engraving)$/ })
+  await input.getByLabel('Label').fill('Engraving')
+  await input.getByLabel('Surcharge (EUR)').fill('3')
+  await input.getByRole('checkbox', { name: 'Required' }).check()
+  await press(staff, 'Save')
+  await staff.getByText('All changes saved').waitFor()
   await staff.goto(`/console/products/${book}`)
   await staff.getByLabel('Add file').setInputFiles(BOOK)
+  await press(staff, 'Save')
   await staff.getByRole('button', { name: `Download ${BOOK.name}` }).waitFor()
 
   const add = async (shown) => {

@@ -6,7 +6,7 @@ export async function createProduct(page, sku) {
   await page.goto('/console/products')
   await page.getByRole('link', { name: 'Add product' }).click()
   await page.getByRole('button', { name: 'Save' }).waitFor()
-  await page.getByLabel('Title').fill(`Tonic ${sku}`)
+  await page.getByLabel('Title', { exact: true }).fill(`Tonic ${sku}`)
   await page.getByLabel('SKU').fill(sku)
   await page.getByLabel('Price', { exact: true }).fill('2.40')
   await page.getByRole('button', { name: 'Save' }).click()

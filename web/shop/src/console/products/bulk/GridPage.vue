@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { useEventListener } from '@vueuse/core'
 import { nextTick, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { onBeforeRouteLeave, onBeforeRouteUpdate, RouterLink } from 'vue-router'
+import { onBeforeRouteUpdate, RouterLink } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { useLeaveWarning } from '../../parts/forms/useLeaveWarning'
 import LoadingLines from '../../parts/layout/LoadingLines.vue'
 import PageHead from '../../parts/layout/PageHead.vue'
 import PageTurner from '../../parts/lists/PageTurner.vue'
@@ -46,10 +46,7 @@ function move({ target }: KeyboardEvent, step: number) {
   cell?.select()
 }
 
-const mayLeave = () => edited.value.length === 0 || window.confirm(t('consoleProducts.leave'))
-onBeforeRouteLeave(mayLeave)
-onBeforeRouteUpdate(mayLeave)
-useEventListener('beforeunload', (event) => edited.value.length > 0 && event.preventDefault())
+onBeforeRouteUpdate(useLeaveWarning(() => edited.value.length > 0))
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
-import { computed, ref, useTemplateRef, watchEffect } from 'vue'
+import { computed, reactive, ref, useTemplateRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useDownload } from '@/app/download'
 import { useAction } from '@/graphql/useAction'
@@ -8,41 +8,36 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { fileSize } from '@/ui/fileSize'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
-import { useLeaveWarning } from '../../parts/forms/useLeaveWarning'
 import SectionHead from '../../parts/layout/SectionHead.vue'
-import { UpdateProductMutation } from '../documents'
-import { isBundle } from '../productForm'
-import type { Product } from '../productForm'
+import IconButton from '../../parts/lists/IconButton.vue'
+import { useFormPart } from '../useFormParts'
 import { DeleteProductFileMutation, ProductFilesQuery } from './documents'
 import { useFileUpload } from './useFileUpload'
+import type { Failure } from './useFileUpload'
 
-/** The files that the buyers of a variant can download. */
-const props = defineProps<{ product: Product }>()
-const emit = defineEmits<{ changed: []; uploading: [isUploading: boolean] }>()
+/** The files that the buyers of the variant `id` can download. Changes wait for the form's Save. */
+const props = defineProps<{ id?: string; forSeveral: boolean; shipped: boolean; soldOut?: boolean }>()
+const emit = defineEmits<{ untrack: [] }>()
 const { can } = useSession()
 const { region, dateTime } = useFormat()
 const { data, error, executeQuery } = useQuery({
   query: ProductFilesQuery,
-  variables: { id: props.product.id },
+  variables: computed(() => ({ id: props.id ?? '' })),
+  pause: computed(() => !props.id),
   requestPolicy: 'cache-and-network',
 })
-const { upload, stop, progress, failures, userErrors, fault } = useFileUpload(props.product.id, reload)
+const reload = () => executeQuery({ requestPolicy: 'network-only' })
+const { upload, stop, progress, userErrors, fault } = useFileUpload()
 const { download, pending: downloading, failure: downloadFailure } = useDownload()
 const removal = useAction(DeleteProductFileMutation)
-const update = useAction(UpdateProductMutation)
-const isSoldOut = computed(() => !props.product.inStock && !props.product.requiresShipping && !isBundle(props.product))
-const deleting = ref<{ id: string; name: string }>()
+/** `attached` lists the variants that have the file already. */
+const chosen = reactive(new Set<{ file: File; replacesId?: string; attached: string[]; failure?: Failure | null }>())
+const deleted = reactive(new Set<string>())
 const replacedId = ref<string>()
 const additions = useTemplateRef('additions')
 const replacement = useTemplateRef('replacement')
-useLeaveWarning(() => progress.value !== null)
-watchEffect(() => emit('uploading', progress.value !== null))
-
-function reload() {
-  executeQuery({ requestPolicy: 'network-only' })
-  emit('changed')
-}
+const files = computed(() => data.value?.productFiles ?? [])
+const isReplaced = (id: string) => [...chosen].some(({ replacesId }) => replacesId === id)
 
 function chooseReplacement(id: string) {
   replacedId.value = id
@@ -51,24 +46,33 @@ function chooseReplacement(id: string) {
 
 function onChosen(event: Event, replacesId?: string) {
   const input = event.target as HTMLInputElement
-  void upload([...(input.files ?? [])], replacesId)
+  for (const file of input.files ?? []) chosen.add({ file, replacesId, attached: [] })
   // Lets the same file be chosen again.
   input.value = ''
 }
 
-async function stopTracking() {
-  if (await update.run({ id: props.product.id, stockPolicy: 'UNTRACKED' })) emit('changed')
-}
-
-async function remove(id: string) {
-  if (!(await removal.run({ id }))) return
-  deleting.value = undefined
-  reload()
-}
+useFormPart({
+  title: 'consoleProducts.files.title',
+  changeCount: () => chosen.size + deleted.size,
+  async save({ ids }) {
+    for (const id of deleted) if (await removal.run({ id })) deleted.delete(id)
+    for (const entry of chosen) {
+      entry.failure = null
+      for (const id of ids.filter((id) => !entry.attached.includes(id))) {
+        entry.failure ??= await upload(id, entry.file, entry.replacesId)
+        if (!entry.failure) entry.attached.push(id)
+      }
+      if (!entry.failure) chosen.delete(entry)
+      if (entry.failure === 'interrupted') break
+    }
+    await reload()
+  },
+  discard: () => [chosen, deleted].forEach((changes) => changes.clear()),
+})
 </script>
 
 <template>
-  <section class="min-w-0 space-y-3 text-sm">
+  <section class="min-w-0 space-y-3 border-t border-default pt-5 text-sm">
     <SectionHead :title="$t('consoleProducts.files.title')" class="text-base">
       <UButton
         v-if="can('CATALOGUE_WRITE')"
@@ -89,18 +93,26 @@ async function remove(id: string) {
       @change="onChosen($event)"
     />
     <input ref="replacement" type="file" hidden @change="onChosen($event, replacedId)" />
-    <p class="text-muted">{{ $t('consoleProducts.files.help') }}</p>
+    <p class="text-muted">
+      {{ $t('consoleProducts.files.help') }} {{ forSeveral ? $t('consoleProducts.files.each') : '' }}
+    </p>
     <FaultNotice v-if="error" :fault="error" @retry="reload" />
-    <template v-if="data?.productFiles.length">
-      <ul class="divide-y divide-(--ui-border-muted) border-y border-default">
-        <li
-          v-for="{ id: fileId, name, url, sizeBytes, updatedAt } in data.productFiles"
-          :key="fileId"
-          class="flex flex-wrap items-center gap-1 py-2"
-        >
+    <template v-if="files.length + chosen.size > 0">
+      <ul
+        class="divide-y divide-(--ui-border-muted) border-y border-default *:flex *:flex-wrap *:items-center *:gap-1 *:py-2"
+      >
+        <li v-for="{ id: fileId, name, url, sizeBytes, updatedAt } in files" :key="fileId">
           <div class="min-w-40 flex-1">
-            <p class="font-medium wrap-anywhere text-highlighted">{{ name }}</p>
-            <p class="text-muted">{{ fileSize(sizeBytes, region) }} · {{ dateTime(updatedAt) }}</p>
+            <p
+              class="font-medium wrap-anywhere text-highlighted"
+              :class="{ 'line-through': deleted.has(fileId) || isReplaced(fileId) }"
+            >
+              {{ name }}
+            </p>
+            <p v-if="deleted.has(fileId)" role="alert" class="text-warning">
+              {{ $t('consoleProducts.files.deleteText') }}
+            </p>
+            <p v-else class="text-muted">{{ fileSize(sizeBytes, region) }} · {{ dateTime(updatedAt) }}</p>
           </div>
           <UButton
             color="neutral"
@@ -110,54 +122,51 @@ async function remove(id: string) {
             :aria-label="$t('consoleProducts.files.download', { name })"
             @click="void download(url, name)"
           />
-          <template v-if="can('CATALOGUE_WRITE') && !progress">
-            <UButton color="neutral" variant="ghost" @click="chooseReplacement(fileId)">
+          <template v-if="can('CATALOGUE_WRITE') && !progress && !isReplaced(fileId)">
+            <UButton v-if="!deleted.has(fileId)" color="neutral" variant="ghost" @click="chooseReplacement(fileId)">
               {{ $t('consoleProducts.files.replace') }}
               <span class="sr-only">{{ name }}</span>
             </UButton>
-            <UButton
-              color="neutral"
-              variant="ghost"
-              icon="i-lucide-trash-2"
-              :aria-label="$t('consoleProducts.files.delete', { name })"
-              @click="deleting = { id: fileId, name }"
+            <IconButton
+              :icon="deleted.has(fileId) ? 'i-lucide-undo-2' : 'i-lucide-trash-2'"
+              :label="$t(`consoleProducts.files.${deleted.has(fileId) ? 'keep' : 'delete'}`, { name })"
+              @click="deleted.delete(fileId) || deleted.add(fileId)"
             />
           </template>
         </li>
+        <li v-for="(entry, index) in chosen" :key="index">
+          <div class="min-w-40 flex-1 wrap-anywhere">
+            <p class="font-medium text-highlighted">{{ entry.file.name }}</p>
+            <p v-if="entry.failure" role="alert" class="text-error">
+              {{ $t(`consoleProducts.files.failures.${entry.failure}`, { name: entry.file.name }) }}
+            </p>
+            <p v-else class="text-muted">
+              {{ fileSize(entry.file.size, region) }} · {{ $t('consoleProducts.files.waiting') }}
+            </p>
+          </div>
+          <IconButton
+            v-if="!progress"
+            icon="i-lucide-trash-2"
+            :label="$t('consoleProducts.files.delete', { name: entry.file.name })"
+            @click="chosen.delete(entry)"
+          />
+        </li>
       </ul>
       <p class="text-muted">{{ $t('consoleProducts.files.kept') }}</p>
-      <p v-if="product.requiresShipping" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
-      <div v-if="isSoldOut" role="alert" class="space-y-2 rounded-md border border-warning p-3">
+      <p v-if="shipped" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
+      <div v-else-if="soldOut" role="alert" class="space-y-2 rounded-md border border-warning p-3">
         <p>{{ $t('consoleProducts.files.soldOut') }}</p>
-        <UButton v-if="can('CATALOGUE_WRITE')" size="sm" :loading="update.pending.value" @click="stopTracking">
+        <UButton v-if="can('CATALOGUE_WRITE')" size="sm" @click="emit('untrack')">
           {{ $t('consoleProducts.files.stopTracking') }}
         </UButton>
-        <ActionErrors domain="console" :errors="update.userErrors.value" :fault="update.fault.value" />
       </div>
     </template>
-    <div v-if="progress" class="space-y-1">
-      <p class="wrap-anywhere">
-        {{ progress.name }} · {{ fileSize(progress.sent, region) }} / {{ fileSize(progress.size, region) }}
-      </p>
-      <UProgress :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" />
-    </div>
-    <p v-for="{ name, reason } in failures" :key="name" role="alert" class="wrap-anywhere text-error">
-      {{ $t(`consoleProducts.files.failures.${reason}`, { name }) }}
-    </p>
+    <UProgress v-if="progress" :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" status />
     <p v-if="downloadFailure" role="alert" class="text-error">{{ $t('consoleProducts.files.downloadFailed') }}</p>
-    <ActionErrors domain="consoleProducts.files" :errors="userErrors" :fault="fault" />
-    <ActionDialog
-      v-if="deleting"
-      open
-      destructive
-      :title="$t('consoleProducts.delete.title', { name: deleting.name })"
-      :text="$t('consoleProducts.files.deleteText')"
-      :confirm="$t('consoleProducts.delete.action')"
-      :pending="removal.pending.value"
-      :errors="removal.userErrors.value"
-      :fault="removal.fault.value"
-      @update:open="deleting = undefined"
-      @confirm="remove(deleting.id)"
+    <ActionErrors
+      domain="consoleProducts.files"
+      :errors="[...userErrors, ...removal.userErrors.value]"
+      :fault="fault ?? removal.fault.value"
     />
   </section>
 </template>

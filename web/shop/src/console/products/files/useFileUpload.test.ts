@@ -9,12 +9,11 @@ it.each([
   { status: 200, rest: ['/1', '/1?offset=2', '/1?offset=4'] },
   { status: 404, rest: ['/1', '/2?offset=0', '/2?offset=2', '/2?offset=4'] },
 ])('a stopped upload continues on a new page unless it has expired ($status)', async ({ status, rest }) => {
-  const attached = vi.fn()
   const requests: string[] = []
   let uploads = 0
   const open = () =>
     onTestPage(
-      () => useFileUpload('book', attached),
+      () => useFileUpload(),
       () => ({ createFileUpload: { upload: { url: `/${++uploads}`, partBytes: 2 }, userErrors: [] } }),
       [(app) => app.provide(sessionKey, { token: () => 'token' } as never)],
     ).used
@@ -25,9 +24,8 @@ it.each([
     return Response.json({ received_bytes: 2 }, { status: method === 'GET' ? status : 200 })
   })
   const file = new File(['12345'], 'Book.pdf')
-  await first.upload([new File([], 'Empty.pdf'), file])
-  expect(first.failures.value.map(({ reason }) => reason)).toEqual(['size', 'interrupted'])
-  await open().upload([file])
+  expect(await first.upload('book', new File([], 'Empty.pdf'))).toBe('size')
+  expect(await first.upload('book', file)).toBe('interrupted')
+  expect(await open().upload('book', file)).toBeNull()
   expect(requests).toEqual(['/1?offset=0', ...rest])
-  expect(attached).toHaveBeenCalledOnce()
 })

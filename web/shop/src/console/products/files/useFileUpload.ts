@@ -6,17 +6,16 @@ import { CreateFileUploadMutation } from './documents'
 const MAX_BYTES = 2 ** 31 - 1
 
 type Upload = { url: string; partBytes: number }
-type Failure = 'size' | 'interrupted' | 'refused'
+export type Failure = 'size' | 'interrupted' | 'refused'
 
 /** Uploads a variant's files in parts. A file that is chosen again continues its upload, also after a reload. */
-export function useFileUpload(productId: string, onAttached: () => void) {
+export function useFileUpload() {
   const create = useAction(CreateFileUploadMutation)
   const { request, isLeft } = useChunks()
   const progress = ref<{ name: string; sent: number; size: number } | null>(null)
-  const failures = ref<{ name: string; reason: Failure }[]>([])
   let isStopped = false
 
-  async function send(file: File, replacesId?: string): Promise<Failure | null> {
+  async function send(productId: string, file: File, replacesId?: string): Promise<Failure | null> {
     const { name, size, lastModified } = file
     if (size === 0 || size > MAX_BYTES) return 'size'
     progress.value = { name, sent: 0, size }
@@ -39,17 +38,11 @@ export function useFileUpload(productId: string, onAttached: () => void) {
     return isRefused ? 'refused' : null
   }
 
-  /** A file that fails is listed in `failures`, and does not stop the others. */
-  async function upload(files: readonly File[], replacesId?: string) {
-    failures.value = []
+  /** Returns why the file is not attached, or null. */
+  async function upload(productId: string, file: File, replacesId?: string): Promise<Failure | null> {
     isStopped = false
-    for (const file of files) {
-      if (isStopped || isLeft()) return
-      const reason = await send(file, replacesId).finally(() => (progress.value = null))
-      if (reason) failures.value.push({ name: file.name, reason })
-      else onAttached()
-    }
+    return isLeft() ? 'interrupted' : send(productId, file, replacesId).finally(() => (progress.value = null))
   }
 
-  return { upload, stop: () => void (isStopped = true), progress, failures, userErrors: create.userErrors, fault: create.fault }
+  return { upload, stop: () => void (isStopped = true), progress, userErrors: create.userErrors, fault: create.fault }
 }

@@ -1,48 +1,41 @@
 import { graphql } from '@/graphql/tada'
 
+const GroupInputFields = graphql(`
+  fragment GroupInputFields on ProductGroup @_unmask {
+    id
+    inputs {
+      key
+      label
+      type
+      required
+      maxLength
+      min
+      max
+      choices
+      choiceLabels
+      surcharge { ...MoneyFields }
+    }
+  }
+`)
+
 export const InputsQuery = graphql(`
   query ConsoleProductInputs($id: ID!) {
     product(id: $id) {
       id
-      giftCard
       group {
-        id
-        inputs {
-          key
-          label
-          type
-          required
-          maxLength
-          min
-          max
-          choices
-          choiceLabels
-          surcharge { ...MoneyFields }
-        }
+        ...GroupInputFields
       }
     }
   }
-`)
+`, [GroupInputFields])
 
 export const SetInputsMutation = graphql(`
   mutation SetProductInputs($input: SetProductInputsInput!) {
     setProductInputs(input: $input) {
       group {
-        id
-        inputs {
-          key
-          label
-          type
-          required
-          maxLength
-          min
-          max
-          choices
-          choiceLabels
-          surcharge { ...MoneyFields }
-        }
+        ...GroupInputFields
       }
       userErrors { ...UserErrorFields }
     }
   }
-`)
+`, [GroupInputFields])
