@@ -231,13 +231,13 @@ export const consoleRoutes: RouteRecordRaw[] = [
         path: 'reports',
         name: 'console-reports',
         component: () => import('./reports/ReportsPage.vue'),
-        meta: { title: 'consoleReports.title', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
+        meta: { title: 'consoleReports.title', permission: 'ORDERS_READ', help: 'merchants/reports' },
       },
       {
         path: 'tax-report',
         name: 'console-tax-report',
         component: () => import('./reports/TaxReportPage.vue'),
-        meta: { title: 'consoleReports.tax', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
+        meta: { title: 'consoleReports.tax', permission: 'ORDERS_READ', help: 'merchants/shipping-and-tax#tax-report' },
       },
       {
         path: 'books',

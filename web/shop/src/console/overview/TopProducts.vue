@@ -38,16 +38,20 @@ const products = computed(() =>
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="!products" :count="5" />
     <ol v-else-if="products.length > 0" class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-      <li v-for="{ key, name, units, netSales } in products" :key="key ?? ''" class="flex items-baseline gap-3 py-2">
+      <li
+        v-for="{ key, name, units, netSales } in products"
+        :key="`${key} ${name}`"
+        class="flex items-baseline gap-3 py-2"
+      >
         <ConsoleLink
-          v-if="key && name"
+          v-if="key"
           :to="{ name: 'console-product', params: { id: key } }"
           :lang="catalogLanguage"
           class="min-w-0 truncate font-medium text-highlighted hover:underline"
         >
           {{ name }}
         </ConsoleLink>
-        <span v-else>{{ name ?? $t(`consoleReports.by.PRODUCT.${key ? 'unnamed' : 'none'}`) }}</span>
+        <span v-else>{{ name ?? $t('consoleReports.by.PRODUCT.none') }}</span>
         <span class="figures ml-auto shrink-0 text-muted">{{ $t('consoleOverview.units', units ?? 0) }}</span>
         <MoneyText :value="netSales" class="figures min-w-20 shrink-0 text-right" />
       </li>

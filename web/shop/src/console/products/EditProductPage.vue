@@ -14,6 +14,7 @@ import DuplicateDialog from './DuplicateDialog.vue'
 import ProductEditor from './ProductEditor.vue'
 import { statusOf } from './productForm'
 import StatusTag from './StatusTag.vue'
+import { useFirstVariant } from './useFirstVariant'
 import { useProduct } from './useProducts'
 import VariantsSection from './VariantsSection.vue'
 
@@ -23,6 +24,10 @@ const { can } = useSession()
 const { shop } = useShop()
 const router = useRouter()
 const { product, error, fetching, retry } = useProduct(() => props.id)
+const isLooking = useFirstVariant(
+  () => props.id,
+  () => !fetching.value && !error.value && !product.value,
+)
 const catalogLanguage = useCatalogLanguage()
 
 const scope = computed(() => (product.value?.group.options.length ? 'group' : 'simple'))
@@ -77,7 +82,7 @@ const isDirty = ref(false)
     </template>
   </PageHead>
   <FaultNotice v-if="error && !product" :fault="error" @retry="retry" />
-  <LoadingLines v-else-if="fetching && !product" :count="8" />
+  <LoadingLines v-else-if="(fetching || isLooking) && !product" :count="8" />
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
     <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />

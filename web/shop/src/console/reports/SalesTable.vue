@@ -1,7 +1,9 @@
 <script setup lang="ts">
+import { useQuery } from '@urql/vue'
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import { PaymentOptionsQuery } from '@/checkout/documents'
 import { isBuiltIn } from '@/checkout/payment/paymentMethods'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -21,6 +23,7 @@ type Breakdown = ResultOf<typeof SalesBreakdownQuery>['salesBreakdown'][number]
 type Row = Breakdown['total']
 
 const MAX_ROWS = 1000
+const STAFF_DISCOUNT = '00000000-0000-0000-0000-000000000000'
 const AMOUNTS = ['grossSales', 'discounts', 'refunds'] as const
 const PAGES: Record<string, string> = {
   PRODUCT: 'console-product',
@@ -39,19 +42,23 @@ const { current, earlier, error, fetching, retry } = useCompared(SalesBreakdownQ
   earlier: { by: props.by, first: MAX_ROWS },
 }))
 
+const { data: offered } = useQuery({ query: PaymentOptionsQuery, variables: {}, pause: props.by !== 'PAYMENT_METHOD' })
+
 function nameOf({ key, name }: Row) {
-  if (key === null) return t(`consoleReports.by.${props.by}.none`)
+  if (key === null) return name ?? t(`consoleReports.by.${props.by}.none`)
+  if (key === STAFF_DISCOUNT) return t('consoleReports.staffDiscounts')
   if (props.by === 'COUNTRY') return countryOf(key)
   if (props.by === 'CUSTOMER_TYPE') return t(`consoleReports.customers.${key}`)
-  if (props.by === 'PAYMENT_METHOD' && isBuiltIn(key)) return t(`checkout.methods.${key}.name`)
-  return name ?? t(`consoleReports.by.${props.by}.unnamed`)
+  if (isBuiltIn(key)) return t(`checkout.methods.${key}.name`)
+  const provider = offered.value?.paymentOptions?.pages.find(({ paymentMethod }) => paymentMethod === key)
+  return name ?? provider?.name ?? (key === 'paypal' ? 'PayPal' : t('consoleReports.formerProvider'))
 }
 
 const netOf = (row?: Row | null) => Number(row?.netSales.amount ?? 0)
 function tableOf({ rows, rowCount, others, unassigned, total }: Breakdown) {
   const currency = total.netSales.currencyCode
   const before = earlier.value?.salesBreakdown.find((other) => other.total.netSales.currencyCode === currency)
-  const earlierRows = new Map(before?.rows.map((row) => [row.key, row]))
+  const earlierRows = new Map(before?.rows.map((row) => [row.key ?? row.name, row]))
   const sum = (id: string, row: Row | null, was?: Row | null) =>
     row
       ? [
@@ -67,9 +74,9 @@ function tableOf({ rows, rowCount, others, unassigned, total }: Breakdown) {
   const lines = [
     ...rows.map((row) => ({
       ...row,
-      id: `row ${row.key}`,
-      was: earlierRows.get(row.key),
-      page: row.key && row.name ? PAGES[props.by] : undefined,
+      id: `row ${row.key} ${row.name}`,
+      was: earlierRows.get(row.key ?? row.name),
+      page: row.key && row.key !== STAFF_DISCOUNT ? PAGES[props.by] : undefined,
       text: nameOf(row),
     })),
     ...sum('others', others),

@@ -129,7 +129,10 @@ test('the figures match the orders', () =>
     await page.getByRole('heading', { name: 'Reports', exact: true }).waitFor()
     assert.equal(await range.inputValue(), 'last7')
     const row = (text) => page.locator('tbody tr').filter({ hasText: text })
-    await row(items[0].name.split(' - ')[0]).getByRole('link').waitFor()
+    const product = items[0].name.split(' - ')[0]
+    await row(product).getByRole('link').click()
+    await page.getByRole('heading', { level: 1, name: product }).waitFor()
+    await page.goBack()
     for (const [tab, name] of [['Discounts', 'No discount'], ['New and returning customers', 'Returning customers']]) {
       await page.getByRole('navigation', { name: 'Sales by' }).getByRole('link', { name: tab }).click()
       await row(name).waitFor()
