@@ -211,6 +211,7 @@ export const consoleRoutes = [
   { name: 'console-gift-card-new', ...asks({ path: '/console/gift-cards' }, 'Create gift card') },
   { name: 'console-categories', path: '/console/categories' },
   { name: 'console-category', path: '/console/categories', prepare: opens('Coffee', 'Coffee') },
+  { name: 'console-theme', path: '/console/theme' },
   { name: 'console-storefront', path: '/console/storefront', prepare: (page) => page.getByRole('list', { name: 'Sections' }).getByRole('button').first().click() },
   { name: 'console-category-delete', ...asks({ path: '/console/categories' }, /^Delete/) },
   { name: 'console-posts', path: '/console/posts' },
