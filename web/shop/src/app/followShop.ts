@@ -24,7 +24,7 @@ export function followShop(router: Router) {
     const { fonts, corners, spacing, header, buttons, cards } = theme
     const wantsDark = isDark.value && theme.darkMode
     const dark = branding?.applyBranding(shop.value.accentColor, theme, wantsDark) ?? wantsDark
-    Object.assign(document.documentElement.dataset, { fonts, corners, spacing, header, buttons, cards })
+    Object.assign(document.documentElement.dataset, { fonts, corners, spacing, header, buttons, cards, darkMode: theme.darkMode ? 'on' : 'off' })
     document.documentElement.classList.toggle('dark', dark)
     document.documentElement.classList.toggle('light', !dark)
   }

@@ -14,7 +14,7 @@ const { departmentText, departmentLang } = useDepartmentText()
 
 <template>
   <ul
-    class="grid"
+    class="category-tiles grid"
     :class="
       compact
         ? 'grid-cols-1 border-t border-default md:grid-cols-2 md:gap-x-10 lg:grid-cols-3'

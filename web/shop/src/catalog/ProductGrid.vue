@@ -23,7 +23,7 @@ const later = computed(() => {
 </script>
 
 <template>
-  <ul class="grid grid-cols-2 gap-x-4 gap-y-10 sm:gap-x-6 lg:grid-cols-3 xl:grid-cols-4">
+  <ul class="product-grid grid grid-cols-2 gap-x-4 gap-y-10 sm:gap-x-6 lg:grid-cols-3 xl:grid-cols-4">
     <template v-if="waiting && products.length === 0">
       <li v-for="index in SEEN" :key="index" aria-hidden="true">
         <div class="aspect-square skeleton" />

@@ -26,5 +26,6 @@ const text = computed(() =>
   >
     {{ text }}
   </PlainButton>
-  <MarketDialog v-if="isOpen" @close="isOpen = false" />
+  <!-- Outside the header, which can have its own colours. -->
+  <Teleport v-if="isOpen" to="body"><MarketDialog @close="isOpen = false" /></Teleport>
 </template>

@@ -26,14 +26,16 @@ export function tokensOf(palette: Palette): Record<string, string> {
   const readable = [text, accent].filter((color) => contrast(color, background) >= MIN_CONTRAST)
   const surface = (to: Rgb, percent: number) =>
     towards(background, to, percent, (ground) => readable.every((color) => contrast(color, ground) >= MIN_CONTRAST))
-  const [muted, elevated, tint] = [surface(text, 4), surface(text, 8), surface(accent, 8)]
+  // Plain grey looks dirty on a warm, light page.
+  const shade = isDarkColor(background) ? text : blend(accent, text, 0.6)
+  const [muted, elevated, tint] = [surface(shade, 5), surface(shade, 9), surface(accent, 9)]
   const faded = (percent: number, least = MIN_CONTRAST) =>
     towards(text, background, percent, (color) => [background, muted, elevated, tint].every((ground) => contrast(color, ground) >= least))
-  const opposite = isDarkColor(accent) ? WHITE : BLACK
+  const onAccent = readable.includes(accent) ? background : isDarkColor(accent) ? WHITE : BLACK
   const tokens = {
     '--ui-primary': accent,
-    '--on-accent': contrast(background, accent) >= MIN_CONTRAST ? background : opposite,
-    '--accent-hover': towards(accent, isDarkColor(accent) ? BLACK : WHITE, 18),
+    '--on-accent': onAccent,
+    '--accent-hover': towards(accent, contrast(onAccent, BLACK) > contrast(accent, BLACK) ? BLACK : WHITE, 18),
     '--accent-tint': tint,
     '--ui-text-highlighted': text,
     '--ui-text': faded(10),

@@ -5,8 +5,6 @@ export const SettingsFields = graphql(`
     id
     revision
     name
-    logoUrl
-    accentColor
     currency
     languages
     locale
@@ -40,13 +38,6 @@ export const SettingsFields = graphql(`
     }
     home {
       text
-    }
-    theme {
-      fonts
-      corners
-      announcement
-      announcementUrl
-      customCss
     }
     tracking { googleAnalyticsId googleAdsId metaPixelId plausibleDomain }
     filters { limitTags tags hidden }

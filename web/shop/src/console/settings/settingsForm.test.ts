@@ -16,7 +16,6 @@ const saved = formOf({
   minimumOrderValue: null,
   seller: {},
   home: {},
-  theme: { fonts: 'MODERN', corners: 'SOFT' },
   tracking: {},
   filters: { limitTags: false, tags: [], hidden: [] },
   passwordPage: { enabled: false },
@@ -64,8 +63,8 @@ it('keeps own edits on top of newer settings', () => {
 
 it('names each invalid field', () => {
   expect(problemsOf(saved)).toEqual([])
-  const form = { ...saved, name: ' ', accentColor: 'red', 'bankTransfer.enabled': true, 'returns.days': '366', maxOpenOrders: '1.5' }
-  expect(problemsOf(form).map(({ name }) => name)).toEqual(['name', 'accentColor', 'bankTransfer.instructions', 'returns.days', 'maxOpenOrders'])
+  const form = { ...saved, name: ' ', 'bankTransfer.enabled': true, 'returns.days': '366', maxOpenOrders: '1.5' }
+  expect(problemsOf(form).map(({ name }) => name)).toEqual(['name', 'bankTransfer.instructions', 'returns.days', 'maxOpenOrders'])
 })
 
 it('shows every error of the server, at its field if the form has one', () => {

@@ -9,11 +9,9 @@ type SettingsInput = VariablesOf<typeof SaveSettingsMutation>['input']
 const MAX_RETURN_DAYS = 365
 
 /** The settings as the form edits them. Each key is the field's path in `UpdateShopInput`. */
-export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOnDelivery, invoices, returns, ...shop }: Settings) {
+export function formOf({ seller, home, passwordPage, bankTransfer, cashOnDelivery, invoices, returns, ...shop }: Settings) {
   return {
     name: shop.name,
-    logoUrl: shop.logoUrl ?? '',
-    accentColor: shop.accentColor ?? '',
     currency: shop.currency,
     languages: shop.languages.join(),
     locale: shop.locale ?? '',
@@ -30,11 +28,6 @@ export function formOf({ seller, home, theme, passwordPage, bankTransfer, cashOn
     'seller.vatId': seller.vatId ?? '',
     'seller.registration': seller.registration ?? '',
     'home.text': home.text ?? '',
-    'theme.fonts': theme.fonts as string,
-    'theme.corners': theme.corners as string,
-    'theme.announcement': theme.announcement ?? '',
-    'theme.customCss': theme.customCss ?? '',
-    'theme.announcementUrl': theme.announcementUrl ?? '',
     'tracking.googleAnalyticsId': shop.tracking.googleAnalyticsId ?? '',
     'tracking.googleAdsId': shop.tracking.googleAdsId ?? '',
     'tracking.metaPixelId': shop.tracking.metaPixelId ?? '',
@@ -113,13 +106,10 @@ export function inputOf(form: SettingsForm, saved: SettingsForm): SettingsInput 
   return input as SettingsInput
 }
 
-export const isColor = (text: string) => /^#[\da-f]{6}$/i.test(text.trim())
-
 /** What the form checks before it sends, with keys below `consoleSettings.problems`. The server checks the rest. */
 export function problemsOf(form: SettingsForm): { name: Field; problem: string }[] {
   const checks: [Field, string, boolean][] = [
     ['name', 'name', form.name.trim() === ''],
-    ['accentColor', 'color', form.accentColor.trim() !== '' && !isColor(form.accentColor)],
     ['bankTransfer.instructions', 'instructions', form['bankTransfer.enabled'] && form['bankTransfer.instructions'].trim() === ''],
     ...AMOUNTS.map((field): [Field, string, boolean] => [field, 'amount', String(form[field]).trim() !== '' && !valueOf(form, field)]),
     // The server's error for a field named `days` would be shown with the limits of a bank transfer.

@@ -5,7 +5,7 @@ import type { Look } from './themeForm'
 export const SHIPPED: Record<string, Look> = {
   Atelier: {
     ...{ fonts: 'ELEGANT', header: 'CENTERED', buttons: 'OUTLINE', cards: 'PORTRAIT', corners: 'SQUARE', spacing: 'AIRY', darkMode: true },
-    colors: paletteOf('#fbf9f5', '#1c1917', '#1c1917'),
+    colors: paletteOf('#ffffff', '#1c1917', '#1c1917'),
     darkColors: paletteOf('#151312', '#f3eee6', '#d9c5a0'),
   },
   Market: {
@@ -19,8 +19,8 @@ export const SHIPPED: Record<string, Look> = {
     darkColors: paletteOf('#0c0d10', '#f5f6f7', '#d2ff3c'),
   },
   Grove: {
-    ...{ fonts: 'CLASSIC', header: 'PLAIN', buttons: 'SOLID', cards: 'PLAIN', corners: 'SOFT', spacing: 'AIRY', darkMode: true },
-    colors: paletteOf('#e7ecdf', '#17271d', '#2c5a3c'),
+    ...{ fonts: 'CLASSIC', header: 'COVER', buttons: 'SOLID', cards: 'ARCHED', corners: 'SOFT', spacing: 'REGULAR', darkMode: true },
+    colors: paletteOf('#f3f0e4', '#16241b', '#274a35'),
     darkColors: paletteOf('#14201a', '#e9efe2', '#b3d19a'),
   },
 }

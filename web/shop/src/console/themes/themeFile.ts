@@ -32,7 +32,7 @@ export function readTheme(text: string): { theme: ThemeFile } | { problem: strin
   } catch {
     return { problem: 'notTheme' }
   }
-  if (!isObject(file) || !String(file.format).startsWith('prost-theme-')) return { problem: 'notTheme' }
+  if (!isObject(file) || typeof file.format !== 'string' || !file.format.startsWith('prost-theme-')) return { problem: 'notTheme' }
   if (file.format !== FORMAT) return { problem: 'newer' }
   const unknown = Object.keys(file).find((key) => !RULES.some(([field]) => field === key))
   if (unknown !== undefined) return { problem: 'unknown', field: unknown.slice(0, 40) }

@@ -9,9 +9,9 @@ export type ThemedShop = ResultOf<typeof ThemeQuery>['shop']
 /** The values of each choice, with the default first. */
 export const CHOICES = {
   fonts: ['MODERN', 'CLASSIC', 'ELEGANT', 'FRIENDLY'],
-  header: ['PLAIN', 'CENTERED', 'FILLED', 'SPLIT'],
+  header: ['PLAIN', 'CENTERED', 'FILLED', 'SPLIT', 'COVER'],
   buttons: ['SOLID', 'OUTLINE', 'PILL', 'BOLD'],
-  cards: ['PLAIN', 'FRAMED', 'PORTRAIT', 'TILED'],
+  cards: ['PLAIN', 'FRAMED', 'PORTRAIT', 'TILED', 'ARCHED'],
   corners: ['SOFT', 'SQUARE', 'ROUND'],
   spacing: ['REGULAR', 'COMPACT', 'AIRY'],
 } as const

@@ -1,10 +1,16 @@
 // A merchant shapes the storefront in the console, and a shopper sees the result. The tests build on each other.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { after, before, test } from 'node:test'
+import { firstPages } from '../../routes.js'
+import { beginAsGuest } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
+import { downloadSize, FIRST_VISIT_BYTES } from '../support/budget.js'
 import { focusIsOn, keys } from '../support/keys.js'
 import { logInAsOperator } from '../support/operator.js'
-import { openShop, visitor } from '../support/shop.js'
+import { load } from '../support/settled.js'
+import { IS_EXHAUSTIVE, LOOKS, openShop, visitor } from '../support/shop.js'
 
 let shop, page, complaints
 before(async () => {
@@ -53,8 +59,6 @@ test('a section is added and moved by keyboard, and stays a draft until it is pu
   await status('Draft saved')
   assert.doesNotMatch(await publicHtml('/'), /Our beans/)
 
-  await page.getByLabel('Fonts').selectOption('Classic')
-  await page.frameLocator('iframe').locator('html[data-fonts=CLASSIC]').waitFor()
   await button('Publish').click()
   await status(/^Published/)
 })
@@ -107,6 +111,67 @@ test('a category is ordered by hand, and a product gets a search listing togethe
   await field('Price').fill('1.23')
   await save()
   assert.deepEqual(complaints, [])
+})
+
+const accentOf = (root) => root.evaluate((html) => getComputedStyle(html).getPropertyValue('--ui-primary'))
+
+async function publishTheme() {
+  await button('Publish').click()
+  await status(/^Published/)
+}
+
+for (const [index, [name, header]] of Object.entries({ Atelier: 'CENTERED', Market: 'FILLED', Volt: 'SPLIT', Grove: 'COVER' }).entries()) {
+  test(`the theme ${name} is previewed and published, is accessible, and fits the budget`, async () => {
+    if (index === 0) await page.goto('/console/theme')
+    await page.getByRole('button', { name }).click()
+    await page.frameLocator('iframe').locator(`html[data-header=${header}] .product-card`).first().waitFor()
+    assert.doesNotMatch(await publicHtml('/'), new RegExp(header))
+    await publishTheme()
+
+    for (const look of LOOKS) {
+      const { page: shopper, complaints, leave } = await visitor(shop, { ...look, fresh: true })
+      const scripts = new Set()
+      shopper.on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()))
+      const paths = IS_EXHAUSTIVE ? Object.values(firstPages) : [look.device === 'phone' ? firstPages.product : '/']
+      for (const path of paths) {
+        await load(shopper, path)
+        await assertAccessible(shopper)
+        if (path === paths[0]) assert.ok((await downloadSize([...scripts])) <= FIRST_VISIT_BYTES, `${await downloadSize([...scripts])} bytes`)
+      }
+      if (IS_EXHAUSTIVE) await beginAsGuest(shopper).then(() => assertAccessible(shopper))
+      if (look.device === 'desktop') assert.equal(await shopper.getByRole('button', { name: /dark/i }).count(), name === 'Volt' ? 0 : 1)
+      await leave()
+      assert.deepEqual(complaints, [])
+    }
+  })
+}
+
+test('a pale accent is kept with a warning, and a theme file restores the colours and an own font', async () => {
+  async function choose(name, file) {
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(name).click()])
+    await chooser.setFiles(file)
+  }
+  await choose('Heading font', { name: 'brand.woff2', mimeType: 'font/woff2', buffer: Buffer.from('wOF2 and nothing else') })
+  await page.getByRole('alert').getByText('brand.woff2 is not a WOFF2 or WOFF font').waitFor()
+  await choose('Heading font', createRequire(import.meta.url).resolve('@fontsource/fredoka/files/fredoka-latin-600-normal.woff2'))
+  await button('Remove: Heading font').waitFor()
+  const [download] = await Promise.all([page.waitForEvent('download'), button('Export theme').click()])
+
+  await button('Remove: Heading font').click()
+  await page.getByRole('textbox', { name: 'Accent', exact: true }).first().fill('#ffee00')
+  await status('hard to read')
+  await publishTheme()
+  const { page: shopper, leave } = await visitor(shop, { fresh: true })
+  await load(shopper, '/')
+  assert.equal(await accentOf(shopper.locator('html')), '#ffee00')
+
+  await choose('Import theme', { name: 'theme.json', mimeType: 'application/json', buffer: await readFile(await download.path()) })
+  await button('Remove: Heading font').waitFor()
+  await publishTheme()
+  await load(shopper, '/')
+  assert.equal(await accentOf(shopper.locator('html')), '#274a35')
+  await shopper.waitForFunction(() => [...document.fonts].some(({ family, status }) => family.includes('Own heading') && status === 'loaded'))
+  await leave()
 })
 
 test('a shopper sees the changes, until the password page is turned on', async () => {

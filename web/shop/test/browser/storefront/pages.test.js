@@ -2,17 +2,14 @@
 // violation and no horizontal overflow. Also download size, layout shift and reduced motion.
 // `npm run lighthouse` measures the scores.
 import assert from 'node:assert/strict'
-import { once } from 'node:events'
-import { get } from 'node:http'
-import { buffer } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { firstPages, routes } from '../../routes.js'
 import { buy, fillCart } from '../../shopper.js'
 import { assertRouteAccessible } from '../support/accessible.js'
+import { downloadSize, FIRST_VISIT_BYTES } from '../support/budget.js'
 import { load, settled } from '../support/settled.js'
 import { LOOKS, openShop, visitor } from '../support/shop.js'
 
-const FIRST_VISIT_BYTES = 150_000
 const CATALOGUE = /\/catalog-[^/]+\.js$/
 
 /** The budget for all compressed downloads of a first visit. Twice as much costs a phone another second. */
@@ -42,16 +39,6 @@ test('the browser reaches no host but 127.0.0.1 and localhost', async () => {
   await assert.rejects(page.goto(`http://blocked.localhost:${new URL(shop.origin).port}/`), /ERR_NAME_NOT_RESOLVED/)
   await leave()
 })
-
-/** The bytes that the gateway sends for these files to a browser that accepts only gzip, as over plain HTTP. */
-async function downloadSize(urls) {
-  const sizeOf = async (url) => {
-    const [response] = await once(get(url, { headers: { 'Accept-Encoding': 'gzip' }, agent: false }), 'response')
-    assert.equal(response.statusCode, 200, url)
-    return (await buffer(response)).length
-  }
-  return (await Promise.all(urls.map(sizeOf))).reduce((sum, size) => sum + size, 0)
-}
 
 /** Google's threshold for a good Cumulative Layout Shift. */
 const MOST_SHIFT = 0.1
