@@ -7,17 +7,21 @@ import { useMayOpen } from './parts/access/useMayOpen'
 import { keepingRange } from './reports/useDateRange'
 import { useOpenReturns } from './returns/useReturns'
 import { useProblems } from './status/useStatus'
+import { useUnusedPages } from './useUnusedPages'
 
 /** A sidebar with the sub-entries of the current entry. On a phone, a button opens all entries. */
 const route = useRoute()
 const mayOpen = useMayOpen()
 const { urgentCount } = useProblems()
 const { openReturns } = useOpenReturns()
+const unused = useUnusedPages()
 
 const LINK =
   'flex items-center gap-2.5 rounded-md px-2.5 py-2.5 text-sm text-toned hover:bg-elevated hover:text-highlighted lg:py-1.5 aria-[current]:bg-elevated aria-[current]:font-semibold aria-[current]:text-highlighted'
 
-const sections = computed(() => navigationAt(route.path, (name) => mayOpen({ name })))
+/** An unused page is listed while it, or one of its records, is open. */
+const isListed = (name: string) => !unused.value[name] || route.path.startsWith(name.replace('console-', '/console/'))
+const sections = computed(() => navigationAt(route.path, (name) => mayOpen({ name }) && isListed(name)))
 
 /** Items that need attention, by page. */
 const counts = computed<Record<string, number>>(() => ({
