@@ -40,6 +40,11 @@ const PICTURES = {
     await logInAsOperator(page, '/console/storefront')
     await page.frameLocator('iframe').getByRole('heading', { level: 1 }).waitFor()
   },
+  async theme(page) {
+    await logInAsOperator(page, '/console/theme')
+    await page.getByRole('button', { name: 'Grove' }).click()
+    await page.frameLocator('iframe').locator('html[data-header=COVER] .product-card').first().waitFor()
+  },
   product: (page) => logInAsOperator(page, '/console/products/new'),
   zone: (page) => openConsole(page, 'console-destination'),
   discount: (page) => logInAsOperator(page, '/console/discounts/new'),
