@@ -290,6 +290,10 @@ pub struct UpdateGroup {
     #[garde(skip)]
     #[schema(value_type = Option<QuantityRule>)]
     pub quantity_rule: Option<Option<QuantityRule>>,
+    /// True excludes all variants from returns, unless they are damaged, wrong or not as described.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub final_sale: Option<bool>,
     /// The complete new list of hand-picked related groups.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 24)))]

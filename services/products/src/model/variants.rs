@@ -190,6 +190,7 @@ pub fn changed_group(group: &Group, variants: &[Product], change: UpdateGroup) -
         replace(&mut variant.draft, change.draft);
         replace(&mut variant.unlisted, change.unlisted);
         replace(&mut variant.rules.quantity, change.quantity_rule);
+        replace(&mut variant.rules.final_sale, change.final_sale);
     }
     if changed.images != old_gallery {
         changed

@@ -35,6 +35,7 @@ function shown(form: ProductForm, field: Field): string {
     imageUrl: t('consoleProducts.images.count', form.imageUrl ? 1 : 0),
     imageAlts: form.imageAlts.map(({ alt }) => alt).join(', '),
     unlisted: form.unlisted ? t('consoleProducts.statuses.unlisted') : '',
+    finalSale: form.finalSale ? t('consoleProducts.fields.finalSale') : '',
     quantityRule: Object.values(form.quantityRule)
       .map((limit) => limit || '–')
       .join(' / '),

@@ -214,6 +214,7 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
         <fieldset v-if="scope !== 'variant'" :disabled="!can('CATALOGUE_WRITE')" class="min-w-0 space-y-5">
           <InputsSection
             :id="product?.id"
+            v-model:final-sale="form.finalSale"
             :currency="form.currencyCode || (product?.price.currencyCode ?? '')"
             :gift-card="(scope === 'group' ? product : form)?.taxClass === GIFT_CARD_TAX_CLASS"
           />

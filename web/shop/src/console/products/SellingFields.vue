@@ -20,6 +20,13 @@ const MAX_RELATED = 24
       </div>
     </UFormField>
   </FormSection>
+  <FormSection :title="$t('consoleReturns.title')">
+    <UCheckbox
+      v-model="form.finalSale"
+      :label="$t('consoleProducts.fields.finalSale')"
+      :description="$t('consoleProducts.help.finalSale')"
+    />
+  </FormSection>
   <FormSection :title="$t('consoleProducts.fields.related')">
     <ProductSearch
       class="text-sm"

@@ -64,6 +64,7 @@ export const ProductFormFields = graphql(
       tariffCode
       originCountry
       unlisted
+      finalSale
       quantityRule {
         min
         max

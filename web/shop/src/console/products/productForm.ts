@@ -41,6 +41,7 @@ export interface ProductForm {
   imageAlts: { url: string; alt: string }[]
   swatches: { value: string; color: string }[]
   unlisted: boolean
+finalSale: boolean
   quantityRule: { min: string; max: string; step: string }
   related: { id: string; name: string }[]
   options: { name: string; value: string }[]
@@ -98,6 +99,7 @@ export function emptyForm(currencyCode: string): ProductForm {
     imageAlts: [],
     swatches: [],
     unlisted: false,
+    finalSale: false,
     quantityRule: { min: '', max: '', step: '' },
     related: [],
     options: [],
@@ -146,6 +148,7 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     imageAlts: group.imageAlts.map(({ url, alt }) => ({ url, alt })),
     swatches: group.swatches.map(({ value, color }) => ({ value, color })),
     unlisted: product.unlisted,
+    finalSale: product.finalSale,
     quantityRule: { min: String(rule?.min ?? ''), max: String(rule?.max ?? ''), step: String(rule?.step ?? '') },
     related: group.relatedGroups.map(({ id, name }) => ({ id, name })),
   }
@@ -289,6 +292,7 @@ function inputsOf(form: ProductForm) {
     compareAtPrice: { compareAtPrice: form.compareAtPrice.trim() ? moneyOf(form.compareAtPrice, form.currencyCode) : null },
     cost: { cost: form.cost.trim() ? moneyOf(form.cost, form.currencyCode) : null },
     unlisted: { unlisted: form.unlisted },
+    finalSale: { finalSale: form.finalSale },
     quantityRule: { quantityRule: ruleOf(form.quantityRule) },
     related: { relatedIds: form.related.map(({ id }) => id) },
     currencyCode: { price: moneyOf(form.price, form.currencyCode) },
@@ -368,7 +372,7 @@ export function toGroupInput(id: string, form: ProductForm, original: ProductFor
 }
 
 /** `form` without its changes to the fields that only `updateProductGroup` takes. */
-export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, manufacturer, safetyInformation, imageAlts, swatches, unlisted, quantityRule, related }: ProductForm): ProductForm => ({
+export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescription, manufacturer, safetyInformation, imageAlts, swatches, unlisted, finalSale, quantityRule, related }: ProductForm): ProductForm => ({
   ...form,
   seoTitle,
   seoDescription,
@@ -377,6 +381,7 @@ export const withoutGroupChanges = (form: ProductForm, { seoTitle, seoDescriptio
   imageAlts,
   swatches,
   unlisted,
+  finalSale,
   quantityRule,
   related,
 })

@@ -15,6 +15,7 @@ import type { Input, Row } from './inputForm'
 
 /** The inputs that shoppers fill in for the product of the variant `id`, or a new one. Those of a gift card are free. */
 const props = defineProps<{ id?: string; currency: string; giftCard: boolean }>()
+const finalSale = defineModel<boolean>('finalSale')
 const { t, locale } = useI18n()
 const { run, userErrors, fault } = useAction(SetInputsMutation)
 const { data, error, executeQuery } = useQuery({
@@ -31,6 +32,8 @@ const saved = ref('[]')
 const isChanged = computed(() => JSON.stringify(rows.value) !== saved.value)
 const inputs = computed(() => data.value?.product?.group?.inputs)
 watch(inputs, (now) => now && adopt(now, saved.value), { immediate: true })
+const countTexts = (all: readonly { type?: string | null }[]) => all.filter(({ type }) => type === 'TEXT').length
+const addsText = computed(() => !props.giftCard && countTexts(rows.value) > countTexts(inputs.value ?? []))
 
 /** Keeps the rows if they were edited since they were `before`. */
 function adopt(now: readonly Input[], before: string) {
@@ -127,6 +130,7 @@ const giftRows = computed(() =>
           <IconButton icon="i-lucide-trash-2" :label="text('remove')" @click="rows.splice(index, 1)" />
         </div>
       </div>
+      <UCheckbox v-if="addsText" v-model="finalSale" :label="text('finalSale')" />
       <UButton
         color="neutral"
         variant="outline"
