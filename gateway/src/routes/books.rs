@@ -12,6 +12,7 @@ use chrono::NaiveDate;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use orders_client::OrdersClient;
 use orders_client::books::{Book, BookQuery, BooksApi, DecimalSeparator};
+use orders_client::breakdown::{BreakdownApi, BreakdownFileQuery, SalesDimension};
 use orders_client::invoices::{Invoice, InvoiceFilter, InvoiceFormat, InvoicesApi};
 use orders_client::tax_report::TaxPeriod;
 use serde::Deserialize;
@@ -37,6 +38,31 @@ pub struct Selection {
     decimal: Option<DecimalSeparator>,
 }
 
+enum FileKind {
+    Book(Book),
+    Sales(SalesDimension),
+    InvoicePdfs,
+}
+
+impl FileKind {
+    fn of(name: &str) -> Option<FileKind> {
+        Some(match name {
+            "orders.csv" => FileKind::Book(Book::Orders),
+            "refunds.csv" => FileKind::Book(Book::Refunds),
+            "invoices.csv" => FileKind::Book(Book::Invoices),
+            "invoices.zip" => FileKind::InvoicePdfs,
+            "sales-by-product.csv" => FileKind::Sales(SalesDimension::Product),
+            "sales-by-category.csv" => FileKind::Sales(SalesDimension::Category),
+            "sales-by-country.csv" => FileKind::Sales(SalesDimension::Country),
+            "sales-by-discount.csv" => FileKind::Sales(SalesDimension::Discount),
+            "sales-by-payment-method.csv" => FileKind::Sales(SalesDimension::PaymentMethod),
+            "sales-by-customer-type.csv" => FileKind::Sales(SalesDimension::CustomerType),
+            "sales-by-day.csv" => FileKind::Sales(SalesDimension::Day),
+            _ => return None,
+        })
+    }
+}
+
 /// `GET /downloads/books/{file}`.
 pub async fn file(
     State(gateway): State<Arc<Gateway>>,
@@ -44,23 +70,22 @@ pub async fn file(
     Path(file): Path<String>,
     Query(Selection { from, to, decimal }): Query<Selection>,
 ) -> Result<Response, Error> {
-    let book = match file.as_str() {
-        "orders.csv" => Some(Book::Orders),
-        "refunds.csv" => Some(Book::Refunds),
-        "invoices.csv" => Some(Book::Invoices),
-        "invoices.zip" => None,
-        _ => return Err(Error::not_found("not_found", "no endpoint matches this path")),
-    };
+    let kind = FileKind::of(&file).ok_or_else(|| Error::not_found("not_found", "no endpoint matches this path"))?;
     let period = TaxPeriod { from, to };
     period.validate()?;
     let busy = |_| Error::too_many_requests("too many downloads are in progress", Duration::from_secs(60));
     let permit = gateway.book_downloads.clone().try_acquire_owned().map_err(busy)?;
-    let (content_type, chunks) = match book {
-        Some(book) => {
+    let (content_type, chunks) = match kind {
+        FileKind::Book(book) => {
             let query = BookQuery { from, to, decimal, after: None };
             ("text/csv; charset=utf-8", csv(gateway.clients.orders.clone(), caller, book, query).boxed())
         }
-        None => {
+        FileKind::Sales(by) => {
+            let page =
+                gateway.clients.orders.export_sales(&caller, BreakdownFileQuery { by, from, to, decimal }).await?;
+            ("text/csv; charset=utf-8", stream::iter([Ok(page.csv.into_bytes())]).boxed())
+        }
+        FileKind::InvoicePdfs => {
             let shop =
                 gateway.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
             ("application/zip", pdfs(gateway.clients.orders.clone(), caller, period, shop).boxed())

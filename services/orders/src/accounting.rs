@@ -1,6 +1,7 @@
 //! The books, the tax report and invoices, and the reconciliation of orders with their payments.
 
 pub(crate) mod books;
+pub mod breakdown;
 pub mod distance_sales;
 pub mod invoices;
 pub mod margins;

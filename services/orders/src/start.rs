@@ -18,6 +18,7 @@ use orders_client::history::OrderHistoryApi;
 use orders_client::imported::{ImportedApi, OrderImportApi};
 use orders_client::invoices::InvoicesApi;
 use orders_client::labels::LabelsApi;
+use orders_client::breakdown::BreakdownApi;
 use orders_client::margins::MarginsApi;
 use orders_client::refunds::RefundsApi;
 use orders_client::reminders::RemindersApi;
@@ -33,6 +34,7 @@ use users_client::UsersClient;
 
 use crate::accounting::distance_sales::DistanceSales;
 use crate::accounting::invoices::{self, Invoices, LogoCopier};
+use crate::accounting::breakdown::Breakdowns;
 use crate::accounting::margins::Margins;
 use crate::accounting::reconciliation::reconcile;
 use crate::accounting::test_orders::TestOrders;
@@ -129,6 +131,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
         .with::<dyn DraftOrdersApi>(Drafts::new(customers, cart.clone()))
         .with::<dyn OrderEditsApi>(edits)
         .with::<dyn TestOrdersApi>(test_orders)
+        .with::<dyn BreakdownApi>(Arc::new(Breakdowns { orders: orders.clone(), headings: products.clone() }))
         .with::<dyn MarginsApi>(Arc::new(Margins { orders: orders.clone(), costs: products.clone() }))
         .with::<dyn OrderHistoryApi>(Arc::new(History { orders: orders.clone(), links: links.clone() }))
         .with::<dyn TrackingFilesApi>(TrackingFiles::new(orders.clone()))

@@ -26,6 +26,7 @@ mod editor;
 mod files;
 mod groups;
 mod handlers;
+mod headings;
 pub mod image_store;
 mod images;
 pub mod importing;
@@ -66,6 +67,7 @@ use presence::Presence;
 use price_lists::Prices;
 use products_client::bundles::BundlesApi;
 use products_client::costs::CostsApi;
+use products_client::headings::HeadingsApi;
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::demo_data::DemoDataApi;
 use products_client::files::FilesApi;
@@ -104,6 +106,7 @@ pub fn api(products: Arc<Products>) -> Api {
         .with::<dyn FilesApi>(products.clone())
         .with::<dyn ReviewsApi>(products.clone())
         .with::<dyn CostsApi>(products.clone())
+        .with::<dyn HeadingsApi>(products.clone())
         .with::<dyn MissedSearchesApi>(products.clone())
         .with::<dyn RedirectsApi>(products.clone())
         .with::<dyn PriceListsApi>(products.clone())

@@ -11,6 +11,7 @@ pub mod costs;
 pub mod facets;
 mod filter;
 pub mod groups;
+pub mod headings;
 pub mod list;
 pub mod metadata;
 pub mod objects;
@@ -42,6 +43,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         catalogue::ALL,
         categories::ALL,
         costs::ALL,
+        headings::ALL,
         crate::files::repository::ALL,
         groups::ALL,
         crate::locations::repository::ALL,

@@ -307,6 +307,7 @@ fn products() -> Vec<Rule> {
         get("products", "/products/changes", staff(CatalogueRead)).at("/products/changes?limit=5"),
         get("products", "/products/private-metadata", staff(CatalogueRead))
             .at("/products/private-metadata?ids=$product"),
+        post("products", "/products/headings", staff(OrdersRead)).body(json!({"ids": ["$product"]})),
         post("products", "/products/costs", staff(CatalogueRead)).body(json!({"items": [{"product_id": "$product"}]})),
         post("products", "/products/sku-lookup", PUBLIC).body(json!({"skus": ["$product_sku"]})),
         post("products", "/products/sku-updates", staff(CatalogueWrite))
@@ -631,6 +632,9 @@ fn pages() -> Vec<Rule> {
         get("orders", "/withdrawals", staff(OrdersRead)).at("/withdrawals?status=open&limit=5"),
         get("orders", "/withdrawals/open-count", staff(OrdersRead)),
         get("orders", "/margin-report", staff(OrdersRead)).at("/margin-report?from=2020-01-01&to=2020-12-31"),
+        get("orders", "/sales-breakdown", staff(OrdersRead))
+            .at("/sales-breakdown?by=product&from=2026-01-01&to=2026-12-31"),
+        get("orders", "/books/sales", staff(OrdersRead)).at("/books/sales?by=day&from=2026-01-01&to=2026-12-31"),
         get("orders", "/sales-summary", staff(OrdersRead)).at("/sales-summary?from=2026-01-01&to=2026-12-31"),
         get("orders", "/books/orders", staff(OrdersRead)).at("/books/orders?from=2026-01-01&to=2026-12-31"),
         get("orders", "/books/refunds", staff(OrdersRead)).at("/books/refunds?from=2026-01-01&to=2026-12-31"),

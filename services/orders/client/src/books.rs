@@ -62,6 +62,12 @@ impl SalesSummary {
     fn exchanges(&self) -> Money {
         self.exchanges.unwrap_or(Money::zero(self.total.currency()))
     }
+
+    /// Gross sales minus discounts, divided by the number of orders; null without orders.
+    fn average_order_value(&self) -> Option<Money> {
+        let sold = self.gross_sales.minor() - self.discounts.minor();
+        Money::from_minor((sold + self.orders / 2).checked_div(self.orders)?, self.total.currency()).ok()
+    }
 }
 
 /// A CSV file of the books. Each has one row per entry and tax rate.

@@ -2,6 +2,7 @@
 
 pub mod batch;
 pub mod books;
+pub mod breakdown;
 pub mod carriers;
 pub mod changes;
 pub mod current;

@@ -32,8 +32,7 @@ impl Orders {
 #[async_methods]
 impl BooksApi for Orders {
     async fn sales_summary(&self, _caller: &Caller, query: SalesPeriod) -> Result<Vec<SalesSummary>, Error> {
-        let mut period = Period::new(TaxPeriod { from: query.from, to: query.to }, &self.config.shop)?;
-        period.end = query.until.map_or(period.end, |until| until.clamp(period.start, period.end));
+        let period = Period::new(TaxPeriod { from: query.from, to: query.to }, &self.config.shop)?.until(query.until);
         let db = self.database.read().await?;
         let sums = repository::sums(&db, &period).await?;
         sums.iter().map(|sums| sums.summary().map_err(Error::internal)).collect()

@@ -4,11 +4,13 @@ use chrono::{Days, NaiveDate, Utc};
 use events::{Money, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::books::{Book, BookQuery, BooksApi};
+use orders_client::breakdown::SalesDimension;
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
 use serde_json::{Value, json};
 use tokio_postgres::SimpleQueryMessage;
 use uuid::Uuid;
 
+use crate::breakdown::{assert_adds_up, rows};
 use crate::prices::{confirm, discounted};
 use crate::support::{Checkout, Shop, eur};
 
@@ -71,6 +73,7 @@ pub async fn file(shop: &Shop, book: Book, period: TaxPeriod, columns: &[&str]) 
 pub async fn summary(shop: &Shop, period: TaxPeriod) -> (i64, [String; 7]) {
     let http = shop.client().await;
     let it = http.sales_summary(&shop.admin, period.into()).await.unwrap().remove(0);
+    assert_adds_up(shop, period).await;
     let rows = http.tax_report(&shop.admin, period).await.unwrap().rows;
     assert_eq!(Money::sum(it.tax.currency(), rows.iter().map(|row| row.tax)).unwrap(), it.tax);
     assert_eq!(Money::sum(it.tax.currency(), rows.iter().map(|row| row.gross)).unwrap(), it.total);
@@ -114,6 +117,28 @@ async fn the_summary_the_tax_report_and_the_files_agree() {
     }
     let number = shop.order(&it).await.number_or_short();
     assert_eq!(file(&shop, Book::Refunds, around(0), &["order_number", "reason"]).await, [format!("{number} '=1+1")]);
+}
+
+#[tokio::test]
+async fn sales_are_split_by_product_discount_and_customer_until_their_order_is_deleted() {
+    use SalesDimension::{Category, CustomerType, Discount, Product};
+    let shop = Shop::open().await;
+    let (first, second) = (discounted(&shop, "10", "4.90"), discounted(&shop, "10", "4.90"));
+    confirm(&shop, &first).await;
+    confirm(&shop, &second).await;
+    refund_units(&shop, &first, 1).await;
+    let sql = "UPDATE orders.orders SET user_id = $1,
+        price_details = jsonb_set(price_details, '{discounts,0,id}', to_jsonb($2::uuid))";
+    shop.owner.execute(sql, &[&first.0.user_id, &Uuid::from_u128(1)]).await.unwrap();
+    let of = |by| rows(&shop, by, around(0));
+    assert_eq!(of(Product).await, ["Morning Coffee 5 50.36 5.04 7.55 37.77", "Evening Tea 2 23.36 2.34 0.00 21.02"]);
+    assert_eq!(of(Category).await, ["- 7 73.72 7.38 7.55 58.79"]);
+    assert_eq!(of(Discount).await, ["SALE 2 73.72 7.38 7.55 58.79"]);
+    assert_eq!(of(CustomerType).await, ["RETURNING 1 36.86 3.69 0.00 33.17", "NEW 1 36.86 3.69 7.55 25.62"]);
+    assert!(assert_adds_up(&shop, around(0)).await.is_empty());
+
+    shop.owner.execute("DELETE FROM orders.orders WHERE id = $1", &[&first.id()]).await.unwrap();
+    assert_eq!(assert_adds_up(&shop, around(0)).await, [Product, Category, Discount, CustomerType]);
 }
 
 #[tokio::test]

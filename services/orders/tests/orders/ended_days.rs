@@ -231,6 +231,7 @@ impl World {
         self.shop.orders.issue_due_invoices(Utc::now()).await.unwrap();
         let invoiced = self.sums(&[Book::Invoices]).await;
         assert_eq!(invoiced, self.sums(&[Book::Orders, Book::Refunds]).await);
+        assert!(crate::breakdown::assert_adds_up(&self.shop, self.day(0)).await.is_empty(), "nothing is unassigned");
         let reports = self.reports(0).await;
         let total = invoiced.values().fold((0, 0), |sum, (net, tax)| (sum.0 + net + tax, sum.1 + tax));
         assert_eq!(reports.0.first().map_or((0, 0), |it| (it.total.minor(), it.tax.minor())), total);

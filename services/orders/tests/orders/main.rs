@@ -6,6 +6,7 @@
 mod addresses;
 mod batches;
 mod books;
+mod breakdown;
 mod changes;
 mod charges;
 mod commands;

@@ -8,6 +8,7 @@ pub mod demo_data;
 mod edits;
 pub mod files;
 mod groups;
+pub mod headings;
 pub mod imports;
 pub mod locations;
 pub mod missed_searches;

@@ -40,6 +40,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("users", Method::POST, "/setup/test-email"),
     ("products", Method::DELETE, "/demo-data"),
     ("products", Method::POST, "/products/costs"),
+    ("products", Method::POST, "/products/headings"),
     ("products", Method::POST, "/products/sku-lookup"),
     ("products", Method::POST, "/redirects/lookup"),
     ("products", Method::POST, "/prices/lookup"),

@@ -118,6 +118,19 @@ pub async fn of_books(store: &Store, orders: &[Order<'_>]) {
         }
         let summary = get(admin, &format!("salesSummary({period}) {{ gross: total {figures} }}")).await;
         same("the sales summary", &Sums::of_report(&summary), &by_currency)?;
+        let sales = amounts("grossSales discounts refunds netSales");
+        let booked = get(admin, &format!("salesSummary({period}) {{ {sales} }}")).await;
+        for by in ["PRODUCT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY"] {
+            let fields = format!("rows {{ {sales} }} unassigned {{ {sales} }}");
+            let tables = get(admin, &format!("salesBreakdown(by: {by}, {period}, first: 1000) {{ {fields} }}")).await;
+            same(by, list(&tables).len(), list(&booked).len())?;
+            for (table, books) in list(&tables).iter().zip(list(&booked)) {
+                same(by, &table["unassigned"], &Value::Null)?;
+                for figure in ["grossSales", "discounts", "refunds", "netSales"] {
+                    same(&format!("{figure} by {by}"), sum(&table["rows"], figure), minor(&books[figure]))?;
+                }
+            }
+        }
         let report = get(admin, &format!("taxReport({period}) {{ rows {{ gross {figures} }} }}")).await;
         same("the tax report", &Sums::of_report(&report["rows"]), &by_currency)
     })

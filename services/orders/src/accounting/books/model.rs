@@ -34,6 +34,11 @@ impl Period {
         let Range { start, end } = instants(days, &shop.time_zone)?;
         Ok(Period { days, start, end, shop })
     }
+
+    /// Ends the period early, if a time is given.
+    pub fn until(self, time: Option<DateTime<Utc>>) -> Period {
+        Period { end: time.map_or(self.end, |time| time.clamp(self.start, self.end)), ..self }
+    }
 }
 
 /// A period's sums in one currency. Those without tax can have fractions of a cent.
@@ -162,13 +167,17 @@ pub fn split_exchange(
     Ok((exchanged, refunded))
 }
 
+/// Returns an empty file, and the decimal separator of its numbers.
+pub fn csv_writer(decimal: DecimalSeparator) -> (CsvWriter, &'static str) {
+    match decimal {
+        DecimalSeparator::Point => (CsvWriter::new(b','), "."),
+        DecimalSeparator::Comma => (CsvWriter::new(b';'), ","),
+    }
+}
+
 /// Writes a page of a file. `heading` names the entries' cells, and is given for the first page only.
 pub fn to_csv(heading: Option<&[&str]>, entries: &[Entry], decimal: DecimalSeparator) -> Result<String, Error> {
-    let (point, delimiter) = match decimal {
-        DecimalSeparator::Point => (".", b','),
-        DecimalSeparator::Comma => (",", b';'),
-    };
-    let mut file = CsvWriter::new(delimiter);
+    let (mut file, point) = csv_writer(decimal);
     if let Some(heading) = heading {
         file.texts(heading).texts(LAST_COLUMNS).end_row();
     }

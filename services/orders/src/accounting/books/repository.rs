@@ -39,13 +39,14 @@ macro_rules! sold {
     () => {
         concat!(
             "(SELECT currency, country_code, region_code, 1 AS orders, goods, discounts, tax,
-                     total - gift_cards AS total, gift_cards, tax_lines
+                     total - gift_cards AS total, gift_cards, tax_lines, order_id, sold_at, payment_method
             FROM sales WHERE sold_at >= $1 AND sold_at < $2 AND ",
             is_counted!(),
             " UNION ALL
-            SELECT currency, country_code, region_code, 0, total - tax - (shipping - shipping_tax), discounts, tax, total, 0, tax_lines
+            SELECT currency, country_code, region_code, 0, total - tax - (shipping - shipping_tax), discounts, tax, total, 0, tax_lines,
+                   order_id, sold_at, payment_method
             FROM sale_additions AS added CROSS JOIN LATERAL (
-                SELECT country_code, region_code FROM sales WHERE order_id = added.order_id AND ",
+                SELECT country_code, region_code, payment_method FROM sales WHERE order_id = added.order_id AND ",
             is_counted!(),
             " LIMIT 1) AS sale WHERE sold_at >= $1 AND sold_at < $2) AS sold"
         )
@@ -59,12 +60,14 @@ macro_rules! refund_movements {
     () => {
         concat!(
             "(SELECT moved.*, sale.* FROM (
-                SELECT id, order_id, -1 AS sign FROM order_refunds WHERE succeeded_at >= $1 AND succeeded_at < $2
+                SELECT id, order_id, -1 AS sign, succeeded_at AS moved_at FROM order_refunds
+                WHERE succeeded_at >= $1 AND succeeded_at < $2
                 UNION ALL
-                SELECT id, order_id, 1 FROM order_refunds
+                SELECT id, order_id, 1, failed_at FROM order_refunds
                 WHERE failed_at >= $1 AND failed_at < $2 AND succeeded_at IS NOT NULL) AS moved
             CROSS JOIN LATERAL (
-                SELECT country_code, region_code, gift_card_products FROM sales WHERE order_id = moved.order_id AND ",
+                SELECT country_code, region_code, payment_method, gift_card_products FROM sales
+                WHERE order_id = moved.order_id AND ",
             is_counted!(),
             " LIMIT 1) AS sale) AS movement"
         )
@@ -86,6 +89,39 @@ macro_rules! exchanged_for {
         )
     };
 }
+pub(crate) use exchanged_for;
+
+/// The subquery `refunded`: each `movement` with its amounts, which are negative for a reversal.
+macro_rules! refunded {
+    () => {
+        concat!(
+            "(SELECT id, order_id, moved_at, sign, country_code, payment_method, gift_card_products, currency, -sign * goods AS credited,
+                -sign * CASE WHEN added_total >= gross THEN goods ELSE least(goods, coalesce(added_total - added_tax, 0)) END AS exchanges,
+                sign * tax AS tax, sign * gross AS total
+            FROM ", refund_movements!(), " CROSS JOIN LATERAL (
+                SELECT currency, sum(gross) AS gross, sum(tax) AS tax,
+                       sum(CASE WHEN product_id IS NULL THEN 0 ELSE gross - tax END) AS goods
+                FROM order_refund_parts
+                WHERE refund_id = movement.id AND ", is_revenue!(), " GROUP BY currency) AS part",
+            exchanged_for!("movement.id"), ") AS refunded"
+        )
+    };
+}
+pub(crate) use refunded;
+
+/// The subquery `entry`: every sale, addition, refund and reversal of `$1..$2`, with the columns of [`Sums`].
+macro_rules! entries {
+    () => {
+        concat!(
+            "(SELECT order_id, sold_at AS at, country_code, payment_method, currency, orders, goods, discounts,
+                0::numeric AS credited, 0::numeric AS exchanges, tax, total FROM ", sold!(), "
+            UNION ALL
+            SELECT order_id, moved_at, country_code, payment_method, currency, 0, 0, 0, credited, exchanges, tax, total
+            FROM ", refunded!(), ") AS entry"
+        )
+    };
+}
+pub(crate) use entries;
 
 /// The columns of a row of `sales` that [`order_cells`] reads, and `test`. Names are those that the order has now.
 /// `$invoice` selects one of the order's invoices.
@@ -122,19 +158,7 @@ database::statements! {
     SALES_SUMS = concat!("SELECT currency::text AS currency, sum(orders) AS orders, sum(goods) AS goods,
                sum(discounts) AS discounts, sum(credited) AS credited, sum(exchanges) AS exchanges,
                sum(tax) AS tax, sum(total) AS total
-        FROM (
-            SELECT currency, orders, goods, discounts, 0::numeric AS credited, 0::numeric AS exchanges, tax, total FROM ", sold!(), "
-            UNION ALL
-            SELECT currency, 0, 0, 0, -sign * goods,
-                   -sign * CASE WHEN added_total >= gross THEN goods ELSE least(goods, coalesce(added_total - added_tax, 0)) END,
-                   sign * tax, sign * gross
-            FROM ", refund_movements!(), " CROSS JOIN LATERAL (
-                SELECT currency, sum(gross) AS gross, sum(tax) AS tax,
-                       sum(CASE WHEN product_id IS NULL THEN 0 ELSE gross - tax END) AS goods
-                FROM order_refund_parts
-                WHERE refund_id = movement.id AND ", is_revenue!(), " GROUP BY currency) AS part",
-            exchanged_for!("movement.id"), ") AS entry
-        GROUP BY 1 ORDER BY 1");
+        FROM ", entries!(), " GROUP BY 1 ORDER BY 1");
     BOOK_ORDERS = concat!("WITH page (start) AS (SELECT greatest($1::timestamptz,
             (SELECT sold_at FROM sales WHERE order_id = $4), (SELECT sold_at FROM sale_additions WHERE edit_id = $4)))
         (SELECT order_id AS id, ", sale_columns!(), ", sold_at, currency::text AS currency,
@@ -378,7 +402,7 @@ fn day(row: &Row, column: &str, period: &Period) -> NaiveDate {
     row.get::<_, DateTime<Utc>>(column).with_timezone(&period.shop.time_zone).date_naive()
 }
 
-fn currency(row: &Row) -> Result<Currency, Error> {
+pub fn currency(row: &Row) -> Result<Currency, Error> {
     row.get::<_, &str>("currency").parse().map_err(Error::internal)
 }
 
