@@ -15,9 +15,8 @@ use crate::accounting::books::repository::{
 };
 use crate::record::model::start_of;
 
-/// By default, a year's joins spill to disk, and one that returns a row per sale gets no parallel workers.
-const PLAN_FOR_MANY_ROWS: &str =
-    "SELECT set_config('work_mem', '32MB', true), set_config('parallel_tuple_cost', '0.005', true)";
+/// With the default of 4 MB, a year's joins and sorts spill to disk.
+const RAISE_WORK_MEM: &str = "SELECT set_config('work_mem', '48MB', true)";
 
 /// The sums of a group of entries, with no more digits than a `Decimal` holds.
 macro_rules! sums {
@@ -67,7 +66,7 @@ macro_rules! sold_lines {
 /// The condition that a line's own amounts do not show whether its price or discount includes tax.
 macro_rules! needs_order {
     () => {
-        "CASE WHEN gross IS NULL THEN order_tax > 0 ELSE tax = 0 AND discount > 0 AND tax_percent > 0 END"
+        "CASE WHEN gross IS NULL THEN order_tax > 0 ELSE discount > 0 AND tax = 0 AND tax_percent > 0 END"
     };
 }
 
@@ -135,32 +134,28 @@ const SALES_BY_DISCOUNT: &str = concat!("SELECT known, applied ->> 'id' AS key, 
             WHERE applied ->> 'id' <> 'ffffffff-ffff-ffff-ffff-ffffffffffff') AS split ON true) AS part
     GROUP BY 1, 2, part.currency");
 
-/// A user without a customer record is a customer of their own. A sale is new if it is its customer's first in the period,
-/// and none came earlier. Refunds and edits are few, so each looks up its customer's first order.
+/// A user without a customer record is a customer of their own. The window finds each customer's first order of the period.
+/// Only the refunds and edits of those who bought before it look up their very first order.
 const SALES_BY_CUSTOMER_TYPE: &str = concat!("WITH earlier AS NOT MATERIALIZED (
         SELECT user_id FROM sales JOIN orders ON id = order_id WHERE sold_at < $1 AND NOT (sales.test AND $3)),
     imported AS NOT MATERIALIZED (SELECT customer_id FROM customer_users JOIN imported_totals USING (user_id) WHERE sold > 0),
-    typed AS MATERIALIZED (
-        SELECT currency, 1 AS orders, goods, discounts, 0 AS credited, 0 AS exchanges,
-            CASE WHEN user_id IS NULL THEN NULL WHEN nth > 1 THEN false
-            WHEN customer_id IS NULL THEN NOT EXISTS (SELECT FROM earlier WHERE user_id = own.user_id)
-            ELSE NOT EXISTS (SELECT FROM customer_users JOIN earlier USING (user_id) WHERE customer_id = own.customer_id)
-                AND NOT EXISTS (SELECT FROM imported WHERE customer_id = own.customer_id) END AS is_new
-        FROM (SELECT user_id, customer_id, currency, goods, discounts, row_number() OVER (
-                PARTITION BY coalesce(customer_id, user_id) ORDER BY sold_at, order_id ROWS UNBOUNDED PRECEDING) AS nth
-            FROM sales LEFT JOIN (SELECT id, user_id FROM orders) AS placed ON id = order_id LEFT JOIN customer_users USING (user_id)
-            WHERE sold_at >= $1 AND sold_at < $2 AND ", is_counted!(), ") AS own
-        UNION ALL
-        SELECT currency, orders, goods, discounts, credited, exchanges,
-            NOT EXISTS (SELECT FROM imported WHERE customer_id = own.customer_id) AND order_id = (
+    typed AS (
+        SELECT currency, orders, goods, discounts, credited, exchanges, CASE
+            WHEN user_id IS NULL THEN NULL
+            WHEN orders = 1 AND order_id <> first_id OR EXISTS (SELECT FROM imported WHERE customer_id = own.customer_id) THEN false
+            WHEN CASE WHEN customer_id IS NULL THEN NOT EXISTS (SELECT FROM earlier WHERE user_id = own.user_id)
+                ELSE NOT EXISTS (SELECT FROM customer_users JOIN earlier USING (user_id) WHERE customer_id = own.customer_id) END
+                THEN order_id = first_id
+            ELSE orders = 0 AND order_id = (
                 SELECT id FROM unnest(ARRAY(
                         SELECT user_id FROM customer_users WHERE customer_id = own.customer_id AND user_id <> own.user_id) || own.user_id) AS buyer,
                     LATERAL (SELECT id, (SELECT sold_at FROM sales WHERE order_id = orders.id AND ", is_counted!(), ")
                              FROM orders WHERE user_id = buyer OFFSET 0) AS placed
-                ORDER BY sold_at, id LIMIT 1)
-        FROM ", entries!(), " LEFT JOIN LATERAL (
-            SELECT user_id, customer_id FROM orders LEFT JOIN customer_users USING (user_id) WHERE id = order_id OFFSET 0) AS own ON true
-        WHERE orders = 0)
+                ORDER BY sold_at, id LIMIT 1) END AS is_new
+        FROM (SELECT order_id, user_id, customer_id, currency, orders, goods, discounts, credited, exchanges, first_value(order_id) OVER (
+                PARTITION BY coalesce(customer_id, user_id) ORDER BY at, order_id ROWS UNBOUNDED PRECEDING) AS first_id
+            FROM ", entries!(), " LEFT JOIN (SELECT id, user_id FROM orders) AS placed ON id = order_id
+            LEFT JOIN customer_users USING (user_id)) AS own OFFSET 0)
     SELECT is_new IS NOT NULL AS known, CASE WHEN is_new THEN 'NEW' ELSE 'RETURNING' END AS key, NULL::text AS name,
         0::bigint AS units, ", sums!(), "
     FROM typed GROUP BY is_new, typed.currency");
@@ -178,7 +173,7 @@ pub async fn groups(db: &Connection, period: &Period, dimension: SalesDimension)
         SalesDimension::Day => (SALES_BY_DAY, 4),
     };
     let read = async {
-        db.query(PLAN_FOR_MANY_ROWS, &[]).await?;
+        db.query(RAISE_WORK_MEM, &[]).await?;
         let parameters: [&(dyn ToSql + Sync); 4] = [&period.start, &period.end, &period.shop.live, &starts];
         db.query_replanned(sql, &parameters[..parameter_count]).await
     };
