@@ -146,7 +146,7 @@ async fn surrounds_products_with_sections(desk: &Desk, browser: &Browser) {
     assert_eq!((&shown[0]["focalPoint"], &shown[2]["images"][0]), (&sections[0]["focalPoint"], &image));
     assert!(!shown.to_string().contains("Assam") && !shown.to_string().contains("embargo"), "{shown}");
     let html = eventually(SOON, || async {
-        let html = browser.open("/products/assam", &[]).await.text().await.unwrap();
+        let html = browser.open("/products/assam", &[]).await.text().await.expect("a body");
         if html.contains(r#"alt="&lt;i&gt;Leaves""#) { Ok(html) } else { Err(html) }
     })
     .await;
