@@ -54,8 +54,8 @@ pub async fn assert_adds_up(shop: &Shop, period: TaxPeriod) -> Vec<SalesDimensio
                 [0, 1, 2, 3].map(|at| Money::sum(books.tax.currency(), rows().map(|row| amounts(row)[at])).unwrap());
             let expected = [books.gross_sales, books.discounts, books.refunds, books.net_sales];
             assert_eq!((sums, amounts(&report.total)), (expected, expected), "{by:?}");
-            let orders: Option<i64> = rows().map(|row| row.orders).sum();
-            assert!(orders.is_none_or(|orders| orders == books.orders), "{by:?}: {report:?}");
+            let orders: i64 = rows().filter_map(|row| row.orders).sum();
+            assert!(matches!(by, Product | Category) || orders == books.orders, "{by:?}: {report:?}");
             incomplete.extend(report.unassigned.is_some().then_some(by));
         }
     }

@@ -8,7 +8,7 @@ use service::Error;
 database::statements! {
     /// A deleted variant stays with its product while that has other variants.
     HEADINGS = "SELECT id, group_id, (SELECT name FROM product_groups WHERE id = p.group_id) AS group_name,
-            category_id, (SELECT name FROM categories WHERE id = p.category_id AND deleted_at IS NULL) AS category_name
+            category_id, (SELECT CASE WHEN deleted_at IS NULL THEN name END FROM categories WHERE id = p.category_id) AS category_name
         FROM products p WHERE id = ANY ($1)
           AND (deleted_at IS NULL OR (SELECT true FROM products WHERE group_id = p.group_id AND deleted_at IS NULL LIMIT 1))";
 }

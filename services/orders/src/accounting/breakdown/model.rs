@@ -106,7 +106,7 @@ fn report(groups: &[Group], by: SalesDimension, first: usize) -> Result<SalesBre
         unknown.orders = 0;
     }
     let is_empty = unknown.orders == 0 && unknown.sums.iter().all(|sum| rounded(*sum, currency).is_zero());
-    let mut unassigned = (!is_empty || known.is_empty()).then_some(unknown);
+    let mut unassigned = (!is_empty).then_some(unknown);
     for (at, target) in total.sums.into_iter().enumerate() {
         round_to(target, known.values_mut().chain(&mut unassigned).map(|it| &mut it.sums[at]).collect(), currency);
     }
