@@ -36,3 +36,11 @@ export const OperatorQuery = graphql(`
     }
   }
 `)
+
+export const UsedPagesQuery = graphql(`
+  query UsedPages {
+    importedOrders(first: 1) { edges { cursor } }
+    withdrawals(first: 1) { edges { cursor } }
+    abandonedCheckouts(first: 1) { edges { cursor } }
+  }
+`)

@@ -1,18 +1,10 @@
 import { computed } from 'vue'
-import { graphql } from '@/graphql/tada'
 import { useShop } from '@/shop/useShop'
+import { UsedPagesQuery } from './documents'
 import { useLacks } from './parts/access/useLacks'
 import { usePolledQuery } from './parts/data/usePolledQuery'
 
 const EVERY_MS = 60_000
-
-const UsedPagesQuery = graphql(`
-  query UsedPages {
-    importedOrders(first: 1) { edges { cursor } }
-    withdrawals(first: 1) { edges { cursor } }
-    abandonedCheckouts(first: 1) { edges { cursor } }
-  }
-`)
 
 /** The routes of features that are off and have no records, which the navigation leaves out. */
 export function useUnusedPages() {
