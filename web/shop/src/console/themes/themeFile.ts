@@ -1,4 +1,5 @@
 // A theme as a JSON file, with its font files in Base64. Only known fields with valid values are read from it.
+import { shadeOf } from '@/shop/accent'
 import { CHOICES, FONT_FILES, isColor, PALETTES, ROLES } from './themeForm'
 import type { Look, ThemeForm } from './themeForm'
 
@@ -46,7 +47,9 @@ export async function base64Of(file: Blob): Promise<string> {
 
 /** The logo and the announcement belong to the shop, and are left out. Rejects if a font file cannot be read. */
 export async function writeTheme(form: ThemeForm): Promise<string> {
-  const { fonts, header, buttons, cards, corners, spacing, colors, darkColors, darkMode, customCss } = form
+  const { fonts, header, buttons, cards, corners, spacing, darkColors, darkMode, customCss } = form
+  // A file's colours are used exactly, so it gets the shade that a shop without a palette shows.
+  const colors = form.hasPalette ? form.colors : { ...form.colors, accent: shadeOf(form.colors.accent, 'light') }
   const file: ThemeFile = { format: FORMAT, fonts, header, buttons, cards, corners, spacing, colors, darkColors, darkMode, customCss }
   for (const field of FONT_FILES.filter((name) => form[name])) {
     const response = await fetch(form[field])

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
+import { shadeOf } from '@/shop/accent'
 import { PLAIN_THEME } from '@/shop/useShop'
 import { SHIPPED } from './shipped'
 import { readTheme, writeTheme } from './themeFile'
 import { formOf, inputOf, poorContrasts } from './themeForm'
 
 const upgraded = formOf({ id: '1', logoUrl: null, accentColor: '#c2410c', theme: { ...PLAIN_THEME, customCss: 'h1 { color: red }' } })
-const file = JSON.parse(await writeTheme(upgraded))
+const file = JSON.parse(await writeTheme({ ...upgraded, hasPalette: true }))
 
 it('gives an upgraded shop a palette only when asked, with its own accent', () => {
   expect(inputOf({ ...upgraded, announcement: 'Sale' }, upgraded)).toEqual({ theme: { announcement: 'Sale' } })
@@ -21,9 +22,14 @@ it('warns of poor contrast, which no shipped theme has', () => {
   expect(Object.values(SHIPPED).flatMap(({ colors, darkColors }) => [colors, darkColors].flatMap(poorContrasts))).toEqual([])
 })
 
-it('reads its own file, also with a byte order mark', () => {
+it('exports the accent that a shop without a palette shows', async () => {
+  const yellow = formOf({ id: '1', logoUrl: null, accentColor: '#ffdd00', theme: { ...PLAIN_THEME, customCss: null } })
+  expect(JSON.parse(await writeTheme(yellow)).colors.accent).toBe(shadeOf('#ffdd00', 'light'))
+})
+
+it('reads its own file, also as Windows saves it', () => {
   expect(file).toMatchObject({ colors: upgraded.colors, customCss: 'h1 { color: red }' })
-  expect(readTheme(`\uFEFF${JSON.stringify(file)}`)).toEqual({ theme: file })
+  expect(readTheme(`\uFEFF${JSON.stringify(file, null, '\t').replaceAll('\n', '\r\n')}\r\n`)).toEqual({ theme: file })
 })
 
 it.each([
