@@ -116,9 +116,13 @@ impl FirstData {
 /// Returns the tags that preload the theme's own fonts, and those of the `pair` that they do not replace.
 pub fn font_tags(theme: &Theme, pair: &str) -> String {
     let of_pair = [pair.split_inclusive('>').next(), pair.split_inclusive('>').next_back(), None];
-    let tags = theme.font_urls().into_iter().zip(of_pair).map(|(own, of_pair)| match own.and_then(rules::font_file) {
-        Some(file) => format!("<link rel=\"preload\" as=\"font\" crossorigin href=\"/fonts/{file}\">"),
-        None => of_pair.unwrap_or_default().to_owned(),
+    let [heading, text, bold] = theme.font_urls();
+    // The bold font is used only with a text font.
+    let tags = [heading, text, text.and(bold)].into_iter().zip(of_pair).map(|(own, of_pair)| {
+        match own.and_then(rules::font_file) {
+            Some(file) => format!("<link rel=\"preload\" as=\"font\" crossorigin href=\"/fonts/{file}\">"),
+            None => of_pair.unwrap_or_default().to_owned(),
+        }
     });
     tags.fold(String::new(), |all, tag| if all.contains(&tag) { all } else { all + &tag })
 }

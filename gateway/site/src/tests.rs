@@ -177,6 +177,7 @@ fn an_uploaded_font_is_preloaded_instead_of_the_one_that_it_replaces() {
     let own = format!(r#"<link rel="preload" as="font" crossorigin href="{url}">"#);
     assert_eq!(tags(json!({}), "<heading><text>"), "<heading><text>");
     assert_eq!(tags(json!({}), "<both>"), "<both>");
+    assert_eq!(tags(json!({"bold_font_url": url}), "<both>"), "<both>");
     assert_eq!(tags(json!({"heading_font_url": url}), "<heading><text>"), format!("{own}<text>"));
     assert_eq!(tags(json!({"text_font_url": url}), "<both>"), format!("<both>{own}"));
     assert_eq!(tags(json!({"heading_font_url": url, "text_font_url": url}), "<both>"), own);
