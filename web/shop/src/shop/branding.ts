@@ -29,9 +29,10 @@ function applyFonts({ headingFontUrl: heading, textFontUrl: text, boldFontUrl: b
 /** Returns whether the page is dark: a theme's only palette can be. Without a palette, the accent is adjusted until it is readable. */
 export function applyBranding(accent: string | null, theme: Shop['theme'], wantsDark: boolean): boolean {
   const palette = (wantsDark && theme.darkColors) || theme.colors
-  const tokens = palette ? tokensOf(palette) : accent ? { '--ui-primary': shadeOf(accent, wantsDark ? 'dark' : 'light') } : {}
+  const tokens = palette ? tokensOf(palette) : accent ? { '--accent-light': shadeOf(accent, 'light'), '--accent-dark': shadeOf(accent, 'dark') } : {}
   for (const name of Array.from(root.style)) if (name.startsWith('--')) root.style.removeProperty(name)
   for (const [name, value] of Object.entries(tokens)) root.style.setProperty(name, value)
+  root.toggleAttribute('data-accent', '--accent-light' in tokens)
   root.toggleAttribute('data-palette', Boolean(palette))
   for (const meta of document.querySelectorAll<HTMLMetaElement>('meta[name=theme-color]')) {
     meta.content = palette?.background ?? (wantsDark ? '#121614' : '#ffffff')
