@@ -90,10 +90,8 @@ function rules() {
 async function save() {
   const product = props.product
   if (!existing || !product) return fresh.save(parts.changed.value.length > 0 ? parts.save : undefined)
-  if (!(await existing.save())) return false
-  if (parts.changed.value.length === 0) return true
-  // The parts raise the product's version.
-  return parts.save({ groupId: product.group.id, ids: [product.id] }).finally(() => reload(product.id))
+  const saveParts = () => parts.save({ groupId: product.group.id, ids: [product.id] })
+  return existing.save(parts.changed.value.length > 0 ? saveParts : undefined)
 }
 
 async function submit() {

@@ -3,7 +3,9 @@ import { createI18n } from 'vue-i18n'
 import { onTestPage } from '@/graphql/onTestPage'
 import type { MockRequest } from '@/graphql/onTestPage'
 import { variant } from './bulk/testVariant'
+import type { Product } from './productForm'
 import { useNewProduct } from './useNewProduct'
+import { useProductEditor } from './useProductEditor'
 import { useVariantCells } from './useVariantCells'
 
 type Input = MockRequest['variables']
@@ -39,6 +41,30 @@ it('creates a product once, and publishes it after its other parts', async () =>
   form.value.brand = 'Clay'
   expect(await save(async () => true)).toBe(true)
   expect(sent.slice(1)).toEqual([{ id: 'g', draft: false, brand: 'Clay', manufacturer: 'Clay Ltd', idempotencyKey: expect.any(String) }])
+})
+
+it('publishes a new product only when all its variants exist', async () => {
+  const { options, save, sent } = newProduct()
+  options.value = [{ name: 'Size', values: ['S', 'L'] }]
+  expect(await save()).toBe(true)
+  expect(sent.map(({ draft }) => draft)).toEqual([true, true, false])
+})
+
+it('publishes a saved draft only after its other parts', async () => {
+  const group = { id: 'g', name: 'Mug', version: 1, draftCount: 2, variantCount: 2, images: [], imageAlts: [], swatches: [], relatedGroups: [] }
+  const product = { id: 'p', tags: [], categories: [], group: { ...group, slug: 'mug' } } as unknown as Product
+  const sent: Input[] = []
+  const { used } = onTestPage(
+    () => useProductEditor(() => product, 'group', async () => product),
+    ({ variables: { input } }) => {
+      sent.push(input)
+      return { updateProductGroup: { group: { id: 'g' }, userErrors: [] } }
+    },
+  )
+  used.form.value.status = 'active'
+  expect([await used.save(async () => false), sent.length]).toEqual([false, 0])
+  expect(await used.save(async () => Boolean(product.group.version++))).toBe(true)
+  expect(sent).toMatchObject([{ draft: false, expectedVersion: 2 }])
 })
 
 async function table(code?: string) {

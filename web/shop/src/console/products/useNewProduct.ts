@@ -106,7 +106,7 @@ export function useNewProduct() {
   async function save(saveParts?: (target: Target) => Promise<boolean>) {
     const sent: ProductForm = JSON.parse(JSON.stringify(form.value))
     const fields = withoutGroupChanges(sent, emptyForm(''))
-    if (saveParts || changedFields(sent, fields).length > 0) fields.status = 'draft'
+    if (saveParts || included.value.length > 1 || changedFields(sent, fields).length > 0) fields.status = 'draft'
     if (!(await createAll(stored.value ?? fields)) || !created.value || !stored.value) return false
     const { groupId } = created.value
     if (saveParts && !(await saveParts({ groupId, ids }))) return false

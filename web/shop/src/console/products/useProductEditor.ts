@@ -29,13 +29,14 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
   }
 
   // Dialogs on the same page change the product, too. Fields changed on both sides are left to conflict on saving.
-  watch(product, (newer) => {
+  function follow(newer: Product) {
     if (pending.value || isConflict.value || versionOf(newer, scope) < version.value) return
     const theirs = formOf(newer, scope)
     const conflict = conflictOf(form.value, original.value, theirs)
     if (conflict.theirs.length === 0) version.value = versionOf(newer, scope)
     else if (conflict.both.length === 0) adopt(newer, mergeOnto(form.value, original.value, theirs))
-  })
+  }
+  watch(product, follow)
 
   /** Continues from what was saved, and keeps what the form has beyond `sent`. */
   async function adoptSaved(sent: ProductForm) {
@@ -44,27 +45,42 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
     return saved
   }
 
-  /** Returns whether the changes were saved. A product without options can need both mutations. */
-  async function save() {
-    if (pending.value) return false
-    pending.value = true
-    try {
-      const sent: ProductForm = JSON.parse(JSON.stringify(form.value))
-      const ofVariant = scope === 'group' ? original.value : withoutGroupChanges(sent, original.value)
-      let groupVersion = scope === 'group' ? version.value : product().group.version
-      if (changedFields(ofVariant, original.value).length > 0) {
-        if (!(await variantUpdate.run(toUpdateInput(product().id, ofVariant, original.value, version.value)))) return false
-        groupVersion = (await adoptSaved(ofVariant))?.group.version ?? groupVersion
-      }
-      if (changedFields(sent, ofVariant).length > 0) {
-        const expected = mergeOnto(sent, ofVariant, original.value)
-        if (!(await groupUpdate.run(toGroupInput(product().group.id, sent, ofVariant, groupVersion)))) return false
-        await adoptSaved(expected)
-      }
-      return true
-    } finally {
-      pending.value = false
+  /** Returns whether the changes in `sent` were saved. A product without options can need both mutations. */
+  async function send(sent: ProductForm) {
+    const ofVariant = scope === 'group' ? original.value : withoutGroupChanges(sent, original.value)
+    let groupVersion = scope === 'group' ? version.value : product().group.version
+    if (changedFields(ofVariant, original.value).length > 0) {
+      if (!(await variantUpdate.run(toUpdateInput(product().id, ofVariant, original.value, version.value)))) return false
+      groupVersion = (await adoptSaved(ofVariant))?.group.version ?? groupVersion
     }
+    if (changedFields(sent, ofVariant).length > 0) {
+      const expected = mergeOnto(sent, ofVariant, original.value)
+      if (!(await groupUpdate.run(toGroupInput(product().group.id, sent, ofVariant, groupVersion)))) return false
+      await adoptSaved(expected)
+    }
+    return true
+  }
+
+  /** Returns whether everything was saved. A draft that needs several requests is published by the last of them. */
+  async function save(saveParts?: () => Promise<boolean>) {
+    if (pending.value) return false
+    const sent: ProductForm = JSON.parse(JSON.stringify(form.value))
+    const needsMore = saveParts || (scope === 'simple' && changedFields(sent, withoutGroupChanges(sent, original.value)).length > 0)
+    const publishesLast = needsMore && sent.status === 'active' && original.value.status !== 'active'
+    if (publishesLast) sent.status = original.value.status
+    if (!(await sendAlone(sent))) return false
+    if (saveParts) {
+      const isSaved = await saveParts()
+      // The parts raise the product's version.
+      follow((await reload()) ?? product())
+      if (!isSaved) return false
+    }
+    return !publishesLast || sendAlone({ ...original.value, status: 'active' })
+  }
+
+  function sendAlone(sent: ProductForm) {
+    pending.value = true
+    return send(sent).finally(() => (pending.value = false))
   }
 
   return {
