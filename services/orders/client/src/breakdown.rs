@@ -87,7 +87,7 @@ pub struct SalesBreakdown {
 pub struct SalesRow {
     /// The id, code or date that the row stands for. Null for sums, and for sales without a category, discount or country.
     pub key: Option<String>,
-    /// The name of the product or category, or the discount's code or name; otherwise null.
+    /// The name of the product or category, or the discount's name or else its code; otherwise null.
     pub name: Option<String>,
     /// The number of confirmed orders; null for products and categories.
     pub orders: Option<i64>,

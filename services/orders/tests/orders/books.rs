@@ -134,6 +134,9 @@ async fn sales_are_split_by_product_discount_and_customer_until_their_order_is_d
     assert_eq!(of(Product).await, ["Morning Coffee 5 50.36 5.04 7.55 37.77", "Evening Tea 2 23.36 2.34 0.00 21.02"]);
     assert_eq!(of(Category).await, ["- 7 73.72 7.38 7.55 58.79"]);
     assert_eq!(of(Discount).await, ["SALE 2 73.72 7.38 7.55 58.79"]);
+    let sql = r#"UPDATE orders.orders SET price_details = jsonb_set(price_details, '{discounts,0,name}', '"Spring"')"#;
+    shop.owner.execute(sql, &[]).await.unwrap();
+    assert_eq!(of(Discount).await, ["Spring 2 73.72 7.38 7.55 58.79"]);
     assert_eq!(of(CustomerType).await, ["RETURNING 1 36.86 3.69 0.00 33.17", "NEW 1 36.86 3.69 7.55 25.62"]);
     assert!(assert_adds_up(&shop, around(0)).await.is_empty());
 

@@ -113,9 +113,10 @@ const SALES_BY_VARIANT: &str = concat!("WITH refund AS MATERIALIZED (
     GROUP BY product_id, part.currency");
 
 /// Orders with one discount are summed by its id, and those with several by their list, which then splits the sums. The
-/// highest id is no discount: with it, a swapped line keeps an earlier refund.
+/// highest id is no discount: with it, a swapped line keeps an earlier refund. A name comes before a code, which may be
+/// one of many single-use codes.
 const SALES_BY_DISCOUNT: &str = concat!("SELECT known, applied ->> 'id' AS key, 0::bigint AS units,
-        max(coalesce(applied ->> 'code', applied ->> 'name')) AS name, ", sums!(), "
+        max(coalesce(applied ->> 'name', applied ->> 'code')) AS name, ", sums!(), "
     FROM (SELECT known, applied, currency, CASE WHEN place > 1 THEN 0 ELSE orders END AS orders,
             goods * coalesce(share, 1) AS goods, discounts * coalesce(goods_share, share, 1) AS discounts,
             credited * coalesce(share, 1) AS credited, exchanges * coalesce(share, 1) AS exchanges

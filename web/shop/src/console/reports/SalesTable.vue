@@ -49,9 +49,11 @@ function nameOf({ key, name }: Row) {
   if (key === STAFF_DISCOUNT) return t('consoleReports.staffDiscounts')
   if (props.by === 'COUNTRY') return countryOf(key)
   if (props.by === 'CUSTOMER_TYPE') return t(`consoleReports.customers.${key}`)
+  if (props.by !== 'PAYMENT_METHOD') return name ?? t('consoleReports.unnamedDiscount')
+  if (key === 'paid' || key === 'card') return t(`consoleReports.methods.${key}`)
   if (isBuiltIn(key)) return t(`checkout.methods.${key}.name`)
   const provider = offered.value?.paymentOptions?.pages.find(({ paymentMethod }) => paymentMethod === key)
-  return name ?? provider?.name ?? (key === 'paypal' ? 'PayPal' : t('consoleReports.formerProvider'))
+  return provider?.name ?? (key === 'paypal' ? 'PayPal' : t('consoleReports.formerProvider'))
 }
 
 const netOf = (row?: Row | null) => Number(row?.netSales.amount ?? 0)

@@ -23,7 +23,7 @@ const row = (key: string | null, amount: number, orders = 1) => ({
 })
 
 async function open(query: string, setup: () => () => VNode, respond: (variables: MockRequest['variables']) => unknown) {
-  const routes = ['console-reports', 'console-books', 'console-orders'].map((name) => ({ name, path: `/${name}`, component: { render: () => null } }))
+  const routes = ['console-reports', 'console-books', 'console-orders', 'console-discount'].map((name) => ({ name, path: `/${name}/:id?`, component: { render: () => null } }))
   const router = createRouter({ history: createMemoryHistory(), routes })
   await router.push(`/console-reports?${query}`)
   const client = new Client({
@@ -66,6 +66,18 @@ it('a table names its rows, compares them, and follows the picker', async () => 
   await page.get('select').setValue('lastMonth')
   await vi.waitFor(() => expect(router.currentRoute.value.fullPath).toBe('/console-reports?by=country&range=lastMonth'))
   expect(['console-books', 'console-orders'].map((name) => keepingRange(router.currentRoute.value, name).query)).toEqual([{ range: 'lastMonth' }, {}])
+  page.unmount()
+})
+
+it.each([
+  ['payment-method', ['card', 'paid'], ['Card', 'Already paid, entered by staff']],
+  ['discount', ['0198c0de-0000-7000-8000-000000000001', null], ['Automatic discount', 'No discount']],
+])('the table by %s names the rows that have no name', async (by, keys, names) => {
+  const { page, texts } = await open(`by=${by}&${MARCH}`, () => () => h(ReportsPage), () => ({
+    paymentOptions: null,
+    salesBreakdown: [{ rowCount: keys.length, rows: keys.map((key) => row(key, 1)), others: null, unassigned: null, total: row(null, keys.length) }],
+  }))
+  await vi.waitFor(() => expect(texts('tbody tr', 'td').map(([name]) => name)).toEqual([...names, 'Total']))
   page.unmount()
 })
 
