@@ -210,6 +210,13 @@ CREATE TABLE failed_attempts (
 );
 CREATE INDEX failed_attempts_age ON failed_attempts (failed_at);
 
+CREATE TABLE fonts (
+    file text NOT NULL,
+    content bytea NOT NULL,
+    used_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT fonts_pkey PRIMARY KEY (file)
+);
+
 -- One row per event applied (action: its handler) or HTTP idempotency key answered (action: http:METHOD /path)
 CREATE TABLE idempotency_records (
     id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -281,7 +288,7 @@ CREATE TABLE layouts (
     CONSTRAINT layouts_pkey PRIMARY KEY (slug),
     CONSTRAINT layouts_page_key UNIQUE (page),
     CONSTRAINT layouts_page FOREIGN KEY (page) REFERENCES pages(slug) ON DELETE CASCADE,
-    CONSTRAINT layouts_check CHECK (slug = COALESCE(page, ''::text))
+    CONSTRAINT layouts_check CHECK (slug = COALESCE(page, ''::text) OR page IS NULL AND (slug = ANY (ARRAY['@product'::text, '@category'::text]))) NOT VALID
 );
 
 CREATE TABLE menus (

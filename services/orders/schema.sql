@@ -950,6 +950,9 @@ CREATE TABLE return_items (
     quantity integer NOT NULL,
     received integer NOT NULL,
     restocked integer NOT NULL,
+    -- the variant that the shopper wants instead of a refund
+    exchange_product_id uuid,
+    exchange_name text,
     CONSTRAINT return_items_pkey PRIMARY KEY (return_id, product_id),
     CONSTRAINT return_items_return_id_fkey FOREIGN KEY (return_id) REFERENCES returns(id) ON DELETE CASCADE,
     CONSTRAINT return_items_check CHECK (received <= quantity AND restocked >= 0 AND restocked <= received),
