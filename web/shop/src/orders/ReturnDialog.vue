@@ -32,14 +32,14 @@ const all = props.order.items
 const items = all.filter((item) => item.returnableQuantity > 0 && !isFinal(props.order, item))
 const choices = reactive(items.map((item) => ({ item, quantity: items.length === 1 ? 1 : 0, exchangeFor: '' })))
 const ticked = computed(() => choices.filter(({ quantity }) => quantity > 0))
-const reason = ref('')
+const reason = ref<(typeof REASONS)[number]>()
 const comment = ref('')
 const reasons = computed(() => REASONS.map((value) => ({ value, label: t(`orders.returns.reasons.${value}`) })))
 const firstField = items[0]?.id ?? ''
 
 function rules() {
   const errors = ticked.value.length === 0 ? [{ name: firstField, message: t('orders.returns.noItems') }] : []
-  const excluded = ticked.value.find(({ item }) => item.finalSale && !FAULTS.includes(reason.value))?.item
+  const excluded = ticked.value.find(({ item }) => item.finalSale && !FAULTS.includes(reason.value ?? ''))?.item
   if (!reason.value) errors.push({ name: 'reason', message: t('orders.returns.noReason') })
   else if (excluded) errors.push({ name: 'reason', message: t('orders.returns.excluded', { name: excluded.name }) })
   return errors
@@ -65,7 +65,12 @@ async function request() {
 <template>
   <UModal v-model:open="open" :title="$t('orders.returns.open')" :description="$t('orders.returns.text')">
     <template #body>
-      <FieldForm :state="{ reason, [firstField]: `${ticked.length}` }" domain="orders" :rules="rules" @submit="request">
+      <FieldForm
+        :state="{ reason: reason ?? '', [firstField]: `${ticked.length}` }"
+        domain="orders"
+        :rules="rules"
+        @submit="request"
+      >
         <div class="divide-y divide-default border-y border-default">
           <ReturnChoice
             v-for="choice in choices"

@@ -71,7 +71,7 @@ const message = computed(() => {
 
 function rules() {
   const url = form.value.announcementUrl.trim()
-  const invalid = colors.value
+  const invalid: { name: string; message: string }[] = colors.value
     .filter(([, color]) => !isColor(color))
     .map(([name]) => ({ name, message: t('consoleThemes.errors.color') }))
   if (url && !isLink(url))
