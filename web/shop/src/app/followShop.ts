@@ -23,7 +23,9 @@ export function followShop(router: Router) {
     const theme = isConsolePath(location.pathname) ? PLAIN_THEME : shop.value.theme
     const { fonts, corners, spacing, header, buttons, cards } = theme
     const wantsDark = isDark.value && theme.darkMode
-    const dark = branding?.applyBranding(shop.value.accentColor, theme, wantsDark) ?? wantsDark
+    // A palette's accent may not suit the console's background.
+    const accent = shop.value.theme.colors ? null : shop.value.accentColor
+    const dark = branding?.applyBranding(accent, theme, wantsDark) ?? wantsDark
     Object.assign(document.documentElement.dataset, { fonts, corners, spacing, header, buttons, cards, darkMode: theme.darkMode ? 'on' : 'off' })
     document.documentElement.classList.toggle('dark', dark)
     document.documentElement.classList.toggle('light', !dark)

@@ -1,4 +1,4 @@
-// Derives readable shades from the accent colour, for the console and for a shop without a palette. `tokens.test.ts` checks them against `tokens.css`.
+// Derives readable shades from the accent colour of a shop without a palette. `tokens.test.ts` checks them against `tokens.css`.
 import { blend, contrast, hexOf, MIN_CONTRAST, rgbOf } from './colors'
 import type { Rgb } from './colors'
 

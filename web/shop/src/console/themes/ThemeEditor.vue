@@ -167,7 +167,7 @@ useLeaveWarning(() => isDirty.value)
                 :label="$t('consoleThemes.logo')"
                 :help="$t('consoleThemes.logoHelp')"
               />
-              <div v-for="name in FONT_FILES" :key="name" class="flex items-center gap-2">
+              <div v-for="name in FONT_FILES" :key="name" class="flex items-center gap-2 empty:hidden">
                 <FileButton
                   v-if="name !== 'boldFontUrl' || form.textFontUrl"
                   accept=".woff2,.woff"
