@@ -59,11 +59,22 @@ const FILLERS = wordsOf('a the my to of for how change edit add set up turn on o
 /** A long stem also matches inside a compound, and across spaces and hyphens. */
 const has = (words: string[], stem: string) => words.some((word) => word.startsWith(stem)) || (stem.length > 4 && words.join('').includes(stem))
 
-/** The places that have every word of `query`, best first. A matching field's label replaces the description. */
+/** The places that have every word of `query`, best first. If there is none, those that have the most of its words, and at least half. */
 export function search(places: readonly Place[], query: string): Place[] {
   const typed = wordsOf(query.replaceAll('-', ''))
   const telling = typed.filter((word) => !FILLERS.includes(word))
   const stems = (telling.length > 0 ? telling : typed).map(stemOf)
+  const exact = matches(places, stems)
+  if (exact.length > 0 || query.includes('@')) return exact
+  const known = places.map((place) => stems.filter((stem) => matches([place], [stem]).length > 0))
+  const most = Math.max(stems.length / 2, ...known.map(({ length }) => length))
+  return places.flatMap((place, at) => (known[at]?.length === most ? matches([place], known[at]) : [])).sort(byScore)
+}
+
+const byScore = (one: { score: number }, other: { score: number }) => other.score - one.score
+
+/** A matching field's label replaces the description. */
+function matches(places: readonly Place[], stems: readonly string[]) {
   const hasAll = (words: string[]) => stems.every((stem) => has(words, stem))
   const scored = places.flatMap((place) => {
     const phrases = [[place.text], place.labels, place.synonyms, [place.title]].flatMap((texts, rank) => texts.map((text) => ({ words: wordsOf(text), rank })))
@@ -72,5 +83,5 @@ export function search(places: readonly Place[], query: string): Place[] {
     const score = Math.max(0, ...phrases.filter(({ words }) => hasAll(words)).map(({ words, rank }) => rank + (3 * stems.length) / Math.max(words.length, stems.length)))
     return [{ ...place, score, text: place.labels.find((label) => hasAll(wordsOf(label))) ?? place.text }]
   })
-  return scored.sort((one, other) => other.score - one.score)
+  return scored.sort(byScore)
 }

@@ -26,7 +26,8 @@ const form = defineModel<ProductForm>('form', { required: true })
       <AltTexts v-if="form.images.length > 0" v-model="form.imageAlts" :images="form.images" />
       <slot />
     </div>
-    <div class="min-w-0 space-y-5">
+    <!-- Without a height, so that the variants follow the main column directly. -->
+    <div class="min-w-0 space-y-5 xl:h-0">
       <StatusSelect v-model="form.status" :saved="saved?.status" />
       <UCheckbox
         v-model="form.unlisted"
