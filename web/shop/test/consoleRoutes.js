@@ -88,7 +88,7 @@ const someProduct = {
   path: '/console/products?sort=NAME',
   prepare: async (page) => {
     await page.getByRole('row').nth(1).getByRole('link').click()
-    await page.getByRole('button', { name: 'Record count' }).waitFor()
+    await page.getByRole('button', { name: 'Stock adjustments and history' }).waitFor()
   },
 }
 
