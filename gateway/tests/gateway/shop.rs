@@ -252,7 +252,7 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         tax_rate: None,
         gift_card: false,
         download: false,
-       final_sale: false,
+        final_sale: false,
         edit_id: None,
         requires_shipping: true,
         units: None,

@@ -84,7 +84,7 @@ fn order_lines(setup: &Setup, order: u8) -> Vec<OrderLine> {
         unit_price: Money::from_minor(i64::from(order % 2), EUR).expect("in range"),
         discount: None,
         download: false,
-       final_sale: false,
+        final_sale: false,
         by_staff: None,
         inputs: Vec::new(),
     };

@@ -52,8 +52,8 @@ pub struct UpdateProductGroupInput {
     draft: Option<bool>,
     /// An unlisted product sells by its link, and is in no list, search, sitemap or feed.
     unlisted: Option<bool>,
-/// True excludes all variants from returns in later orders, unless they are damaged, wrong or not as described.
-final_sale: Option<bool>,
+    /// True excludes all variants from returns in later orders, unless they are damaged, wrong or not as described.
+    final_sale: Option<bool>,
     /// The quantities of each variant that a shopper can order. Drafts and order edits are exempt.
     quantity_rule: MaybeUndefined<QuantityRuleInput>,
     /// The complete new list of up to 24 hand-picked related product groups.

@@ -23,7 +23,7 @@ fn sale(minor: i64) -> Sale {
         compare_at_price: None,
         discount: None,
         download: false,
-       final_sale: false,
+        final_sale: false,
         by_staff: None,
         inputs: Vec::new(),
     };

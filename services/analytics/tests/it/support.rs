@@ -149,7 +149,7 @@ impl Story {
             compare_at_price: None,
             discount: None,
             download: false,
-           final_sale: false,
+            final_sale: false,
             by_staff: None,
             inputs: Vec::new(),
         };

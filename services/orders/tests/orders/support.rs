@@ -499,7 +499,7 @@ impl Checkout {
             compare_at_price: None,
             discount: None,
             download: false,
-           final_sale: false,
+            final_sale: false,
             by_staff: None,
             inputs: Vec::new(),
         };

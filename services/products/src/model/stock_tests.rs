@@ -45,7 +45,7 @@ fn line(n: u8, quantity: u32, cents: i64) -> OrderLine {
         compare_at_price: None,
         discount: None,
         download: false,
-       final_sale: false,
+        final_sale: false,
         by_staff: None,
         inputs: Vec::new(),
     }

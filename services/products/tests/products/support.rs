@@ -246,7 +246,7 @@ impl Order {
             compare_at_price: None,
             discount: None,
             download: false,
-           final_sale: false,
+            final_sale: false,
             by_staff: None,
             inputs: Vec::new(),
         };

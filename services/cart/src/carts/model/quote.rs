@@ -271,7 +271,7 @@ pub(super) fn order_line(item: &CartItem) -> OrderLine {
         compare_at_price: None,
         discount: None,
         download: false,
-       final_sale: false,
+        final_sale: false,
         by_staff: None,
         inputs: item.inputs.clone(),
     }

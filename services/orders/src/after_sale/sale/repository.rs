@@ -307,7 +307,7 @@ pub fn shipping_parts(row: &Row, order: &Order) -> Vec<ShippingPart> {
         compare_at_price: None,
         discount: None,
         download: false,
-       final_sale: item.final_sale,
+        final_sale: item.final_sale,
         by_staff: None,
         inputs: Vec::new(),
     };

@@ -63,19 +63,19 @@ impl BucketConnection {
         let mut applied = self.applied.lock().await;
         let found = repository::find(&self.database.read().await?, NAME).await?;
         let is_usable = matches!(*self.current.borrow(), Some(Ok(_)));
-        let next =
-            match (&found, &*applied) {
-                (new, old) if new == old => return Ok(found),
-                // After a key rotation, this process may be unable to decrypt the settings that it already uses.
-                (Some(new), Some(old)) if is_usable && new.saved_at == old.saved_at => return Ok(found),
-                (Some(new), _) => {
-                    let opened = async { self.console.open(&self.console.decrypt(new)?).await }.await;
-                    Some(opened.map_err(|error| {
-                        format!("the bucket under Settings > Backups is unusable: {}", error.message)
-                    }))
-                }
-                (None, _) => None,
-            };
+        let next = match (&found, &*applied) {
+            (new, old) if new == old => return Ok(found),
+            // After a key rotation, this process may be unable to decrypt the settings that it already uses.
+            (Some(new), Some(old)) if is_usable && new.saved_at == old.saved_at => return Ok(found),
+            (Some(new), _) => {
+                let opened = async { self.console.open(&self.console.decrypt(new)?).await }.await;
+                Some(
+                    opened
+                        .map_err(|error| format!("the bucket under Settings > Backups is unusable: {}", error.message)),
+                )
+            }
+            (None, _) => None,
+        };
         self.current.send_replace(next);
         applied.clone_from(&found);
         Ok(found)

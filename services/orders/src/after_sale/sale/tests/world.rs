@@ -274,7 +274,7 @@ impl World {
             compare_at_price: None,
             discount: None,
             download: false,
-           final_sale: false,
+            final_sale: false,
             by_staff: None,
             inputs: Vec::new(),
         };
