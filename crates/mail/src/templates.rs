@@ -368,6 +368,7 @@ mod tests {
             let known = branding::variable(&shop, "", Language::English)["theme"]["colors"].to_string();
             for (template, examples) in &templates.examples {
                 let email = templates.write(&shop, template, Language::English, "Ada", &examples[0]).unwrap().unwrap();
+                assert!(email.html.contains("<img class=\"logo\"") && !email.html.contains("&lt;p"), "{template}");
                 let starts = ["color: ", "background: ", "solid "].map(|property| email.html.split(property).skip(1));
                 for color in starts.into_iter().flatten().filter(|rest| rest.starts_with('#')) {
                     assert!(known.contains(&color[..7]), "{template}: {}", &color[..7]);
