@@ -14,7 +14,9 @@ import { firstPages } from '../routes.js'
 /** The minimum score of each category. */
 const LEAST = { performance: 0.95, accessibility: 0.95, 'best-practices': 1, seo: 0.95 }
 
-const DEVICES = { phone: undefined, desktop: desktopConfig }
+/** Lighthouse slows the CPU down four times for a phone, which assumes a fast host. On a slow one, set SLOWDOWN=2. */
+const phone = { extends: 'lighthouse:default', settings: { throttling: { cpuSlowdownMultiplier: Number(env.SLOWDOWN ?? 4) } } }
+const DEVICES = { phone, desktop: desktopConfig }
 
 const CHROME = {
   chromePath: env.CHROMIUM ?? '/usr/bin/chromium',
