@@ -47,7 +47,7 @@ function show(shipped: number, permissions: Permission[] = ['ORDERS_WRITE', 'REF
   return { page, open, submit: () => page.get('form').trigger('submit').then(flushPromises) }
 }
 
-const reached = (status: string) => ({ data: { step: { return: { id: 'return', status }, userErrors: [] } } })
+const reached = (status: string) => ({ data: { step: { return: { id: 'return', status, items: [] }, userErrors: [] } } })
 const emails = () => send.mock.calls.map(([name, input]) => `${name} ${input.notifyCustomer}`)
 
 beforeEach(() => void send.mockReset().mockResolvedValue({}))
