@@ -36,14 +36,18 @@ pub enum Capability {
     /// Buys and voids shipping labels, and tracks their parcels (`label.*`, `tracking.read`). Only one enabled app can
     /// have it.
     Labels,
+    /// Takes amounts off lines or shipping (`discounts.list`).
+    Discounts,
+    /// Adds panels and actions to the console, and a panel to the shopper's account page (`panel.*`, `action.run`).
+    Panels,
 }
 
 impl Capability {
     /// Returns the time that an app has to reply. For payments it is below the worker's own limit.
     pub const fn timeout(self) -> Duration {
         match self {
-            Self::CheckoutRules | Self::ShippingRates | Self::Tax => Duration::from_secs(3),
-            Self::Payment => Duration::from_secs(7),
+            Self::CheckoutRules | Self::ShippingRates | Self::Tax | Self::Discounts => Duration::from_secs(3),
+            Self::Payment | Self::Panels => Duration::from_secs(7),
             Self::Labels => Duration::from_secs(15),
         }
     }
