@@ -1,5 +1,6 @@
 //! Custom fields: definitions that give metadata keys a type and a label. See ADR 75 in `docs/adr`.
 
+use chrono::{DateTime, Datelike, Days, NaiveDate, Utc};
 use events::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,26 @@ pub enum FieldOwner {
     Customer,
     /// Orders and carts.
     Order,
+}
+
+/// A day of the week.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum Weekday {
+    /// Monday.
+    Monday,
+    /// Tuesday.
+    Tuesday,
+    /// Wednesday.
+    Wednesday,
+    /// Thursday.
+    Thursday,
+    /// Friday.
+    Friday,
+    /// Saturday.
+    Saturday,
+    /// Sunday.
+    Sunday,
 }
 
 /// Identifies a custom field.
@@ -61,6 +82,14 @@ pub struct FieldDefinition {
     /// Whether invoices state the public value as the buyer's reference. For one order field: defining another moves it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub buyer_reference: bool,
+    /// The weekdays that checkout refuses. For a date that checkout asks for.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 6)]
+    pub excluded_weekdays: Vec<Weekday>,
+    /// The days from today, in the shop's time zone, to the first date that checkout accepts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 365)]
+    pub lead_days: Option<u32>,
 }
 
 impl FieldDefinition {
@@ -78,6 +107,8 @@ impl FieldDefinition {
             ask_at_checkout: false,
             required: false,
             buyer_reference: false,
+            excluded_weekdays: Vec::new(),
+            lead_days: None,
         }
     }
 
@@ -89,6 +120,7 @@ impl FieldDefinition {
             }
         }
         let can_refer = matches!(self.kind, FieldType::Text | FieldType::Number | FieldType::Choice);
+        let is_asked_date = self.kind == FieldType::Date && self.ask_at_checkout;
         if self.filterable && !(self.owner == FieldOwner::Product && self.is_plain()) {
             Err(("filterable", "is only for product fields other than rich text and pages"))
         } else if self.ask_at_checkout && !(self.owner == FieldOwner::Order && self.is_plain()) {
@@ -97,9 +129,23 @@ impl FieldDefinition {
             Err(("required", "is only for fields that checkout asks for"))
         } else if self.buyer_reference && !(self.owner == FieldOwner::Order && can_refer) {
             Err(("buyer_reference", "is only for order fields with a text, number or choice"))
+        } else if self.excluded_weekdays.len() > if is_asked_date { 6 } else { 0 } {
+            Err(("excluded_weekdays", "must have at most six days, and is only for dates that checkout asks for"))
+        } else if self.lead_days.is_some_and(|days| days > 365 || !is_asked_date) {
+            Err(("lead_days", "must be 0 to 365, and is only for dates that checkout asks for"))
         } else {
             self.limits.check(self.kind)
         }
+    }
+
+    /// Returns the first date that checkout accepts, if there is a lead time.
+    pub fn earliest_date(&self, shop: &Shop, now: DateTime<Utc>) -> Option<NaiveDate> {
+        let first = now.with_timezone(&shop.time_zone).date_naive() + Days::new(self.lead_days?.into());
+        first.iter_days().take(7).find(|day| !self.excludes(*day))
+    }
+
+    fn excludes(&self, day: NaiveDate) -> bool {
+        self.excluded_weekdays.iter().any(|weekday| *weekday as u32 == day.weekday().num_days_from_monday())
     }
 
     fn is_plain(&self) -> bool {
@@ -196,14 +242,21 @@ impl Shop {
         self.check_fields(owner, "private_metadata", private, &update.private_metadata)
     }
 
-    /// Checks a cart's public list against the fields that checkout asks for.
-    pub fn check_checkout_fields(&self, metadata: &Metadata) -> Result<(), MetadataError> {
+    /// Checks a cart's public list against the fields that checkout asks for. Only here do a date's weekdays and lead
+    /// time apply: staff may agree on any day, and an order's date must stay valid as it comes closer.
+    pub fn check_checkout_fields(&self, metadata: &Metadata, now: DateTime<Utc>) -> Result<(), MetadataError> {
         for field in self.fields.iter().filter(|field| field.ask_at_checkout) {
             let value = metadata.get(&field.key).unwrap_or_default();
             if field.required && !field.kind.is_filled(value) {
                 return Err(field.error("metadata".to_owned(), "is required"));
             }
             field.kind.check(&field.limits, value).map_err(|rule| field.error("metadata".to_owned(), &rule))?;
+            let Ok(day) = value.parse::<NaiveDate>() else { continue };
+            if let Some(earliest) = field.earliest_date(self, now).filter(|earliest| day < *earliest) {
+                return Err(field.error("metadata".to_owned(), &format!("must be {earliest} or later")));
+            } else if field.excludes(day) {
+                return Err(field.error("metadata".to_owned(), &day.format("must not be a %A").to_string()));
+            }
         }
         Ok(())
     }
@@ -251,8 +304,28 @@ mod tests {
     fn a_required_box_must_be_ticked() {
         let field = FieldDefinition { kind: FieldType::Boolean, ask_at_checkout: true, required: true, ..day() };
         let shop = Shop { fields: vec![field], ..Shop::default() };
-        let passes = |value: &str| shop.check_checkout_fields(&Metadata::from_iter([("day", value)])).is_ok();
+        let passes =
+            |value: &str| shop.check_checkout_fields(&Metadata::from_iter([("day", value)]), Utc::now()).is_ok();
         assert_eq!(["true", "false", " ", "yes"].map(passes), [true, false, false, false]);
+    }
+
+    #[test]
+    fn checkout_refuses_a_date_within_the_lead_time_or_on_an_excluded_weekday() {
+        let excluded_weekdays = vec![Weekday::Saturday, Weekday::Sunday];
+        let field = FieldDefinition { ask_at_checkout: true, lead_days: Some(2), excluded_weekdays, ..day() };
+        let shop = Shop { fields: vec![field], time_zone: chrono_tz::Europe::Berlin, ..Shop::default() };
+        let refusal = |now: &str, day: &str| {
+            let checked = shop.check_checkout_fields(&Metadata::from_iter([("day", day)]), now.parse().unwrap());
+            checked.err().map(|error| error.message.replace("Delivery day (day) ", ""))
+        };
+        let (wednesday, thursday_in_berlin) = ("2027-01-06T22:59:00Z", "2027-01-06T23:00:00Z");
+        assert_eq!(refusal(wednesday, "2027-01-08"), None);
+        assert_eq!(refusal(wednesday, ""), None);
+        assert_eq!(refusal(wednesday, "2027-01-07").unwrap(), "must be 2027-01-08 or later");
+        assert_eq!(refusal(thursday_in_berlin, "2027-01-08").unwrap(), "must be 2027-01-11 or later");
+        assert_eq!(refusal(wednesday, "2027-01-17").unwrap(), "must not be a Sunday");
+        let by_staff = [MetadataChange::set("day", "2020-01-05")];
+        assert!(shop.check_fields(Order, "metadata", &Metadata::default(), &by_staff).is_ok());
     }
 
     #[test]
@@ -270,6 +343,9 @@ mod tests {
             (FieldDefinition { label: " ".to_owned(), ..day() }, "label"),
             (FieldDefinition { filterable: true, ..day() }, "filterable"),
             (FieldDefinition { required: true, ..day() }, "required"),
+            (FieldDefinition { lead_days: Some(1), ..day() }, "lead_days"),
+            (FieldDefinition { ask_at_checkout: true, lead_days: Some(366), ..day() }, "lead_days"),
+            (FieldDefinition { excluded_weekdays: vec![Weekday::Monday], ..day() }, "excluded_weekdays"),
             (FieldDefinition { buyer_reference: true, ..day() }, "buyer_reference"),
             (FieldDefinition { ask_at_checkout: true, kind: FieldType::RichText, ..day() }, "ask_at_checkout"),
         ] {

@@ -25,7 +25,7 @@ pub use client::{FontFile, SettingsApi, SettingsClient, UploadedFont};
 pub use colors::{Color, DEFAULT_ACCENT, MIN_CONTRAST, Palette};
 pub use current::CurrentShop;
 pub use email_texts::EmailText;
-pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField};
+pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField, Weekday};
 pub use filters::{FilterChanges, FilterSettings};
 pub use reminders::{ReminderChanges, ReminderSettings};
 pub use reviews::{ReviewChanges, ReviewInvitees, ReviewSettings};

@@ -25,7 +25,7 @@ const Charges = graphql(`
     }
   }
 `)
-const Fields = graphql(`query Fields { checkoutFields { key label type required maxLength min max choices choiceLabels } }`)
+const Fields = graphql(`query Fields { checkoutFields { key label type required maxLength min max choices choiceLabels earliestDate } }`)
 const Answer = graphql(`mutation Answer($input: UpdateCartMetadataInput!) { result: updateCartMetadata(input: $input) { userErrors { field message } } }`)
 const Checkout = graphql(`mutation Checkout($input: CheckoutInput!) { result: checkout(input: $input) { order { id } userErrors { field message } } }`)
 

@@ -7,7 +7,7 @@ use gateway_shop::scope::Scope;
 use gateway_shop::settings::fields::FieldDefinition;
 use graphql::{Context, Decimal, InputObject, Object, Result};
 use service::{Caller, Error, Permission};
-use shop_settings::{FieldKey, FieldOwner, SettingsApi, SettingsClient, ShopChanges};
+use shop_settings::{FieldKey, FieldOwner, SettingsApi, SettingsClient, ShopChanges, Weekday};
 
 use crate::settings::inputs::count;
 
@@ -42,6 +42,11 @@ pub struct DefineFieldInput {
     /// Whether invoices state the value as the buyer's reference. For an order's TEXT, NUMBER or CHOICE. The field that
     /// had this role loses it.
     buyer_reference: Option<bool>,
+    /// Up to six weekdays that checkout refuses. For a DATE with askAtCheckout.
+    excluded_weekdays: Option<Vec<Weekday>>,
+    /// The days from today, in the shop's time zone, to the first date that checkout accepts: 0 to 365. For a DATE with
+    /// askAtCheckout. Without it, past dates pass too.
+    lead_days: Option<i32>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,
 }
@@ -123,6 +128,8 @@ impl FieldMutations {
                 ask_at_checkout: input.ask_at_checkout.unwrap_or_default(),
                 required: input.required.unwrap_or_default(),
                 buyer_reference: input.buyer_reference.unwrap_or_default(),
+                excluded_weekdays: input.excluded_weekdays.unwrap_or_default(),
+                lead_days: count("lead_days", input.lead_days)?,
                 ..shop_settings::FieldDefinition::new(input.owner, &input.key, input.kind, input.label.trim())
             };
             let defined = FieldDefinition::new(&scope.shop(), None, &field);

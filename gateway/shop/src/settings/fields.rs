@@ -1,8 +1,9 @@
 //! GraphQL types for custom fields.
 
+use chrono::Utc;
 use events::{FieldType, Language, Metadata};
-use graphql::{Decimal, SimpleObject};
-use shop_settings::{FieldOwner, Shop};
+use graphql::{Date, Decimal, SimpleObject};
+use shop_settings::{FieldOwner, Shop, Weekday};
 
 use crate::scope::Scope;
 
@@ -38,6 +39,12 @@ pub struct FieldDefinition {
     required: bool,
     /// Whether invoices state the value as the buyer's reference.
     buyer_reference: bool,
+    /// The weekdays that checkout refuses for a DATE.
+    excluded_weekdays: Vec<Weekday>,
+    /// The lead time of a DATE at checkout, in days.
+    lead_days: Option<u32>,
+    /// The first DATE that checkout accepts today; null without a lead time.
+    earliest_date: Option<Date>,
 }
 
 impl FieldDefinition {
@@ -59,6 +66,9 @@ impl FieldDefinition {
             ask_at_checkout: field.ask_at_checkout,
             required: field.required,
             buyer_reference: field.buyer_reference,
+            excluded_weekdays: field.excluded_weekdays.clone(),
+            lead_days: field.lead_days,
+            earliest_date: field.earliest_date(shop, Utc::now()).map(Date),
         }
     }
 }

@@ -201,7 +201,7 @@ impl Begun<'_> {
                 if let Some(version) = request.input.terms_version {
                     content::check_terms(tx, version).await?;
                 }
-                self.shop.check_checkout_fields(&stored.cart.metadata)?;
+                self.shop.check_checkout_fields(&stored.cart.metadata, Utc::now())?;
                 let (checkout, repriced) = self.price(stored, request)?;
                 let mut checkout = as_expected(tx, stored, checkout, request).await?;
                 let rates = request.prices.as_ref().map(|prices| prices.rates.clone()).unwrap_or_default();

@@ -225,7 +225,7 @@ export const CheckoutOptionsQuery = graphql(
       destinations(converted: true) { ...DestinationFields }
       country(code: $countryCode) { ...CountryFields }
       paymentOptions(currencyCode: $currencyCode) { ...PaymentFields }
-      checkoutFields { key type label required maxLength min max choices choiceLabels }
+      checkoutFields { key type label required maxLength min max choices choiceLabels earliestDate closedWeekdays: excludedWeekdays }
       pages { slug title kind published version }
       cart(id: $cartId) {
         id

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { closedText } from './fieldValue'
 import type { Field } from './fieldValue'
 
 /** The control for a field's type. In a form, its name is `fields.KEY`. The empty text is no value. */
@@ -25,6 +26,7 @@ const common = computed(() => ({ class: 'w-full', autocomplete: 'off', 'aria-req
     :name="`fields.${field.key}`"
     :label="field.type === 'BOOLEAN' ? undefined : field.label"
     :hint="hint"
+    :help="closedText(field)"
     :error="error"
     class="wrap-anywhere"
   >
@@ -46,7 +48,15 @@ const common = computed(() => ({ class: 'w-full', autocomplete: 'off', 'aria-req
       size="lg"
       :inputmode="Number(field.min ?? -1) < 0 ? 'text' : 'decimal'"
     />
-    <UInput v-else-if="field.type === 'DATE'" v-model="value" v-bind="common" size="lg" type="date" max="9999-12-31" />
+    <UInput
+      v-else-if="field.type === 'DATE'"
+      v-model="value"
+      v-bind="common"
+      size="lg"
+      type="date"
+      :min="field.earliestDate ?? undefined"
+      max="9999-12-31"
+    />
     <UInput v-else-if="field.maxLength && field.maxLength < 256" v-model="value" v-bind="common" size="lg" />
     <UTextarea v-else v-model="value" v-bind="common" size="lg" :rows="1" :maxrows="8" autoresize />
   </UFormField>

@@ -11,6 +11,8 @@ it.each([
   [{ type: 'NUMBER', min: '0' }, '0.5', '-1', 'Enter 0 or more.'],
   [{ type: 'NUMBER' }, '', '1e3', 'Enter a number.'],
   [{ type: 'DATE' }, '2028-02-29', '2027-02-29', 'Enter a valid date.'],
+  [{ type: 'DATE', earliestDate: '2027-01-08' }, '2027-01-08', '2027-01-07', expect.stringMatching(/^Choose .*8.* 2027 or a later day/)],
+  [{ type: 'DATE', closedWeekdays: ['SUNDAY', 'MONDAY'] }, '2027-01-09', '2027-01-10', 'These days are not available: Monday, Sunday.'],
   [{ type: 'CHOICE', choices: ['Oak'] }, 'Oak', 'Elm', 'Choose one of the options.'],
   [{ type: 'BOOLEAN', required: true }, 'true', 'false', 'This field is required.'],
 ])('%j accepts %j and refuses %j', (rules, valid, invalid, message) => {

@@ -11,7 +11,8 @@ pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
     let cart = guest.cart_with(&desk.product, 1).await;
     let of_cart = |value: &str| json!({"cartId": cart, "metadata": day(value)});
     guest.mutate("UpdateCartMetadata", "", of_cart("soon")).await;
-    let asked = json!({"owner": "ORDER", "key": "day", "type": "DATE", "label": "Delivery day", "askAtCheckout": true, "required": true});
+    let asked = json!({"owner": "ORDER", "key": "day", "type": "DATE", "label": "Delivery day", "askAtCheckout": true, "required": true,
+        "leadDays": 2, "excludedWeekdays": ["SUNDAY"]});
     let birthday = json!({"owner": "CUSTOMER", "key": "day", "type": "DATE", "label": "Birthday"});
     tokio::join!(admin.mutate("DefineField", "", asked), admin.mutate("DefineField", "", birthday));
     assert_eq!(get(&guest, "checkoutFields { label }").await, json!([{"label": "Delivery day"}]));
@@ -22,6 +23,12 @@ pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
     assert_refused(&guest, "UpdateCartMetadata", of_cart("later"), wrong).await;
     guest.mutate("UpdateCartMetadata", "", of_cart("")).await;
     assert_refused(&guest, "Checkout", checkout.clone(), "(day) is required").await;
+    let earliest = get(&guest, "checkoutFields { earliestDate }").await;
+    assert!(earliest[0]["earliestDate"].as_str().unwrap() > chrono::Utc::now().date_naive().to_string().as_str());
+    for (day, rule) in [("2020-01-06", "or later"), ("2031-12-28", "(day) must not be a Sunday")] {
+        guest.mutate("UpdateCartMetadata", "", of_cart(day)).await;
+        assert_refused(&guest, "Checkout", checkout.clone(), rule).await;
+    }
     guest.mutate("UpdateCartMetadata", "", of_cart("2031-12-24")).await;
     let order: Value = guest.mutate("Checkout", "order { id fields { label text } }", checkout).await["order"].take();
     assert_eq!(order["fields"], json!([{"label": "Delivery day", "text": "2031-12-24"}]));

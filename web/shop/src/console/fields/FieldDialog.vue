@@ -2,7 +2,7 @@
 import { computed, reactive, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FieldControl from '@/fields/FieldControl.vue'
-import { fieldProblem } from '@/fields/fieldValue'
+import { fieldProblem, weekdayName, WEEKDAYS } from '@/fields/fieldValue'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import ActionDialog from '../parts/dialogs/ActionDialog.vue'
@@ -29,6 +29,7 @@ const CONTROLS = {
   label: LINE,
   key: LINE,
   maxLength: { ...NUMBER, min: '1', max: '2000' },
+  leadDays: { ...NUMBER, min: '0', max: '365' },
   min: NUMBER,
   max: NUMBER,
   choices: { type: 'TEXT', maxLength: 10_100 },
@@ -63,6 +64,9 @@ watch(
 )
 
 const names = computed<Name[]>(() => ['label', ...(props.field ? [] : ['key' as const]), ...LIMITS[form.type]])
+const isAskedDate = computed(() => form.owner === 'ORDER' && form.type === 'DATE' && form.askAtCheckout)
+const excluded = reactive(Object.fromEntries(WEEKDAYS.map((day) => [day, !!saved.excludedWeekdays?.includes(day)])))
+const excludesAll = computed(() => WEEKDAYS.every((day) => excluded[day]))
 const switches = computed(() => {
   const isPlain = !['RICH_TEXT', 'PAGE'].includes(form.type)
   const [isProduct, isOrder] = [form.owner === 'PRODUCT', form.owner === 'ORDER' && isPlain]
@@ -98,6 +102,10 @@ async function confirm() {
     min: given('min'),
     max: given('max'),
     choices,
+    ...(isAskedDate.value && {
+      leadDays: texts.leadDays ? Math.trunc(Number(texts.leadDays)) : undefined,
+      excludedWeekdays: WEEKDAYS.filter((day) => excluded[day]),
+    }),
   }
   const flags = Object.fromEntries(switches.value.map((name) => [name, form[name]]))
   if (
@@ -123,7 +131,12 @@ async function confirm() {
     :title="field ? $t('consoleFields.edit', { name: field.label }) : $t('consoleFields.add')"
     :text="$t('consoleFields.keepsValues')"
     :confirm="$t('console.save')"
-    :disabled="!texts.label.trim() || !texts.key.trim() || names.some(problemOf)"
+    :disabled="
+      !texts.label.trim() ||
+      !texts.key.trim() ||
+      names.some(problemOf) ||
+      (isAskedDate && (excludesAll || !!problemOf('leadDays')))
+    "
     @update:open="emit('close')"
     @confirm="confirm"
   >
@@ -154,5 +167,18 @@ async function confirm() {
       v-model="form[name]"
       :label="$t(`consoleFields.${name === 'visible' ? `visible.${form.owner}` : name}`)"
     />
+    <template v-if="isAskedDate">
+      <FieldControl
+        v-model="texts.leadDays"
+        :field="control('leadDays')"
+        :error="problemOf('leadDays')"
+        :hint="$t('ui.optional')"
+      />
+      <fieldset class="grid grid-cols-2 gap-2">
+        <legend class="mb-2 text-sm font-medium">{{ $t('consoleFields.excludedWeekdays') }}</legend>
+        <UCheckbox v-for="day in WEEKDAYS" :key="day" v-model="excluded[day]" :label="weekdayName(day)" />
+      </fieldset>
+      <p v-if="excludesAll" role="alert" class="text-sm text-error">{{ $t('consoleFields.excludesAll') }}</p>
+    </template>
   </ActionDialog>
 </template>

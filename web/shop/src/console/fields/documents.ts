@@ -16,6 +16,8 @@ export const FieldDefinitionsQuery = graphql(`
       askAtCheckout
       required
       buyerReference
+      leadDays
+      excludedWeekdays
     }
   }
 `)
