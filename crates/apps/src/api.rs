@@ -73,7 +73,7 @@ pub struct CreateApp {
     #[schema(min_length = 1, max_length = 2000, example = "https://rates.example/prost")]
     pub url: String,
     /// The requests that it handles.
-    #[schema(min_items = 1, max_items = 5)]
+    #[schema(min_items = 1, max_items = 7)]
     pub capabilities: Vec<Capability>,
     /// Whether new purchases use it. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -103,7 +103,7 @@ pub struct UpdateApp {
     pub url: Option<String>,
     /// The requests that it handles. `PAYMENT` and `LABELS` cannot be removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_items = 1, max_items = 5)]
+    #[schema(min_items = 1, max_items = 7)]
     pub capabilities: Option<Vec<Capability>>,
     /// Whether new purchases use it.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -2,6 +2,7 @@
 
 mod amount;
 mod labels;
+mod panels;
 mod payment;
 mod purchase;
 mod refund;
@@ -14,6 +15,10 @@ mod tests;
 
 pub use labels::{
     BuyLabel, LabelItem, LabelPurchase, LabelVoid, Progress, ReadTracking, Standalone, TrackingReport, VoidLabel,
+};
+pub use panels::{
+    ActionResult, DeclaredAction, DeclaredPanel, GetPanel, ListPanels, PanelContent, PanelCustomer, PanelList,
+    PanelOrder, PanelProduct, PanelRow, PanelSubject, Place, RunAction, Staff,
 };
 pub use payment::{CreatePayment, GetPayment, PaymentState, VoidPayment};
 pub use purchase::{Address, Customer, Line, Purchase, Shipping, Source};

@@ -60,7 +60,7 @@ fn checked_name(name: &str) -> Result<String, Error> {
 
 fn checked_capabilities(wanted: &[Capability], app: &App) -> Result<Vec<Capability>, Error> {
     if !(1..=Capability::ALL.len()).contains(&wanted.len()) {
-        return Err(Error::invalid("capabilities", "invalid", "capabilities must have 1 to 5 entries"));
+        return Err(Error::invalid("capabilities", "invalid", "capabilities must have 1 to 7 entries"));
     }
     for (kept, need) in [(Capability::Payment, "refunds"), (Capability::Labels, "parcels")] {
         if app.capabilities.contains(&kept) && !wanted.contains(&kept) {
