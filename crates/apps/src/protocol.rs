@@ -1,6 +1,7 @@
 //! The requests that apps receive, and the validation of their replies. No I/O.
 
 mod amount;
+mod discounts;
 mod labels;
 mod panels;
 mod payment;
@@ -13,6 +14,7 @@ mod tax;
 #[cfg(test)]
 mod tests;
 
+pub use discounts::{DiscountList, ListDiscounts, OfferedDiscount, Reduced};
 pub use labels::{
     BuyLabel, LabelItem, LabelPurchase, LabelVoid, Progress, ReadTracking, Standalone, TrackingReport, VoidLabel,
 };
@@ -21,7 +23,7 @@ pub use panels::{
     PanelOrder, PanelProduct, PanelRow, PanelSubject, Place, RunAction, Staff,
 };
 pub use payment::{CreatePayment, GetPayment, PaymentState, VoidPayment};
-pub use purchase::{Address, Customer, Line, Purchase, Shipping, Source};
+pub use purchase::{Address, Customer, Line, Named, Purchase, Shipping, Source};
 pub use refund::{ListedRefund, RefundPayment, RefundState, RefundStatus};
 pub use reply::InvalidReply;
 pub use rules::{RuleError, ValidateCheckout, Validation};

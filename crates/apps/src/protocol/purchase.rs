@@ -1,10 +1,11 @@
-//! The data that rules, shipping rates and tax rates depend on.
+//! The data that rules, discounts, shipping rates and tax rates depend on.
 
 use std::collections::BTreeMap;
 
 use events::{Currency, Language, Money, ProductId, UserId};
 use openapi::ToSchema;
 use serde::Serialize;
+use uuid::Uuid;
 
 use super::amount::Amount;
 
@@ -81,6 +82,18 @@ pub struct Line {
     pub tax_class: Option<String>,
     /// The line's public metadata, which shoppers can set.
     pub metadata: BTreeMap<String, String>,
+    /// The categories that list the product, also through a subcategory or a rule. Only in `checkout.validate` and
+    /// `discounts.list`.
+    pub categories: Option<Vec<Named>>,
+}
+
+/// A category or a customer group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+pub struct Named {
+    /// The id.
+    pub id: Uuid,
+    /// The name, in the shop's first language.
+    pub name: String,
 }
 
 /// An address. Before checkout, only the country may be known.
@@ -125,7 +138,7 @@ impl From<&events::Address> for Address {
 }
 
 /// A buyer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Customer {
     /// The id of the account or guest.
@@ -134,6 +147,10 @@ pub struct Customer {
     pub email: Option<String>,
     /// The verified VAT ID. Only in `checkout.validate`.
     pub vat_id: Option<String>,
+    /// The account's customer group, if it has one. Only in `checkout.validate` and `discounts.list`.
+    pub group: Option<Named>,
+    /// The tags that staff gave the customer; empty for a guest's cart. Only in `checkout.validate` and `discounts.list`.
+    pub tags: Option<Vec<String>>,
 }
 
 /// The chosen shipping method.

@@ -21,6 +21,7 @@ fn purchase() -> Purchase {
         weight_grams: 0,
         requires_shipping: true,
         tax_class: None,
+        categories: None,
         metadata: BTreeMap::new(),
     };
     Purchase {

@@ -43,7 +43,7 @@ impl Samples {
             lines: vec![tea, product("2", "MUG-1", "Mug")],
             subtotal: self.money(4000),
             shipping_address: address(),
-            customer: Some(Customer { id: Some(UserId::new()), email: Some(EMAIL.to_owned()), vat_id: None }),
+            customer: Some(Customer { id: Some(UserId::new()), email: Some(EMAIL.to_owned()), ..Customer::default() }),
             ..self.sparse_purchase()
         }
     }
@@ -167,6 +167,7 @@ impl Samples {
             weight_grams: 0,
             requires_shipping: true,
             tax_class: None,
+            categories: None,
             metadata: BTreeMap::new(),
         }
     }

@@ -31,7 +31,7 @@ pub fn of_order(source: Source, order: &OrderSummary, details: &Details, shop: &
         discount_codes: order.discount_codes.clone(),
         shipping_address: address(&order.shipping_address)?,
         billing_address: None,
-        customer: Some(Customer { id: Some(order.user_id), email: order.email.clone(), vat_id: None }),
+        customer: Some(Customer { id: Some(order.user_id), email: order.email.clone(), ..Customer::default() }),
         metadata: metadata(&order.metadata),
     })
 }
@@ -53,6 +53,7 @@ pub fn lines(lines: Vec<LineSummary>, details: &Details) -> Vec<Line> {
             requires_shipping: line.requires_shipping,
             tax_class: tax_class.filter(|class| class != STANDARD_TAX_CLASS),
             metadata: metadata(&line.metadata),
+            categories: None,
         }
     };
     lines.into_iter().zip(1..).map(line).collect()

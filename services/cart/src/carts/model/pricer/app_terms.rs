@@ -91,7 +91,7 @@ impl<'a> Pricer<'a> {
         };
         let lines: Result<_, Error> = cart.items.iter().zip(&price.lines).enumerate().map(line).collect();
         let codes = || self.discounts.iter().filter_map(|discount| discount.code.clone()).collect();
-        let customer = Customer { id: user_id, email: email.map(str::to_owned), vat_id: None };
+        let customer = Customer { id: user_id, email: email.map(str::to_owned), ..Customer::default() };
         Ok(Purchase {
             source,
             currency_code: cart.total.currency(),
