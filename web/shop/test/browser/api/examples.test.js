@@ -4,9 +4,10 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
 import { env, execPath } from 'node:process'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
@@ -315,4 +316,49 @@ describe('the example apps', () => {
     await mutate('refundPayment', { paymentId: payments[0].id, amount: { amount: '2.00', currencyCode: 'EUR' }, reason: 'Late' }, '')
     await until(async () => (await read()).payments[0].refunds.map(({ status }) => status).join() === 'SUCCEEDED')
   })
+})
+
+test('loyalty points are earned, shown in both panels, kept by a declined order, spent, and given back', async (t) => {
+  const [port, folder] = [await reservePorts(), await mkdtemp(`${tmpdir()}/points`)]
+  const url = `http://127.0.0.1:${port}/`
+  const { app, secret } = await mutate('createApp', { name: 'Loyalty', url, capabilities: ['DISCOUNTS', 'PANELS'] }, 'app { id } secret')
+  const hook = await mutate('createWebhook', { url: `${url}webhook`, events: ['order.confirmed', 'order.updated'] }, 'secret')
+  t.after(() => Promise.all([mutate('deleteApp', { id: app.id }, ''), rm(folder, { recursive: true })]))
+  await start('apps/loyalty/main.ts', { PORT: port, APP_SECRET: secret, WEBHOOK_SECRET: hook.secret, POINTS_FILE: `${folder}/points.json` })
+  assert.match((await shop.prost('apps', 'check', url, '--secret', secret)).stdout, /^DISCOUNTS$.*^PANELS$.* 0 failed/ms)
+
+  const account = { email: 'loyal@example.com', password: 'a-long-password' }
+  const { user } = await mutate('registerUser', { ...account, username: 'loyal' }, 'user { id }')
+  const shopper = await caller(shop, account.email, account.password)
+  const pointsIn = async (ask, field) => Number((await ask(`{ panel: ${field} { rows { value } } }`)).panel.rows[0].value)
+  const points = () => pointsIn(shopper, `accountPanel(appId: "${app.id}", language: "en")`)
+  const read = async (id) => (await admin('query ($id: ID!) { order(id: $id) { status total { amount } discountTotal { amount } } }', { id })).order
+  const earnedBy = (order) => Math.floor(order.total.amount)
+  const { products } = await shopper('{ products(first: 30, filter: { inStock: true }) { edges { node { id stockQuantity price { amount } } } } }')
+  const product = products.edges.map(({ node }) => node).find(({ stockQuantity, price }) => stockQuantity > 9 && price.amount > 12 && price.amount < 45)
+  const fill = async () => {
+    const input = { productId: product.id, quantity: 1 }
+    return (await shopper('mutation ($input: AddToCartInput!) { addToCart(input: $input) { cart { id } } }', { input })).addToCart.cart.id
+  }
+  const buy = async (paymentMethod) => {
+    const shippingAddress = { fullName: 'Lo Yal', line1: 'Am Hof 1', postalCode: '50667', city: 'Köln', countryCode: 'DE' }
+    const input = { cartId: await fill(), paymentMethod, shippingAddress }
+    const { checkout } = await shopper('mutation ($input: CheckoutInput!) { checkout(input: $input) { order { id } userErrors { message } } }', { input })
+    assert.deepEqual(checkout.userErrors, [])
+    await until(async () => ['CONFIRMED', 'COMPENSATED'].includes((await read(checkout.order.id)).status))
+    return { id: checkout.order.id, ...(await read(checkout.order.id)) }
+  }
+
+  const first = await buy('pm_card_visa')
+  await until(async () => (await points()) === earnedBy(first))
+  await mutate('runAppAction', { appId: app.id, actionId: 'bonus', place: 'CUSTOMER', objectId: user.id, idempotencyKey: randomUUID() }, '')
+  const saved = earnedBy(first) + 100
+  assert.equal(await pointsIn(admin, `appPanel(appId: "${app.id}", place: CUSTOMER, objectId: "${user.id}", language: "en")`), saved)
+
+  assert.equal((await buy('pm_card_chargeDeclined')).status, 'COMPENSATED')
+  const second = await buy('pm_card_visa')
+  assert.equal(second.discountTotal.amount, (saved / 20).toFixed(2))
+  await until(async () => (await points()) === earnedBy(second))
+  await mutate('cancelOrder', { id: second.id }, '')
+  await until(async () => (await points()) === saved)
 })
