@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use database::BoxFuture;
 use messaging::Transport;
-use service::jobs::Jobs;
+use service::jobs::{HOUR, Jobs};
 
 use crate::after_sale::{returns, withdrawals};
 use crate::checkout::guards::declines;
@@ -29,6 +29,7 @@ pub fn background(service: Arc<Orders>, transport: Transport, jobs: Jobs) -> Box
             jobs.scan_daily("forget the reasons of refunds", &late_reasons, &service.database),
             jobs.scan_daily("delete old form submissions", &old_submissions, &service.database),
             jobs.scan_daily("delete old draft orders", &old_drafts, &service.database),
+            jobs.every(HOUR, "prune draft order events").interruptible().run(|| drafts::feed::prune(&service.database)),
             drafts::release_abandoned(&service.database, &jobs),
             watchdog::watch(&service, &transport, &jobs),
             retention::run_daily(&service, &jobs),

@@ -1,6 +1,7 @@
 //! Draft orders: the implementation of [`DraftOrdersApi`]. See ADR 57.
 
 mod buyer;
+pub(crate) mod feed;
 mod model;
 mod redemptions;
 pub(crate) mod repository;

@@ -98,6 +98,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         customers::repository::projection::ALL,
         customers::repository::feed::ALL,
         drafts::repository::ALL,
+        drafts::feed::ALL,
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
         after_sale::stockroom::repository::ALL,

@@ -104,6 +104,7 @@ pub const TABLES: &[Table] = &[
     ),
     table("customer_users", Kept(&[CUSTOMERS, ERASED_IMPORTS]), Personal("username name", Erased, Omitted), Unaffected),
     table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
+    table("draft_order_events", Reverted, Impersonal, Unaffected),
     table("customer_events", Reverted, Impersonal, Unaffected),
     table("customer_merges", Kept(&[CUSTOMERS]), Impersonal, Unaffected),
     table("user_feed", Reverted, Impersonal, Unaffected),

@@ -1,12 +1,13 @@
-//! Batch reads of orders and customers, for webhooks and other systems.
+//! Batch reads of orders, customers and drafts, for webhooks and other systems.
 
 use events::OrderId;
 use service::{Caller, Error};
 
 use crate::customers::{CustomerEvent, CustomerEventQuery};
+use crate::drafts::{DraftOrderEvent, DraftOrderEventQuery};
 use crate::{ListTimelines, Order, OrdersClient};
 
-/// Reads several orders or customers at once.
+/// Reads several orders, customers or drafts at once.
 #[service::api(client = OrdersClient)]
 pub trait OrderBatchApi: Send + Sync {
     /// Get several orders by id ({access}). Omits those that do not exist.
@@ -21,4 +22,12 @@ pub trait OrderBatchApi: Send + Sync {
     /// List up to 100 changes to customers, oldest first ({access}). They are kept for 30 days.
     #[get("/customers/events", staff(CustomersRead))]
     async fn customer_events(&self, caller: &Caller, query: CustomerEventQuery) -> Result<Vec<CustomerEvent>, Error>;
+
+    /// List up to 100 changes to drafts, oldest first ({access}). They are kept for 30 days.
+    #[get("/draft-order-events", staff(OrdersWrite))]
+    async fn draft_order_events(
+        &self,
+        caller: &Caller,
+        query: DraftOrderEventQuery,
+    ) -> Result<Vec<DraftOrderEvent>, Error>;
 }

@@ -3,7 +3,7 @@
 use cart_client::staff_orders::{OrderTerms, PricedOrder};
 use chrono::{DateTime, Utc};
 use events::{CustomerId, DraftOrderId, Language, MetadataChange, Money, OrderId, OrderStatus};
-use openapi::ToSchema;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
 
@@ -64,6 +64,42 @@ pub struct CompleteDraft {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5, max_length = 100)]
     pub gift_card_codes: Vec<String>,
+}
+
+/// A change to a draft.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct DraftOrderEvent {
+    /// When it was recorded. Each event has a later time than those committed before it.
+    pub at: DateTime<Utc>,
+    /// The draft's id.
+    pub draft_id: DraftOrderId,
+    /// The kind of change.
+    pub kind: DraftOrderEventKind,
+    /// The draft as it is now; null once it is deleted.
+    pub draft: Option<DraftOrder>,
+}
+
+/// The kind of a change to a draft.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DraftOrderEventKind {
+    /// The draft is new.
+    Created,
+    /// It was saved again, or its customer got another email address.
+    Updated,
+    /// Its order was placed.
+    Completed,
+    /// Staff deleted it, it expired, or its customer was erased.
+    Deleted,
+}
+
+/// Query for draft order events.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct DraftOrderEventQuery {
+    /// Only events after this time, such as the `at` of the last one read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<DateTime<Utc>>,
 }
 
 /// Keeps draft orders, and turns them into orders.

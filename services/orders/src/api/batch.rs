@@ -1,15 +1,16 @@
-//! Batch reads of orders and customers.
+//! Batch reads of orders, customers and drafts.
 
 use events::OrderId;
 use orders_client::Order;
 use orders_client::batch::OrderBatchApi;
 use orders_client::customers::{CustomerEvent, CustomerEventQuery};
+use orders_client::drafts::{DraftOrderEvent, DraftOrderEventQuery};
 use service::{Caller, Error, async_methods};
 
-use crate::Orders;
 use crate::customers::repository::feed;
 use crate::record::model::check_batch;
 use crate::record::repository;
+use crate::{Orders, drafts};
 
 #[async_methods]
 impl OrderBatchApi for Orders {
@@ -23,5 +24,9 @@ impl OrderBatchApi for Orders {
 
     async fn customer_events(&self, _: &Caller, query: CustomerEventQuery) -> Result<Vec<CustomerEvent>, Error> {
         Ok(feed::since(&self.database.read().await?, query.since).await?)
+    }
+
+    async fn draft_order_events(&self, _: &Caller, query: DraftOrderEventQuery) -> Result<Vec<DraftOrderEvent>, Error> {
+        Ok(drafts::feed::since(&self.database.read().await?, query.since).await?)
     }
 }

@@ -17,6 +17,7 @@ macro_rules! columns {
 database::statements! {
     LIST_DRAFTS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE $1::uuid IS NULL OR id < $1 ORDER BY id DESC LIMIT $2");
     FIND_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1");
+    DRAFTS_BY_IDS = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = ANY ($1)");
     LOCK_DRAFT = concat!("SELECT ", columns!(), " FROM draft_orders WHERE id = $1 FOR UPDATE");
     DRAFTS_OF_ADDRESS = concat!("SELECT ", columns!(), " FROM draft_orders
         WHERE lower(email) = ANY ($2::uuid[]::text[] || lower($1::text))
@@ -57,6 +58,11 @@ pub async fn list(db: &Connection, after: Option<DraftOrderId>, rows: i64) -> Re
 /// Loads a draft.
 pub async fn find(db: &Connection, id: DraftOrderId) -> Result<Option<DraftOrder>, Error> {
     db.query_opt(FIND_DRAFT, &[&id]).await?.as_ref().map(draft).transpose()
+}
+
+/// Loads those of these drafts that exist.
+pub async fn by_ids(db: &Connection, ids: &[DraftOrderId]) -> Result<Vec<DraftOrder>, Error> {
+    db.query(DRAFTS_BY_IDS, &[&ids]).await?.iter().map(draft).collect()
 }
 
 /// Loads a draft, and locks it until the transaction ends.
