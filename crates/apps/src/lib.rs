@@ -10,6 +10,7 @@ mod calls;
 mod capability;
 mod gate;
 pub mod lifecycle;
+pub mod panels;
 pub mod protocol;
 pub mod relay;
 mod replica;

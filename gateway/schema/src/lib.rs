@@ -37,6 +37,7 @@ use gateway_admin::drafts::queries::DraftQueries;
 use gateway_admin::gift_cards::mutations::GiftCardMutations;
 use gateway_admin::gift_cards::queries::GiftCardQueries;
 use gateway_admin::integrations::app_mutations::AppMutations;
+use gateway_admin::integrations::app_panels::{AppActionMutations, AppPanelQueries};
 use gateway_admin::integrations::apps::AppQueries;
 use gateway_admin::integrations::sync::{SyncMutations, SyncQueries};
 use gateway_admin::integrations::webhook_mutations::WebhookMutations;
@@ -61,6 +62,7 @@ use gateway_admin::settings::backups::{BackupConnectionMutations, BackupConnecti
 use gateway_admin::settings::connections::{ConnectionMutations, ConnectionQueries};
 use gateway_admin::settings::demo::DemoMutations;
 use gateway_admin::settings::fields::{FieldMutations, FieldQueries};
+use gateway_admin::settings::login::{LoginConnectionMutations, LoginConnectionQueries};
 use gateway_admin::settings::pages::{PageMutations, PagePreviewQueries};
 use gateway_admin::settings::posts::PostMutations;
 use gateway_admin::settings::setup::{SetupMutations, SetupQueries};
@@ -77,6 +79,7 @@ use gateway_admin::translations::mutations::TranslationMutations;
 use gateway_admin::translations::queries::TranslationQueries;
 use gateway_shop::accounts::address_book::{AddressBookMutations, AddressBookQueries};
 use gateway_shop::accounts::mutations::UserMutations;
+use gateway_shop::accounts::provider_login::{ProviderLoginMutations, ProviderLoginQueries};
 use gateway_shop::accounts::session::SessionMutations;
 use gateway_shop::accounts::user::UserQueries;
 use gateway_shop::accounts::verification::{GuestOrderQueries, VerificationMutations};
@@ -88,6 +91,7 @@ use gateway_shop::catalogue::reviews::{ReviewFormMutations, ReviewQueries};
 use gateway_shop::checkout::address::CountryQueries;
 use gateway_shop::checkout::cart::{CartMutations, CartQueries};
 use gateway_shop::gift_cards::mutations::GiftCardCodeMutations;
+use gateway_shop::integrations::app_panels::AccountPanelQueries;
 use gateway_shop::integrations::metadata_mutations::MetadataMutations;
 use gateway_shop::orders::hosted_payments::{HostedPaymentMutations, HostedPaymentQueries};
 use gateway_shop::orders::imported::OwnImportedQueries;
@@ -168,6 +172,8 @@ pub struct Query(
     RedirectQueries,
     WebhookQueries,
     AppQueries,
+    AppPanelQueries,
+    AccountPanelQueries,
     SyncQueries,
     PriceListQueries,
     CustomerGroupQueries,
@@ -176,6 +182,8 @@ pub struct Query(
     SetupQueries,
     ConnectionQueries,
     BackupConnectionQueries,
+    LoginConnectionQueries,
+    ProviderLoginQueries,
     OperationQueries,
     BackupQueries,
     ReportQueries,
@@ -241,9 +249,12 @@ pub struct Mutation(
     AddressBookMutations,
     ConnectionMutations,
     BackupConnectionMutations,
+    LoginConnectionMutations,
+    ProviderLoginMutations,
     RedirectMutations,
     WebhookMutations,
     AppMutations,
+    AppActionMutations,
     SecretMutations,
     SyncMutations,
     MetadataMutations,

@@ -8,6 +8,7 @@
 #[doc(hidden)]
 pub mod accounts;
 mod announce;
+mod app_panels;
 mod app_payments;
 mod app_registry;
 mod checks;
@@ -59,6 +60,7 @@ use tokio_util::sync::CancellationToken;
 use users_client::connections::ConfirmationApi;
 use worker::{ProviderResponse, Worker};
 
+pub use app_panels::AppPanels;
 pub use app_registry::AppRegistry;
 pub use connections::{Console, SECRETS};
 pub use consumers::consumers;

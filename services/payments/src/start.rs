@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use apps::api::{AppReplicaClient, AppsApi};
+use apps::panels::AppPanelsApi;
 use operations::problems::{Kind, Source};
 use operations::{Host, Started};
 use service::{Error, Token};
 use users_client::UsersClient;
 
 use crate::problems::{action_needed, missing_method, refused_key, stalled_charges};
-use crate::{AppRegistry, Console, Payments, PaymentsConfig, Providers, api, background, consumers};
+use crate::{AppPanels, AppRegistry, Console, Payments, PaymentsConfig, Providers, api, background, consumers};
 
 /// The services that payments calls.
 pub struct Clients {
@@ -29,6 +30,7 @@ pub async fn start(
 ) -> Result<Started, Error> {
     let Host { database, keys, jobs, tasks, .. } = host;
     let config = PaymentsConfig { gift_card_secret: Token::new(hex::encode(keys.derive("gift card codes"))), ..config };
+    let panels = AppPanels::new(database.clone(), config.apps.clone(), keys.clone());
     let payments = Payments::with_console(database.clone(), providers, config, console, clients.users).await?;
     let registry = AppRegistry::new(payments.clone(), clients.cart, keys.clone());
 
@@ -44,5 +46,6 @@ pub async fn start(
         Source::new(Kind::NoPaymentMethod, payments.clone(), |payments| async move { Ok(missing_method(&payments)) }),
         Source::new(Kind::AppsFailing, registry.clone(), AppRegistry::problem),
     ];
-    Ok(Started { api: api(payments.clone()).with::<dyn AppsApi>(registry), consumers: consumers(&payments), problems })
+    let api = api(payments.clone()).with::<dyn AppsApi>(registry).with::<dyn AppPanelsApi>(panels);
+    Ok(Started { api, consumers: consumers(&payments), problems })
 }

@@ -30,6 +30,7 @@ const CONSTRUCTORS: [(&str, u16); 5] =
 
 /// Status and meaning of the API codes whose message is built elsewhere, or depends on the case.
 const API: &[(&str, u16, &str)] = &[
+    ("app_failed", 409, "the app gave no valid reply, but may have acted; try again with the same idempotency key"),
     ("backup_connection_failed", 409, "the bucket is unreachable, has a private address, or rejects the access key"),
     ("bad_request", 400, "the request is malformed"),
     ("below_minimum_order", 409, "the cart's subtotal is below the shop's minimum order value"),
@@ -40,6 +41,7 @@ const API: &[(&str, u16, &str)] = &[
     ("import_status_conflict", 409, "the import's status does not allow this step"),
     ("invalid_handshake", 400, "the request is not a valid WebSocket handshake"),
     ("invalid_header", 400, "`Prost-Country`, `Prost-Currency` or `Prost-Language` has an invalid value"),
+    ("invalid_id_token", 422, "the login provider's ID token fails a check; the message says which"),
     ("invalid_idempotency_key", 400, "the idempotency key is malformed, sent twice, or not random enough"),
     ("invalid_path", 400, "a value in the path has the wrong format"),
     ("invalid_query", 400, "a query parameter is invalid"),
@@ -47,6 +49,7 @@ const API: &[(&str, u16, &str)] = &[
     ("invalid_tracking_file", 422, "the tracking file is unreadable, lacks a column, or has no rows or too many"),
     ("item_inputs_changed", 409, "a line's metadata no longer satisfies the inputs of its product"),
     ("label_mode_mismatch", 409, "a test order needs a label app in test mode, and a real order one that is not"),
+    ("login_connection_failed", 409, "the login provider is unreachable, or rejects the client"),
     ("mail_connection_failed", 409, "the mail server is unreachable, or rejects the login or the sender"),
     ("method_not_allowed", 405, "this HTTP method is not allowed for this path"),
     (
@@ -58,6 +61,8 @@ const API: &[(&str, u16, &str)] = &[
     ("payload_too_large", 413, "the request body is larger than `REQUEST_BODY_BYTES`; the message states the limit"),
     ("payment_not_captured", 409, "the payment was not captured, so it cannot be refunded"),
     ("payment_provider_missing", 409, "the payment's provider is not configured, or its app was deleted"),
+    ("provider_email_unverified", 422, "the login provider has sent no verified email address"),
+    ("provider_login_failed", 409, "the login provider is unreachable or rejects the code; the message says why"),
     ("quantity_unavailable", 409, "a line item has too few units for this step; the message says how many"),
     ("quantity_not_allowed", 409, "a product's quantity in the cart breaks its minimum, maximum or step"),
     ("refund_amount_changed", 409, "the refund's amount is not the expected one"),

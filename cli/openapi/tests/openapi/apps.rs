@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use apps::protocol::{
-    BuyLabel, CreatePayment, GetPayment, GetShippingRates, GetTaxRates, ReadTracking, RefundPayment, Request,
-    ValidateCheckout, VoidLabel, VoidPayment,
+    BuyLabel, CreatePayment, GetPanel, GetPayment, GetShippingRates, GetTaxRates, ListDiscounts, ListPanels,
+    ReadTracking, RefundPayment, Request, RunAction, ValidateCheckout, VoidLabel, VoidPayment,
 };
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
@@ -20,6 +20,7 @@ pub fn document() -> String {
     let mut schemas = BTreeMap::new();
     let webhooks = BTreeMap::from([
         operation::<ValidateCheckout>(&mut schemas),
+        operation::<ListDiscounts>(&mut schemas),
         operation::<GetShippingRates>(&mut schemas),
         operation::<GetTaxRates>(&mut schemas),
         operation::<CreatePayment>(&mut schemas),
@@ -29,6 +30,9 @@ pub fn document() -> String {
         operation::<BuyLabel>(&mut schemas),
         operation::<VoidLabel>(&mut schemas),
         operation::<ReadTracking>(&mut schemas),
+        operation::<ListPanels>(&mut schemas),
+        operation::<GetPanel>(&mut schemas),
+        operation::<RunAction>(&mut schemas),
     ]);
     let description =
         "The requests that Prost posts to an app's URL. Ignore unknown fields: later releases may add some.";

@@ -56,13 +56,13 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");
     allow("apps", "events database service secrets");
-    allow("cart orders payments gateway-core gateway-admin commands", "apps");
+    allow("cart orders payments gateway-core gateway-shop gateway-admin commands", "apps");
     allow("catalogue-values", "events tables");
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");
     allow("shop-import", "products users-client orders-client payments-client tables catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");
-    allow("cart", "products-client pricing content");
+    allow("cart", "orders-client products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 

@@ -48,6 +48,8 @@ pub const OWN: Access = Access::of([Unknown, Hidden, Done, Hidden]);
 pub const CART_CHANGED: Access = Access::of([Hidden, Hidden, Done, Hidden]);
 /// Like [`OWN`], for an operation that asks for no login, because a link's token is enough.
 pub const HELD: Access = Access { anonymous: Hidden, ..OWN };
+/// Like [`OWN`], for a resource that this shop does not have.
+pub const OWN_ABSENT: Access = Access { owner: Hidden, ..OWN };
 /// A public operation whose resource this shop does not have.
 pub const ABSENT: Access = Access::of([Hidden; 4]);
 

@@ -97,6 +97,10 @@ pub const OWNED_TYPES: &[&str] = &[
     "VatIdCheck",
     "Address",
     "CustomerGroupMembership",
+    "AppAction",
+    "AppPanel",
+    "AppPanelRow",
+    "PanelApp",
     "AppliedDiscount",
     "BankTransferInstructions",
     "Cart",
@@ -152,6 +156,7 @@ pub const OWNED_TYPES: &[&str] = &[
 pub const STAFF_TYPES: &[&str] = &[
     "BackupStatus",
     "BackupConnection",
+    "LoginConnection",
     "RecoveryKey",
     "Connections",
     "ConnectionStatus",
@@ -304,6 +309,7 @@ pub const STAFF_TYPES: &[&str] = &[
     "VisitorReport",
     "VisitorSource",
     "App",
+    "AppActionResult",
     "AppCall",
     "Webhook",
     "WebhookAttempt",
@@ -672,6 +678,18 @@ fn accounts() -> Vec<FieldRule> {
         ),
         change("Mutation.testBackupConnection", ADMIN, json!({})),
         change("Mutation.disconnectBackups", ADMIN.absent(), json!({"password": PASSWORD})),
+        field("Query.loginConnection", ADMIN, json!({})),
+        change(
+            "Mutation.connectLogin",
+            ADMIN.absent(),
+            json!({"password": PASSWORD, "name": "Acme", "issuer": "http://localhost", "clientId": "id",
+                "clientSecret": "secret", "shopUrl": "https://example.com"}),
+        ),
+        change("Mutation.disconnectLogin", ADMIN.absent(), json!({"password": PASSWORD})),
+        field("Query.loginProvider", PUBLIC, json!({})),
+        field("Query.hasPassword", SIGNED_IN, json!({})),
+        change("Mutation.beginProviderLogin", ABSENT, json!({})),
+        change("Mutation.completeProviderLogin", ABSENT, json!({"attempt": "a", "state": "b", "code": "c"})),
         change("Mutation.connectStripe", ADMIN.absent(), json!({"password": PASSWORD})),
         change("Mutation.connectPayPal", ADMIN.absent(), json!({"password": PASSWORD})),
         change(
@@ -733,6 +751,18 @@ fn apps() -> Vec<FieldRule> {
         change("Mutation.updateApp", ADMIN, json!({"id": "$app", "name": "Carrier", "url": WEBHOOK_URL})),
         change("Mutation.rotateAppSecret", ADMIN, json!({"id": "$app"})),
         change("Mutation.deleteApp", ADMIN, json!({"id": "$app"})),
+        field("Query.panelApps", SIGNED_IN, json!({})),
+        field("Query.accountPanel", OWN_ABSENT, json!({"appId": "$app"})),
+        field(
+            "Query.appPanel",
+            staff(OrdersRead).absent(),
+            json!({"appId": "$app", "place": "ORDER", "objectId": "$order"}),
+        ),
+        change(
+            "Mutation.runAppAction",
+            staff(OrdersRead).absent(),
+            json!({"appId": "$app", "place": "ORDER", "objectId": "$order", "actionId": "bonus"}),
+        ),
     ]
 }
 

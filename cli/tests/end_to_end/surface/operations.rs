@@ -157,6 +157,7 @@ pub fn file_rules() -> Vec<Rule> {
         get("gateway", "/downloads/files/{id}", PUBLIC)
             .at("/downloads/files/$product_file?order=$order&token=forged")
             .responds(404),
+        post("gateway", "/mcp", any_staff()).body(json!({"jsonrpc": "2.0", "id": 1, "method": "tools/list"})),
         post("gateway", "/downloads/labels", staff(OrdersRead)).body(json!({"ids": ["$label"]})),
         get("gateway", "/downloads/invoices/{file}", held_or(OrdersRead)).at("/downloads/invoices/$invoice.pdf"),
         get("gateway", "/downloads/books/{file}", staff(OrdersRead))
@@ -899,6 +900,14 @@ fn apps() -> Vec<Rule> {
         post("payments", "/apps/{id}/calls", ADMIN.absent())
             .at("/apps/$uuid/calls")
             .body(json!({"type": "label.void", "data": "{}"})),
+        get("payments", "/panel-apps", SIGNED_IN),
+        // The sample app has no panels. The tests of payments check their permissions.
+        post("payments", "/apps/{id}/panel", OWN_ABSENT)
+            .at("/apps/$uuid/panel")
+            .body(json!({"json": "{}", "signature": "forged"})),
+        post("payments", "/apps/{id}/actions", staff(OrdersRead).or(CatalogueRead).or(CustomersRead).absent())
+            .at("/apps/$uuid/actions")
+            .body(json!({"subject": {"json": "{}", "signature": "forged"}, "action_id": "bonus", "key": "1"})),
         // Only the payments service can encrypt an app.
         put("cart", "/app-replicas/{id}", ADMIN.absent()).at("/app-replicas/$app").body(json!({"sealed": "forged"})),
         get("cart", "/app-replicas/{id}/activity", ADMIN).at("/app-replicas/$app/activity"),
@@ -1035,6 +1044,7 @@ fn daily_work() -> Vec<Rule> {
             .responds(204),
         post("orders", "/draft-order-previews", staff(OrdersWrite)).body(draft.clone()),
         post("cart", "/order-prices", staff(OrdersWrite)).body(terms),
+        get("orders", "/draft-order-events", staff(OrdersWrite)),
         get("orders", "/draft-orders", staff(OrdersWrite)),
         post("orders", "/draft-orders", staff(OrdersWrite)).body(draft.clone()).responds(201),
         get("orders", "/draft-orders/{id}", staff(OrdersWrite)).at("/draft-orders/$draft"),
@@ -1059,6 +1069,18 @@ fn connections() -> Vec<Rule> {
             .responds(409),
         post("users", "/connections/backups/test", ADMIN).responds(409),
         post("users", "/connections/backups/disconnect", ADMIN).body(json!({"password": PASSWORD})).responds(409),
+        get("users", "/connections/login", ADMIN),
+        put("users", "/connections/login", ADMIN)
+            .body(json!({"password": PASSWORD, "name": "Acme", "issuer": "http://localhost", "client_id": "id",
+                "client_secret": "secret", "shop_url": "https://example.com"}))
+            .responds(409),
+        post("users", "/connections/login/disconnect", ADMIN).body(json!({"password": PASSWORD})).responds(409),
+        get("users", "/provider-login", PUBLIC),
+        post("users", "/provider-login/begin", PUBLIC).body(json!({})).responds(409),
+        post("users", "/provider-login/complete", PUBLIC)
+            .body(json!({"attempt": "a", "state": "b", "code": "c"}))
+            .responds(409),
+        get("users", "/password/status", SIGNED_IN),
         get("users", "/connections/email", ADMIN),
         get("payments", "/connections", ADMIN),
         post("users", "/connections/confirm", ADMIN).body(json!({"password": PASSWORD})).responds(409),

@@ -118,3 +118,78 @@ fn a_payment_must_be_the_requested_one_in_the_requested_mode() {
     let open = json!({"status": "open", "reference": "p1", "test": false, "url": "https://pay.test/1"});
     assert_refuses(&request, &open, &[("url", json!("javascript:void(0)")), ("url", json!("/pay"))]);
 }
+
+#[test]
+fn panels_and_actions_are_declared_once_and_only_staff_have_permissions() {
+    let action = |id: &str| json!({"id": id, "place": "order", "label": "Send", "permission": "ORDERS_READ"});
+    let valid = json!({
+        "panels": [{"place": "order", "title": "ERP"}, {"place": "account", "title": "Points", "permission": null}],
+        "actions": [action("a"), action("b")],
+    });
+    let cases = [
+        ("panels[0].place", json!("Ada")),
+        ("panels[0].title", json!("a".repeat(61))),
+        ("panels[1].place", json!("order")),
+        ("panels[1].permission", json!("ORDERS_READ")),
+        ("actions", json!(vec![action("a"); 21])),
+        ("actions[0].place", json!("account")),
+        ("actions[0].permission", json!("Ada")),
+        ("actions[1].id", json!("a")),
+    ];
+    assert_refuses(&ListPanels { language: Language::default() }, &valid, &cases);
+}
+
+#[test]
+fn a_panel_and_an_action_link_only_to_web_pages() {
+    let (language, id) = (Language::default(), events::UserId::new());
+    let subject = PanelSubject { place: Place::Account, order: None, product: None, customer: None };
+    let panel = GetPanel { subject: subject.clone(), language, staff: None };
+    let staff = Staff { id, name: "Grace".to_owned(), email: None };
+    let action = RunAction { key: "1".to_owned(), action_id: "a".to_owned(), subject, language, staff };
+    let row = json!({"label": "Balance", "value": 420, "url": "https:app.test"});
+    let valid = json!({"rows": [row], "url": "https://app.test/"});
+    for url in ["javascript:alert(1)", "data:text/html,Ada", "/console", "//app.test", "https://Ada:p@app.test"] {
+        assert_refuses(&panel, &valid, &[("rows[0].url", json!(url))]);
+        assert_refuses(&action, &valid, &[("url", json!(url))]);
+    }
+    assert_refuses(&panel, &valid, &[("rows", json!(vec![&row; 31])), ("rows[0].value", json!({}))]);
+    let PanelRow { value, url, .. } = panel.read_reply(&valid).unwrap().rows.remove(0);
+    assert_eq!((value.as_deref(), url.as_deref()), (Some("420"), Some("https://app.test/")));
+    assert_eq!(action.read_reply(&json!({})).unwrap_err().to_string(), "message is required");
+}
+
+#[test]
+fn a_discount_needs_its_own_id_and_key_and_the_requests_lines() {
+    let Purchase { source, currency_code, language, lines, subtotal, discount_codes, customer, metadata, .. } =
+        purchase();
+    let request = ListDiscounts {
+        source,
+        currency_code,
+        language,
+        lines,
+        subtotal,
+        discount_codes,
+        country_code: None,
+        customer,
+        metadata,
+    };
+    let amount = json!({"amount": "1", "currencyCode": "EUR"});
+    let valid = json!({"discounts": [
+        {"id": "a", "name": "Tea", "amount": amount, "target": "lines", "lineIds": ["2"], "key": "k:1"},
+        {"id": "b", "name": "Club", "amount": amount, "target": "shipping", "lineIds": null, "key": null},
+    ]});
+    let cases = [
+        ("discounts", json!(null)),
+        ("discounts[0].name", json!(" ")),
+        ("discounts[0].amount.amount", json!("-1")),
+        ("discounts[0].amount.currencyCode", json!("USD")),
+        ("discounts[0].target", json!("order")),
+        ("discounts[0].lineIds", json!([])),
+        ("discounts[0].lineIds[0]", json!("3")),
+        ("discounts[0].key", json!("Ada@example.com")),
+        ("discounts[1].id", json!("a")),
+        ("discounts[1].key", json!("k:1")),
+        ("discounts[1].lineIds", json!(["1"])),
+    ];
+    assert_refuses(&request, &valid, &cases);
+}

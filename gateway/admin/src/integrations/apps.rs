@@ -7,7 +7,7 @@ use gateway_shop::scope::Scope;
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use tokio::sync::OnceCell;
 
-/// An HTTP service that adds checkout rules, shipping rates, tax rates or a payment method.
+/// An HTTP service that adds checkout rules, shipping rates, tax rates, discounts, a payment method, labels or panels.
 #[derive(Debug, SimpleObject)]
 #[graphql(complex)]
 pub struct App {

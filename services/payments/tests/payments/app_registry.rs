@@ -18,16 +18,16 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{SOON, euro, test_provider};
 
-const KEY: &str = "the key of this shop, of 32 bytes or more";
+pub const KEY: &str = "the key of this shop, of 32 bytes or more";
 
-struct Fixture {
+pub struct Fixture {
     test: TestDatabase,
-    database: Database,
-    admin: Caller,
+    pub database: Database,
+    pub admin: Caller,
 }
 
 impl Fixture {
-    async fn new() -> Fixture {
+    pub async fn new() -> Fixture {
         let apps = concat!(
             include_str!("../../../cart/migrations/0033_apps.up.sql"),
             include_str!("../../../cart/migrations/0037_older_secrets.up.sql"),
@@ -44,7 +44,7 @@ impl Fixture {
         Arc::new(Replica { database, keyring, revise: |_| Box::pin(async { Ok(()) }) })
     }
 
-    fn registry(&self, key_of_cart: &str) -> Arc<AppRegistry> {
+    pub fn registry(&self, key_of_cart: &str) -> Arc<AppRegistry> {
         let config = PaymentsConfig { apps: config(), ..PaymentsConfig::default() };
         let payments = Payments::new(self.database.clone(), Providers::new(test_provider(&self.database)), config);
         AppRegistry::new(payments, self.replica(key_of_cart), keys())
@@ -55,15 +55,15 @@ impl Fixture {
     }
 }
 
-fn keys() -> TokenKeys {
+pub fn keys() -> TokenKeys {
     TokenKeys::new(KEY, None).unwrap()
 }
 
-fn config() -> AppsConfig {
+pub fn config() -> AppsConfig {
     AppsConfig { hosts: Hosts::Any, keyring: Keyring::of_jwt_secret(KEY) }
 }
 
-fn new(capability: Capability) -> CreateApp {
+pub fn new(capability: Capability) -> CreateApp {
     let (name, url) = ("Acme".to_owned(), "https://app.test".to_owned());
     CreateApp { name, url, capabilities: vec![capability], ..CreateApp::default() }
 }

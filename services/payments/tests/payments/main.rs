@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "in a test it is the assertion")]
 
 mod accounts;
+mod app_panels;
 mod app_payments;
 mod app_registry;
 mod charges;

@@ -15,6 +15,8 @@ enum Quirk {
     HasAnotherSecret,
     NeedsPostalCode,
     OmitsShippingTax,
+    HasDiscounts,
+    ChangesItsKey,
     IsLive,
     CreatesTwice,
     KeysByOrder,
@@ -32,6 +34,9 @@ enum Quirk {
     BuysVoidedKey,
     LosesFirstLabel,
     RefusesVoids,
+    HasPanels,
+    NeedsAccount,
+    IgnoresActionKeys,
 }
 use Quirk::*;
 
@@ -76,6 +81,10 @@ impl App {
                 let shipping = (!self.has(OmitsShippingTax)).then(|| json!({"rates": []}));
                 json!({"lines": lines.collect::<Vec<_>>(), "shipping": shipping})
             }
+            ("discounts.list", _) if self.has(HasDiscounts) => {
+                let key = if self.has(ChangesItsKey) { events::OrderId::new().to_string() } else { "ada:0".to_owned() };
+                json!({"discounts": [{"id": "points", "name": "Points", "amount": data["subtotal"], "key": key}]})
+            }
             ("payment.create", _) => self.create(data),
             ("payment.get", Some(index)) => self.end(index, if self.has(IsNeverPaid) { "open" } else { "paid" }, data),
             ("payment.void", None) if self.has(FailsUnknownVoid) => return Err(StatusCode::NOT_FOUND),
@@ -95,6 +104,15 @@ impl App {
                 self.labels[index].1 = "voided";
                 json!({"status": "voided"})
             }
+            ("panel.list", _) if self.has(HasPanels) => json!({
+                "panels": [{"place": "customer", "title": "Points"}, {"place": "account", "title": "Points"}],
+                "actions": [{"id": "bonus", "place": "customer", "label": "Add points"}],
+            }),
+            ("panel.get", _) if !(self.has(NeedsAccount) && data["customer"]["id"].is_null()) => json!({"rows": []}),
+            ("action.run", _) if self.has(IgnoresActionKeys) => {
+                json!({"message": headers["webhook-id"].to_str().unwrap()})
+            }
+            ("action.run", _) => json!({"message": data["key"]}),
             ("tracking.read", _) => json!({"status": "pending"}),
             _ => return Err(StatusCode::BAD_REQUEST),
         })
@@ -251,6 +269,26 @@ async fn each_defect_of_labels_fails_and_leaves_no_label() {
         let has_label = app.lock().unwrap().labels.iter().any(|(_, status)| *status == "bought");
         assert_eq!(has_label, quirks == [RefusesVoids], "{quirks:?}");
     }
+}
+
+#[tokio::test]
+async fn panels_pass_unless_they_need_an_account_or_an_action_ignores_its_key() {
+    let check = async |quirks: &'static [Quirk]| {
+        output(Options { capabilities: vec![Capability::Panels], ..start(quirks).await }).await
+    };
+    assert!(check(&[HasPanels]).await.unwrap().ends_with("7 passed, 0 failed, 0 not checked\n"));
+    assert!(check(&[HasPanels, NeedsAccount]).await.unwrap_err().contains("FAILED  Replies for a customer without"));
+    assert!(check(&[HasPanels, IgnoresActionKeys]).await.unwrap_err().contains("one key got the messages"));
+}
+
+#[tokio::test]
+async fn a_discount_must_keep_its_key() {
+    let check =
+        async |quirks| output(Options { capabilities: vec![Capability::Discounts], ..start(quirks).await }).await;
+    let text = check(&[HasDiscounts]).await.unwrap();
+    assert!(text.ends_with("6 passed, 0 failed, 0 not checked\n"), "{text}");
+    let text = check(&[HasDiscounts, ChangesItsKey]).await.unwrap_err();
+    assert!(text.contains("the same cart got other discounts"), "{text}");
 }
 
 #[tokio::test]

@@ -1,0 +1,130 @@
+//! Apps' panels and actions in the console.
+
+use apps::api::AppsClient;
+use apps::panels::{ActionRequest, AppPanel, AppPanelsApi, SignedSubject};
+use apps::protocol::{ActionResult, PanelCustomer, PanelOrder, PanelProduct, PanelSubject, Place};
+use gateway_core::errors::found;
+use gateway_core::payload;
+use gateway_core::scalars::id_of;
+use gateway_shop::integrations::app_panels::reader;
+use gateway_shop::scope::Scope;
+use graphql::{Context, Enum, ID, InputObject, Object, Result};
+use orders_client::OrdersApi;
+use orders_client::customers::CustomersApi;
+use products_client::groups::GroupsApi;
+use service::{Error, Permission};
+
+/// A page of the console that shows apps' panels and actions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+pub enum AppPlace {
+    /// An order.
+    Order,
+    /// A product group.
+    Product,
+    /// A customer record.
+    Customer,
+}
+
+/// Input for `runAppAction`.
+#[derive(Debug, InputObject)]
+pub struct RunAppActionInput {
+    /// The app's id.
+    app_id: ID,
+    /// The kind of page.
+    place: AppPlace,
+    /// The id of the order, product group or customer.
+    object_id: ID,
+    /// The action's id, of 1 to 60 characters.
+    action_id: String,
+    /// The language of the app's message, e.g. de; by default that of the request.
+    language: Option<String>,
+    /// Idempotency key: a repetition reaches the app with the same key, so that it acts only once.
+    idempotency_key: Option<String>,
+}
+
+payload! {
+    /// The result of `runAppAction`.
+    RunAppActionPayload {
+        /// The app's reply; null if there are userErrors.
+        result: ActionResult
+    }
+}
+
+/// Queries about the panels of apps.
+#[derive(Default)]
+pub struct AppPanelQueries;
+
+#[Object]
+impl AppPanelQueries {
+    /// An app's panel and actions for an object; null if it has nothing to show to the caller (ORDERS_READ,
+    /// CATALOGUE_READ or CUSTOMERS_READ, by the place). It can take 14 seconds, so ask for each in a request of its own.
+    #[graphql(complexity = "2000 + child_complexity")]
+    async fn app_panel(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The id of one of the `panelApps`.")] app_id: ID,
+        #[graphql(desc = "The kind of page.")] place: AppPlace,
+        #[graphql(desc = "The id of the order, product group or customer.")] object_id: ID,
+        #[graphql(desc = "The reader's language, e.g. de; by default that of the request.")] language: Option<String>,
+    ) -> Option<AppPanel> {
+        let scope = Scope::of(ctx);
+        let panel = async {
+            let subject = subject(scope, place, &object_id).await?;
+            scope.clients.apps.app_panel(&reader(scope, language)?, id_of(&app_id, "app_id")?, subject).await
+        };
+        found(ctx, Box::pin(panel).await)
+    }
+}
+
+/// Mutations that apps offer.
+#[derive(Default)]
+pub struct AppActionMutations;
+
+#[Object]
+impl AppActionMutations {
+    /// Runs an app's action (ORDERS_READ, CATALOGUE_READ or CUSTOMERS_READ, by the place, and the action's own
+    /// permission). After APP_FAILED the app may still have acted, so try again with the same idempotency key.
+    #[graphql(complexity = "2000 + child_complexity")]
+    async fn run_app_action(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "The action and its object.")] input: RunAppActionInput,
+    ) -> Result<RunAppActionPayload> {
+        let scope = Scope::of_mutation(ctx);
+        let run = async {
+            let RunAppActionInput { app_id, place, object_id, action_id, language, idempotency_key: key } = input;
+            scope.caller_for(AppsClient::RUN_APP_ACTION, key.as_deref())?;
+            let request = ActionRequest { subject: subject(scope, place, &object_id).await?, action_id, key };
+            scope.clients.apps.run_app_action(&reader(scope, language)?, id_of(&app_id, "app_id")?, request).await
+        };
+        RunAppActionPayload::new(Box::pin(run).await)
+    }
+}
+
+/// Reads the page's object as the caller.
+async fn subject(scope: &Scope, place: AppPlace, id: &ID) -> Result<SignedSubject, Error> {
+    let (clients, caller) = (&scope.clients, &scope.caller);
+    let subject = match place {
+        AppPlace::Order => {
+            caller.require(Permission::OrdersRead)?;
+            let order = clients.orders.order(caller, id_of(id, "object_id")?).await?;
+            let customer = Some(PanelCustomer { id: Some(order.user_id), record_id: None, email: None });
+            let order = Some(PanelOrder { id: order.id, number: order.number });
+            PanelSubject { place: Place::Order, order, product: None, customer }
+        }
+        AppPlace::Product => {
+            caller.require(Permission::CatalogueRead)?;
+            let group = clients.products.group(caller, id_of(id, "object_id")?).await?;
+            let product = Some(PanelProduct { group_id: group.id, name: group.name });
+            PanelSubject { place: Place::Product, order: None, product, customer: None }
+        }
+        AppPlace::Customer => {
+            caller.require(Permission::CustomersRead)?;
+            let record = clients.orders.customer(caller, id_of(id, "object_id")?).await?;
+            let email = Some(record.email).filter(|email| !email.is_empty());
+            let customer = Some(PanelCustomer { id: record.account_id, record_id: Some(record.id), email });
+            PanelSubject { place: Place::Customer, order: None, product: None, customer }
+        }
+    };
+    SignedSubject::new(&subject, &scope.keys)
+}
