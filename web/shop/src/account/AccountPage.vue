@@ -4,19 +4,24 @@ import { useRouter } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import AccountSection from './AccountSection.vue'
 import AddressBook from './addresses/AddressBook.vue'
+import { usePanelApps } from './apps/usePanelApps'
 import KeepAccountForm from './KeepAccountForm.vue'
 import PasswordForm from './PasswordForm.vue'
 import ProfileForm from './ProfileForm.vue'
 import { useExport } from './useExport'
+import { useHasPassword } from './useHasPassword'
 import { useLogin } from './useLogin'
 import { useSession } from './useSession'
 
+const AccountPanel = defineAsyncComponent(() => import('./apps/AccountPanel.vue'))
 const DeleteAccountDialog = defineAsyncComponent(() => import('./DeleteAccountDialog.vue'))
 
 const router = useRouter()
 const { user } = useSession()
+const hasPassword = useHasPassword()
 const { logOut } = useLogin()
 const { download, fault: exportFault } = useExport()
+const panelApps = usePanelApps()
 const isDeleting = ref(false)
 const hasLogoutFailed = ref(false)
 
@@ -68,17 +73,18 @@ async function leave() {
         </UButton>
       </AccountSection>
       <AccountSection :title="$t('account.profile')" :text="$t('account.profileText')">
-        <ProfileForm :key="String(user.isGuest)" :user="user" />
+        <ProfileForm :key="String(user.isGuest)" :user="user" :has-password="hasPassword" />
       </AccountSection>
       <AccountSection v-if="!user.isGuest" :title="$t('account.addresses.title')" :text="$t('account.addresses.text')">
         <AddressBook />
       </AccountSection>
+      <AccountPanel v-for="app in user.isGuest ? [] : panelApps" :key="app.id" :app-id="app.id" />
       <AccountSection
         v-if="!user.isGuest"
-        :title="$t('account.changePassword')"
-        :text="$t('account.changePasswordText')"
+        :title="$t(hasPassword ? 'account.changePassword' : 'account.setPassword')"
+        :text="$t(hasPassword ? 'account.changePasswordText' : 'account.setPasswordText')"
       >
-        <PasswordForm />
+        <PasswordForm :has-password="hasPassword" />
       </AccountSection>
       <AccountSection :title="$t('account.data')" :text="$t('account.dataText')">
         <UButton color="neutral" variant="outline" size="lg" icon="i-lucide-download" loading-auto @click="download">
@@ -91,7 +97,7 @@ async function leave() {
           {{ $t('account.delete') }}
         </UButton>
       </AccountSection>
-      <DeleteAccountDialog v-if="isDeleting" v-model:open="isDeleting" :user="user" />
+      <DeleteAccountDialog v-if="isDeleting" v-model:open="isDeleting" :user="user" :has-password="hasPassword" />
     </div>
   </div>
 </template>

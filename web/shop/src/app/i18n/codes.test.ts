@@ -22,6 +22,7 @@ const SOURCES: Record<string, string[]> = {
 
 /** Codes that no page shows: only REST callers get them, or the app does not use the operation. */
 const UNMET = [
+  'APP_PANEL_NOT_FOUND',
   'DOWNLOAD_NOT_FOUND',
   'INCOMPLETE_BODY',
   'INVALID_CURSOR',

@@ -15,7 +15,7 @@ import type { App, AppSettings } from './useApps'
 const props = defineProps<{ app?: App; pending: boolean; errors: readonly UserError[]; fault?: CombinedError }>()
 const emit = defineEmits<{ save: [settings: AppSettings]; close: [] }>()
 
-const CAPABILITIES = ['CHECKOUT_RULES', 'SHIPPING_RATES', 'TAX', 'PAYMENT', 'LABELS'] as const
+const CAPABILITIES = ['CHECKOUT_RULES', 'SHIPPING_RATES', 'TAX', 'DISCOUNTS', 'PAYMENT', 'LABELS', 'PANELS'] as const
 
 const { live } = useShop().shop.value
 const form = reactive({

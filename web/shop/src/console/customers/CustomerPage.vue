@@ -5,6 +5,7 @@ import { useSession } from '@/account/useSession'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import AppPanels from '../apps/AppPanels.vue'
 import AccountGroup from '../customerGroups/AccountGroup.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import DetailList from '../parts/layout/DetailList.vue'
@@ -123,6 +124,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
             </dd>
           </DetailList>
         </section>
+        <AppPanels place="CUSTOMER" :object-id="customer.id" @ran="retry" />
         <AccountGroup :account-id="account?.isGuest ? undefined : account?.id" />
         <CustomerAddresses :customer="customer" />
         <CustomerAccount v-if="account" :account="account" :record-id="customer.id" @email-changed="show(account.id)" />

@@ -5,6 +5,7 @@ import AddressLines from '@/checkout/address/AddressLines.vue'
 import ShippingMethodText from '@/checkout/shipping/ShippingMethodText.vue'
 import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
+import AppPanels from '../apps/AppPanels.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useTimes } from '../parts/time/useTimes'
@@ -147,6 +148,7 @@ const isProtected = computed(() => {
       <SectionHead :title="$t(order.shippingMethod.pickup ? 'checkout.charges.pickup' : 'checkout.delivery.legend')" />
       <ShippingMethodText :method="order.shippingMethod" class="text-sm text-toned" />
     </section>
+    <AppPanels place="ORDER" :object-id="order.id" @ran="emit('tried')" />
     <OrderTags :id="order.id" :tags="order.tags ?? []" @tried="emit('tried')" />
     <MetadataSection :id="order.id" owner="order" />
     <RouterLink

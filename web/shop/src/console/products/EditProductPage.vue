@@ -6,6 +6,7 @@ import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
+import AppPanels from '../apps/AppPanels.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
@@ -102,6 +103,7 @@ const isDirty = ref(false)
         @changed="refresh"
         @replace="router.replace({ name: 'console-product', params: { id: $event } })"
       />
+      <AppPanels place="PRODUCT" :object-id="product.group.id" @ran="refresh" />
     </ProductEditor>
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />
     <DeleteDialog

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterAndQuote, enterDetails, fillCart } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { focusIsOn } from '../support/keys.js'
-import { caller, visitConsole } from '../support/operator.js'
+import { caller, placeOwnOrder, visitConsole } from '../support/operator.js'
 import { PHONE, openShop, visitor } from '../support/shop.js'
 
 let shop, operator
@@ -235,6 +235,7 @@ test('an app that is added in the console gives an order its rate, tax, rule and
     await dialog.getByRole('textbox', { name: 'Name' }).fill('Velo')
     await dialog.getByLabel('URL').fill(url)
     for (const box of await dialog.getByRole('group', { name: 'Capabilities' }).getByRole('checkbox').all()) await box.check()
+    await dialog.getByRole('checkbox', { name: /^Discounts/ }).uncheck()
     await dialog.getByRole('button', { name: 'Add app' }).click()
     await dialog.getByText(/^whsec_/).waitFor()
     await dialog.getByRole('button', { name: 'Done' }).click()
@@ -261,4 +262,83 @@ test('an app that is added in the console gives an order its rate, tax, rule and
     await admin.getByText('No apps').waitFor()
   })
   await remove('DE')
+})
+
+test('an app’s panels and actions appear as text in the console and the account, while another app hangs', async (t) => {
+  const credited = new Set()
+  const keys = []
+  const url = await startApp(t, {
+    'panel.list': () => ({
+      panels: ['order', 'product', 'customer', 'account'].map((place) => ({ place, title: 'Loyalty' })),
+      actions: [
+        { id: 'bonus', place: 'customer', label: 'Add 100 points', confirm: 'The customer can spend them at once.' },
+        { id: 'close', place: 'customer', label: 'Close card' },
+        { id: 'slip', place: 'order', label: 'Print voucher' },
+      ],
+    }),
+    'panel.get': ({ order, product, customer }) => ({
+      text: '<b>100 points</b> are worth €1.',
+      rows: [
+        { label: 'Balance', value: `${100 * credited.size} points` },
+        { label: 'About', value: order?.number ?? product?.name ?? customer.id },
+        { label: 'Terms', url: 'https://loyalty.example/terms' },
+      ],
+      hiddenActionIds: ['close'],
+    }),
+    'action.run': ({ actionId, key }) => {
+      keys.push(key)
+      if (actionId === 'slip') return { url: `${shop.origin}/robots.txt` }
+      credited.add(key)
+      return keys.length === 1 ? {} : { message: 'Points <i>added</i>.' }
+    },
+  })
+  const waiting = []
+  const slow = createServer((_, response) => waiting.push(response))
+  await once(slow.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => slow.close().closeAllConnections())
+
+  const { page, complaints, leave } = await visitor(shop, PHONE)
+  const orderId = await placeOwnOrder(page)
+  const { order } = await operator('query ($id: ID!) { order(id: $id) { number customer { id } items { product { id name } } } }', { id: orderId })
+  for (const [name, address] of [['Slow', `http://127.0.0.1:${slow.address().port}`], ['Stamp card', url]]) {
+    const input = { name, url: address, capabilities: ['PANELS'] }
+    await operator('mutation ($input: CreateAppInput!) { createApp(input: $input) { secret } }', { input })
+  }
+
+  await visitConsole(shop, `/console/customers/${order.customer.id}`, async (admin) => {
+    const [panel, dialog] = [admin.getByRole('region', { name: 'Loyalty' }), admin.getByRole('dialog')]
+    await panel.getByText('<b>100 points</b> are worth €1.').waitFor()
+    await admin.getByRole('region', { name: 'Slow' }).getByText('Waiting for the app…').waitFor()
+    for (const response of waiting) response.writeHead(500).end()
+    await admin.getByRole('region', { name: 'Slow' }).getByText('This app is unavailable right now.').waitFor()
+    assert.deepEqual(await panel.getByRole('button').allInnerTexts(), ['Add 100 points'])
+    await panel.getByText(order.customer.id).waitFor()
+
+    await panel.getByRole('button').click()
+    await dialog.getByRole('button', { name: 'Add 100 points' }).click()
+    await dialog.getByText(/^The app didn’t confirm this action/).waitFor()
+    await dialog.getByRole('button', { name: 'Add 100 points' }).click()
+    await panel.getByText('Points <i>added</i>.').waitFor()
+    await panel.getByText('100 points', { exact: true }).first().waitFor()
+    assert.deepEqual(keys, [keys[0], keys[0]])
+    await assertAccessible(admin)
+
+    slow.removeAllListeners('request').on('request', (_, response) => response.end('{"panels": []}'))
+    await admin.goto(`/console/orders/${orderId}`)
+    await panel.getByText(order.number).waitFor()
+    const [tab] = await Promise.all([admin.context().waitForEvent('page'), panel.getByRole('button').click()])
+    await tab.waitForURL('**/robots.txt')
+    await tab.close()
+    await panel.getByRole('link', { name: 'Open link' }).waitFor()
+    await admin.goto(`/console/products/${order.items[0].product.id}`)
+    await panel.getByText('Balance').waitFor()
+  })
+
+  await page.goto('/account')
+  await page.getByRole('heading', { name: 'Loyalty' }).waitFor()
+  await page.getByText(order.customer.id).waitFor()
+  assert.equal(await page.getByRole('main').getByRole('link', { name: 'Terms' }).getAttribute('href'), 'https://loyalty.example/terms')
+  await assertAccessible(page)
+  await leave()
+  assert.deepEqual(complaints, [])
 })

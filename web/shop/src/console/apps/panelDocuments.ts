@@ -1,0 +1,22 @@
+import { graphql } from '@/graphql/tada'
+
+export const AppPanelQuery = graphql(`
+  query AppPanel($appId: ID!, $place: AppPlace!, $objectId: ID!, $language: String!) {
+    appPanel(appId: $appId, place: $place, objectId: $objectId, language: $language) {
+      title
+      text
+      rows { label value url }
+      actions { actionId label confirm }
+      unavailable
+    }
+  }
+`)
+
+export const RunAppActionMutation = graphql(`
+  mutation RunAppAction($input: RunAppActionInput!) {
+    runAppAction(input: $input) {
+      result { message url }
+      userErrors { ...UserErrorFields }
+    }
+  }
+`)
