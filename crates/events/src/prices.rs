@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Charges, DiscountId, Money, Percent, ReverseCharge, ShippingMethodId};
+use crate::{AppId, Charges, DiscountId, Money, Percent, ReverseCharge, ShippingMethodId};
 
 /// The tax class of a product that names none.
 pub const STANDARD_TAX_CLASS: &str = "standard";
@@ -280,6 +280,9 @@ pub struct AppliedDiscount {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(examples("SUMMER10"))]
     pub code: Option<String>,
+    /// The app's identifiers; absent for the shop's own discounts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub app: Option<Box<AppDiscount>>,
     /// The amount that it reduces.
     pub target: DiscountTarget,
     /// The percentage, for a percentage discount.
@@ -293,6 +296,27 @@ pub struct AppliedDiscount {
     /// For buy X, get Y: the number of discounted units of each line item. Otherwise absent.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub discounted_units: Vec<u32>,
+}
+
+/// The origin of a discount that an app gave.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AppDiscount {
+    /// Id of the app.
+    pub app_id: AppId,
+    /// The app's own id for the discount.
+    #[schema(examples("points"))]
+    pub id: String,
+    /// The app's redemption key; absent if the discount has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(examples("0199a1f0:3"))]
+    pub key: Option<String>,
+}
+
+impl AppDiscount {
+    /// Returns the key in a form that is unique among all apps.
+    pub fn redemption_key(&self) -> Option<String> {
+        self.key.as_ref().map(|key| format!("{}:{key}", self.app_id))
+    }
 }
 
 /// The complete price of a cart or order. Amounts include tax if `tax_included` is true.

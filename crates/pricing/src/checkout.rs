@@ -40,6 +40,7 @@ pub fn agreed_discounts(checkout: &CartCheckoutInitiated) -> Vec<Discount> {
         id: applied.id,
         name: applied.name.clone(),
         code: applied.code.clone(),
+        app: applied.app.clone(),
         target: applied.target,
         value: applied
             .percent

@@ -36,6 +36,7 @@ pub fn percent_discounts(context: &PricingContext) -> Vec<Discount> {
             id: terms.id,
             name: terms.name.clone(),
             code: terms.code.clone(),
+            app: None,
             target: terms.target,
             value: DiscountValue::Percent(terms.percent),
             priority,

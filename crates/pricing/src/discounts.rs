@@ -5,7 +5,8 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use events::{
-    CategoryId, Currency, DiscountId, DiscountTarget, DiscountValue, ExchangeRates, Money, ProductGroupId, ProductId,
+    AppDiscount, CategoryId, Currency, DiscountId, DiscountTarget, DiscountValue, ExchangeRates, Money, ProductGroupId,
+    ProductId,
 };
 
 use crate::variants::Variant;
@@ -20,6 +21,8 @@ pub struct Discount {
     pub name: Option<String>,
     /// The code on the cart; `None` for an automatic discount.
     pub code: Option<String>,
+    /// Its origin, if an app gave it.
+    pub app: Option<Box<AppDiscount>>,
     /// The amount that it reduces.
     pub target: DiscountTarget,
     /// Its size.

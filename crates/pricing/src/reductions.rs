@@ -165,6 +165,7 @@ impl<'a> Discounting<'a> {
             id: discount.id,
             name: discount.name.clone(),
             code: discount.code.clone(),
+            app: discount.app.clone(),
             target: discount.target,
             percent: match discount.value {
                 DiscountValue::Percent(percent) if discounted_units.is_empty() => Some(percent),

@@ -38,6 +38,7 @@ fn discount(target: DiscountTarget, value: DiscountValue) -> Discount {
         id: DiscountId::new(),
         name: None,
         code: None,
+        app: None,
         target,
         value,
         priority: 0,

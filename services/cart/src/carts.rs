@@ -25,7 +25,6 @@ use self::quotes::staff_orders::{self, VatChecks};
 use crate::CartConfig;
 use crate::catalogue::Catalogue;
 use crate::pricing::Pricing;
-use crate::pricing::markets::PriceLists;
 
 /// The cart service; implements the operations on carts.
 pub struct Carts {
@@ -47,10 +46,9 @@ impl Carts {
     /// Builds the service on its database. List prices, and products missing from the read model, are fetched from
     /// `products`.
     pub fn new(database: Database, products: Arc<ProductsClient>, keys: TokenKeys, config: CartConfig) -> Arc<Carts> {
-        let price_lists = PriceLists::new(products.clone(), keys);
         let catalogue = Catalogue::new(database.clone(), products.clone());
         let old_checkouts = jobs::pruning::checkouts(config.kept_days);
-        let pricing = Arc::new(Pricing::new(database.clone(), catalogue.clone(), price_lists, products, &config));
+        let pricing = Arc::new(Pricing::new(database.clone(), catalogue.clone(), products, keys, &config));
         let rules = &pricing.rules;
         let checkouts =
             checkout::batcher(database.clone(), Arc::clone(rules), config.checkout_overdue_after, config.shop.clone());

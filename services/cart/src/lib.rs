@@ -51,6 +51,7 @@ use shop_settings::CurrentShop;
 pub use crate::carts::Carts;
 pub use crate::carts::consumers::consumers;
 pub use crate::carts::jobs::background;
+pub use crate::pricing::apps::LateOrders;
 pub use crate::start::start;
 
 /// Name of the service: its role, queues and URL.

@@ -18,11 +18,12 @@ use std::sync::Arc;
 use cart_client::markets::MarketChoice;
 use database::Database;
 use events::Market;
+use products_client::ProductsClient;
 use products_client::locations::LocationsApi;
-use service::Error;
+use service::{Error, TokenKeys};
 use shop_settings::{CurrentShop, VatId};
 
-use self::apps::AppCalls;
+use self::apps::{AppCalls, Directory};
 use self::discounts::Discounts;
 use self::markets::{Markets, PriceLists};
 use self::rules::{Rules, RulesCache};
@@ -47,14 +48,16 @@ impl Pricing {
     pub(crate) fn new(
         database: Database,
         catalogue: Catalogue,
-        price_lists: PriceLists,
-        locations: Arc<dyn LocationsApi>,
+        products: Arc<ProductsClient>,
+        keys: TokenKeys,
         config: &CartConfig,
     ) -> Self {
         let (shop, vies) = (config.shop.clone(), Vies::new(config.vies_url.clone()));
         let discounts = Arc::new(Discounts { database: database.clone(), catalogue, shop: shop.clone() });
-        let apps = AppCalls::new(::apps::Apps::new(database.clone(), config.apps.clone()));
-        Pricing { database, shop, locations, discounts, rules: Arc::default(), price_lists, vies, apps }
+        let price_lists = PriceLists::new(products.clone(), keys.clone());
+        let apps = ::apps::Apps::new(database.clone(), config.apps.clone());
+        let apps = AppCalls::new(Directory::new(apps, database.clone(), products.clone(), keys));
+        Pricing { database, shop, locations: products, discounts, rules: Arc::default(), price_lists, vies, apps }
     }
 
     /// Returns the problem's detail while VIES refuses this shop's checks of VAT IDs.

@@ -8,15 +8,21 @@ use operations::{Host, Started};
 use products_client::ProductsClient;
 use shop_settings::SettingsApi;
 
-use crate::{CartConfig, Carts, api, background, consumers};
+use crate::{CartConfig, Carts, LateOrders, api, background, consumers};
 
-/// Builds the service, and starts its workers. It also serves `settings`.
-pub fn start(host: &Host, config: CartConfig, products: Arc<ProductsClient>, settings: Arc<ShopSettings>) -> Started {
+/// Builds the service, and starts its workers. It also serves `settings`. The caller sets the client of orders.
+pub fn start(
+    host: &Host,
+    config: CartConfig,
+    products: Arc<ProductsClient>,
+    settings: Arc<ShopSettings>,
+) -> (Started, LateOrders) {
     let carts = Carts::new(host.database.clone(), products, host.keys.clone(), config);
     host.tasks.spawn("cart", background(carts.clone(), host.jobs.clone()));
     let problems = vec![
         Source::new(Kind::AppsFailing, host.database.clone(), apps::call_log::problem),
         Source::new(Kind::VatChecksRefused, carts.clone(), |carts| async move { Ok(carts.pricing.vies_refusal()) }),
     ];
-    Started { api: api(carts.clone()).with::<dyn SettingsApi>(settings), consumers: consumers(&carts), problems }
+    let api = api(carts.clone()).with::<dyn SettingsApi>(settings);
+    (Started { api, consumers: consumers(&carts), problems }, Arc::clone(&carts.pricing.apps.directory.orders))
 }

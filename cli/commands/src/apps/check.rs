@@ -1,6 +1,8 @@
 //! `prost apps check`: sends an app sample requests, and validates its replies with the shop's own code.
 
+mod discounts;
 mod labels;
+mod panels;
 mod payments;
 mod refunds;
 mod report;
@@ -34,7 +36,8 @@ pub struct Options {
     /// The secret that the app verifies signatures with [default: APP_SECRET]
     #[arg(long)]
     secret: Option<String>,
-    /// CHECKOUT_RULES, SHIPPING_RATES, TAX, PAYMENT or LABELS; repeatable [default: all that the app does not refuse]
+    /// CHECKOUT_RULES, DISCOUNTS, SHIPPING_RATES, TAX, PAYMENT, LABELS or PANELS; repeatable
+    /// [default: all that the app does not refuse]
     #[arg(long = "capability", value_name = "NAME", value_delimiter = ',')]
     capabilities: Vec<Capability>,
     /// Currency of the sample requests
@@ -93,6 +96,7 @@ impl Run<'_> {
     async fn all(&mut self, samples: &Samples, wait: Duration) -> Result<()> {
         let (full, sparse) = (|| samples.purchase(), || samples.sparse_purchase());
         self.checkout(&samples.validation(), &samples.sparse_validation()).await?;
+        discounts::check(self, samples).await?;
         let rates = |purchase| GetShippingRates { purchase, methods: Vec::new() };
         self.checkout(&rates(full()), &rates(sparse())).await?;
         self.checkout(&samples.tax(), &samples.sparse_tax()).await?;
@@ -104,6 +108,7 @@ impl Run<'_> {
                 self.report.require(refunds::ONCE);
             }
         }
+        panels::check(self).await?;
         labels::check(self, samples).await
     }
 

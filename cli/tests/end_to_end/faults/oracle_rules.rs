@@ -149,6 +149,11 @@ const CORRUPTIONS: &[(&str, &str)] = &[
          UPDATE cart.discounts SET used = used + 1",
     ),
     (
+        "a confirmed order holds the redemption keys of its apps' discounts",
+        r#"UPDATE orders.orders SET price_details = jsonb_set(price_details, '{discounts,0,app}', '{"key": "ada:0"}')
+           WHERE price_details ? 'discounts'"#,
+    ),
+    (
         "no payment page takes money that is not due",
         "INSERT INTO payments.test_provider_pages (key, token, order_id, amount, currency)
          VALUES (gen_random_uuid(), 'left open', gen_random_uuid(), 1, 'EUR')",

@@ -94,6 +94,7 @@ impl App {
                 let price = json!({"amount": amount, "currencyCode": data["currencyCode"]});
                 json!({"options": [{"id": "courier", "name": "Courier", "price": price}]})
             }
+            "discounts.list" => discounts(data),
             "tax.rates" => tax_rates(data),
             "label.buy" | "label.void" | "tracking.read" => books.carrier.reply(kind, data),
             "payment.refund" => {
@@ -123,6 +124,30 @@ impl App {
 
 fn text(value: &Value) -> &str {
     value.as_str().expect("a string")
+}
+
+/// Takes an eighth off the category `ByApp`, and gives its buyer points once.
+fn discounts(data: &Value) -> Value {
+    let is_listed = |line: &&Value| line["categories"].to_string().contains("ByApp");
+    let lines = Vec::from_iter(data["lines"].as_array().expect("a list").iter().filter(is_listed));
+    let Some((buyer, _)) =
+        data["customer"]["email"].as_str().and_then(|it| it.split_once('@')).filter(|_| !lines.is_empty())
+    else {
+        return json!({"discounts": []});
+    };
+    let minor = |line: &&Value| text(&line["total"]["amount"]).replace('.', "").parse::<i64>().expect("a decimal");
+    let money = |minor: i64| {
+        let amount = if data["currencyCode"] == "JPY" {
+            minor.to_string()
+        } else {
+            format!("{}.{:02}", minor / 100, minor % 100)
+        };
+        json!({"amount": amount, "currencyCode": data["currencyCode"]})
+    };
+    let (eighth, ids) =
+        (lines.iter().map(minor).sum::<i64>() / 8, Vec::from_iter(lines.iter().map(|line| &line["id"])));
+    json!({"discounts": [{"id": "club", "name": "Club price", "amount": money(eighth), "lineIds": ids},
+        {"id": "points", "name": "Loyalty points", "amount": money(333), "key": buyer}]})
 }
 
 /// Two rates, one for books, and none for a delivery to Spain.

@@ -134,6 +134,14 @@ const RULES: &[(&str, &str)] = &[
          WHERE due.order_id IS NULL OR live.state IS DISTINCT FROM 'confirmed'",
     ),
     (
+        "a confirmed order holds the redemption keys of its apps' discounts",
+        // A unique index then keeps any other order from having them.
+        "SELECT o.id::text FROM orders.orders o, jsonb_array_elements(o.price_details -> 'discounts') AS discount
+         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND discount #>> '{app,key}' IS NOT NULL
+           AND NOT EXISTS (SELECT FROM cart.redemptions r WHERE r.order_id = o.id AND r.state = 'confirmed'
+               AND r.single_use_code = concat_ws(':', 'app', discount #>> '{app,app_id}', discount #>> '{app,key}'))",
+    ),
+    (
         "an order that is not confirmed keeps no money in the provider's books",
         "SELECT c.order_id::text FROM payments.test_provider_charges c LEFT JOIN orders.orders o ON o.id = c.order_id
          WHERE c.status = 'captured' AND c.amount <> c.refunded

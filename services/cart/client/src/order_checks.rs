@@ -23,6 +23,9 @@ pub struct ActiveApps {
     /// Whether the shop's own shipping methods depend on the address, by their places or because an app hides them.
     #[serde(default)]
     pub methods_by_address: bool,
+    /// Whether an app has discounts.
+    #[serde(default)]
+    pub discounts: bool,
 }
 
 /// An order, as apps see it.
@@ -210,7 +213,10 @@ pub trait OrderChecksApi: Send + Sync {
 
 /// Returns whether an error comes from an app, whose next reply may differ. It is not stored under an idempotency key.
 pub fn is_from_app(error: &Error) -> bool {
-    matches!(&*error.code, "checkout_refused" | "checkout_rules_unavailable" | "tax_unavailable")
+    matches!(
+        &*error.code,
+        "app_discount_unavailable" | "checkout_refused" | "checkout_rules_unavailable" | "tax_unavailable"
+    )
 }
 
 /// Returns the 409 error for an address correction that would change an order's tax.

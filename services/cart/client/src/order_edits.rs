@@ -42,6 +42,10 @@ pub struct EditTerms {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 2), dive)]
     pub versions: Option<Vec<OrderSummary>>,
+    /// The edited order before the discounts of apps, if those are to be asked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(dive)]
+    pub undiscounted: Option<OrderSummary>,
 }
 
 /// The facts that decided an order's tax.
@@ -109,6 +113,9 @@ pub struct EditPrices {
     /// variant's last line, and otherwise null.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lines: Vec<Option<VariantPrice>>,
+    /// The apps' offers for the lines of `undiscounted` that have no redemption key, each with the most that it saves.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub app_discounts: Vec<AppliedDiscount>,
 }
 
 /// The prices of one variant for an edit.

@@ -1,6 +1,6 @@
 //! The price of an order that staff enter.
 
-use events::rules::not_negative;
+use events::rules::{line, not_negative};
 use events::{
     Address, CartCheckoutInitiated, Currency, DiscountId, DiscountTarget, ExchangeRates, MetadataChange, Money,
     OrderId, Percent, PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
@@ -40,7 +40,7 @@ pub struct OrderTerms {
     #[garde(length(max = 5))]
     #[schema(max_length = 100)]
     pub discount_codes: Vec<String>,
-    /// Whether to leave out the shop's automatic discounts.
+    /// Whether to leave out the shop's automatic discounts, and those of apps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub without_automatic_discounts: bool,
     /// The buyer's VAT ID.
@@ -211,6 +211,10 @@ pub struct DiscountUse {
     /// The code; null for an automatic discount.
     #[garde(inner(length(chars, max = 500)))]
     pub code: Option<String>,
+    /// The redemption key of an app's discount, after the app's id and a colon.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, max = 200), custom(line)))]
+    pub app_key: Option<String>,
     /// The amount saved.
     #[garde(custom(not_negative))]
     pub amount: Money,
@@ -222,7 +226,12 @@ impl DiscountUse {
         let applied = checkout.breakdown.iter().flat_map(|breakdown| &breakdown.discounts);
         applied
             .filter(|discount| !discount.id.uuid().is_nil())
-            .map(|discount| DiscountUse { id: discount.id, code: discount.code.clone(), amount: discount.amount })
+            .map(|discount| DiscountUse {
+                id: discount.id,
+                code: discount.code.clone(),
+                app_key: discount.app.as_ref().and_then(|app| app.redemption_key()),
+                amount: discount.amount,
+            })
             .collect()
     }
 }

@@ -24,14 +24,14 @@ use shop_settings::{CurrentShop, Shop};
 use super::Carts;
 use super::model::inputs::check_inputs;
 use super::model::{
-    Checkout, Pricer, Shopper, Sources, StaleDetails, StoredCart, at_lower_prices, cart_not_found, check_method_known,
-    check_repeat,
+    Buyer, Checkout, Pricer, Shopper, Sources, StaleDetails, StoredCart, at_lower_prices, cart_not_found,
+    check_method_known, check_repeat,
 };
 use super::repository::carts;
 use super::repository::checkouts::{self, NewCheckout};
 use crate::SERVICE;
 use crate::catalogue::{CatalogueProduct, repository as products};
-use crate::pricing::apps::{Inquiry, Pending, Replies, check_rules, purchase, unstored};
+use crate::pricing::apps::{Inquiry, Pending, Replies, check_rules, discounts, purchase, unstored};
 use crate::pricing::discounts::{Customer, Ledger};
 use crate::pricing::markets::ListPrices;
 use crate::pricing::rules::{Rules, RulesCache};
@@ -150,7 +150,10 @@ async fn check_out(
     commands.extend(checkouts::begin(&begun.checkouts, overdue_after));
     // An automatic discount can get its limit after the rules were read.
     let limited = || Error::conflict("cart_changed", "a discount has just been used up; review the new total");
-    outbox::record_with(tx, commands, &begun.drafts).await.on_constraint("discounts_within_limit", limited)?;
+    let recorded =
+        outbox::record_with(tx, commands, &begun.drafts).await.on_constraint("discounts_within_limit", limited);
+    // The keys of apps are read without a lock. The shop's own codes are locked, and never get here.
+    recorded.on_constraint("redemptions_single_use", discounts::unavailable)?;
     Ok(responses)
 }
 
@@ -256,9 +259,9 @@ impl Begun<'_> {
         Ok((self.snapshot(stored, request)?, Some(moved)))
     }
 
-    /// Builds a checkout. An unusable code refuses it, so that the price never rises silently.
+    /// Builds a checkout. An unusable code or a lost discount of an app refuses it, so that the price never rises silently.
     fn snapshot(&self, stored: &StoredCart, request: &Request) -> Result<CartCheckoutInitiated, Error> {
-        let discounts = self.ledger.offers(&stored.codes, Some(&request.customer), self.today).all_usable()?;
+        let offered = self.ledger.offers(&stored.codes, Some(&request.customer), self.today).all_usable()?;
         let language = request.translation.as_ref().map(|translation| translation.language);
         let billing = request.input.billing_address.as_ref().and_then(Place::of);
         let address = &SendTo::address(&request.input.shipping_address).billed_to(billing);
@@ -266,10 +269,15 @@ impl Begun<'_> {
         let inquiry = Some(Inquiry { source: Source::Cart, address, user_id, email, saved: None, replies });
         let sources =
             Sources { shop: &self.shop, rules: self.rules, prices: request.prices.as_ref(), language, inquiry };
-        let pricer = Pricer::new(stored, sources, &discounts);
         stored.check_quantities()?;
+        let buyer =
+            Buyer { source: Source::Cart, user_id, email, country: Some(address.country_code.checked()?), replies };
+        let pricer = Pricer::new(stored, sources, &offered).with_app_discounts(buyer)?;
         pricer.check_minimum()?;
         let mut checkout = pricer.snapshot(request.user, request.input.clone())?;
+        if pricer.breaks_promise() && request.input.expected_total != Some(checkout.total) {
+            return Err(discounts::unavailable());
+        }
         checkout.network = request.network;
         if let Some(prices) = &request.prices {
             stored.check_offered(prices)?;

@@ -18,7 +18,7 @@ use cart_client::taxes::Place;
 use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY};
 use chrono::{SubsecRound, Utc};
 use events::{
-    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, ItemAddedToCart, Market, Metadata,
+    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, DiscountId, ItemAddedToCart, Market, Metadata,
     MetadataWithLines, Money, MoneyError, OrderId, ProductId, ProductPrice, UserId,
 };
 use pricing::{Discount, with_lower_prices};
@@ -32,7 +32,7 @@ use crate::pricing::shipping::zones::Zone;
 
 pub use list_prices::StalePrices;
 pub use payment::{Shopper, check_method_known};
-pub use pricer::{Pricer, Sources};
+pub use pricer::{Buyer, Pricer, Sources};
 pub use quote::StaleDetails;
 pub use repeat::check_repeat;
 
@@ -59,6 +59,8 @@ pub struct StoredCart {
     pub order_id: Option<OrderId>,
     /// The discount codes that the shopper entered, in that order.
     pub codes: Vec<String>,
+    /// The discounts of apps in the shopper's last quote, in the order of their ids.
+    pub quoted_discounts: Vec<DiscountId>,
     /// The details of the lines' products, as read with the cart. Stale details are left out.
     pub details: HashMap<ProductId, ProductDetails>,
     /// The private metadata of the cart and its lines.
@@ -116,6 +118,7 @@ impl StoredCart {
             version: 1,
             order_id: None,
             codes: Vec::new(),
+            quoted_discounts: Vec::new(),
             details: HashMap::new(),
             shipping_price: None,
             priced_by_staff: Vec::new(),

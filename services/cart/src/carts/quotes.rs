@@ -16,13 +16,15 @@ use cart_client::order_checks::is_from_app;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
-use events::{CartId, ProductId};
+use events::{CartId, DiscountId, ProductId};
+use futures_util::TryFutureExt;
 use futures_util::future::try_join_all;
 use service::{Caller, Error, async_methods};
 
 use self::inputs::Inputs;
 use super::Carts;
-use super::model::{Pricer, Sources, StaleDetails, StoredCart, cart_not_found};
+use super::model::{Buyer, Pricer, Sources, StaleDetails, StoredCart, cart_not_found};
+use super::repository::checkouts;
 use crate::pricing::apps::{Inquiry, Pending, Replies};
 use crate::pricing::discounts::repository::redemptions::Wanted;
 use crate::pricing::discounts::{Customer, Ledger, Offers};
@@ -126,17 +128,25 @@ impl Carts {
             let (user_id, email) =
                 (user.map(|it| it.user_id).or(stored.cart.user_id), user.map(|it| it.email.as_str()));
             let (stored, listed) = self.as_at_checkout(caller, stored, country, &offers).await?;
+            let quoted =
+                Some(&inputs.stored).filter(|it| it.order_id.is_none() && it.check_usable(caller.user_id()).is_ok());
             let attempt = move |replies: Replies| {
                 let (source, replies) = (Source::Cart, &replies);
                 let inquiry = to.map(|address| Inquiry { source, address, user_id, email, saved: None, replies });
                 let sources = Sources { shop, rules, prices: listed.as_ref(), language, inquiry };
-                ready(price(&Pricer::new(&stored, sources, &offers.discounts), &offers))
+                let buyer = Buyer { source, user_id, email, country, replies };
+                let pricer = Pricer::new(&stored, sources, &offers.discounts).with_app_discounts(buyer);
+                ready(pricer.and_then(|pricer| Ok((price(&pricer, &offers)?, pricer.promised()?))))
             };
             match attempt(Replies::default()).into_inner() {
                 Err(error) if Pending::of(&error).is_some() => {
-                    waiting.push(self.pricing.apps.resolve(Some(inputs.stored.cart.id), attempt));
+                    let resolved = self.pricing.apps.resolve(Some(inputs.stored.cart.id), attempt);
+                    waiting.push(resolved.map_ok(move |(price, promised)| (price, promise(quoted, promised))));
                 }
-                priced => prices.push(priced?),
+                priced => {
+                    let (price, promised) = priced?;
+                    prices.push((price, promise(quoted, promised)));
+                }
             }
             if prices.len() < found.len() {
                 // Many full carts with many discounts must not block the other tasks of this thread.
@@ -144,7 +154,17 @@ impl Carts {
             }
         }
         prices.extend(try_join_all(waiting).await?);
+        let (prices, promises): (Vec<T>, Vec<_>) = prices.into_iter().unzip();
+        for (id, discounts) in promises.into_iter().flatten() {
+            self.note_quote(id, discounts).await?;
+        }
         Ok(prices)
+    }
+
+    async fn note_quote(&self, id: CartId, discounts: Vec<DiscountId>) -> Result<(), Error> {
+        self.database
+            .write_statement(move |tx| Box::pin(async move { Ok(checkouts::note_quote(tx, id, &discounts).await?) }))
+            .await
     }
 
     /// Returns a cart at the unit prices of a checkout to this country, and the list prices if its price needs them.
@@ -192,6 +212,11 @@ impl Carts {
         self.catalogue.refresh(caller, &stale_products(&found)).await?;
         attempt().await
     }
+}
+
+/// Returns the apps' discounts to store for a cart that its shopper has seen, if they differ from the last quote's.
+fn promise(quoted: Option<&StoredCart>, promised: Vec<DiscountId>) -> Option<(CartId, Vec<DiscountId>)> {
+    quoted.filter(|stored| stored.quoted_discounts != promised).map(|stored| (stored.cart.id, promised))
 }
 
 fn stale_products(carts: &[StoredCart]) -> Vec<ProductId> {

@@ -1,4 +1,4 @@
-//! Checkout rules, shipping rates and tax from apps. See ADR 77.
+//! Checkout rules, discounts, shipping rates and tax from apps. See ADRs 77 and 88.
 //!
 //! Pricing stays pure: it looks up each reply under the hash of its request, and fails with [`Pending`] if one is
 //! missing. [`AppCalls`] then calls the app, outside any transaction, and prices again. So a reply is never used for a
@@ -6,6 +6,9 @@
 
 mod calls;
 mod checkout_rules;
+mod directory;
+pub mod discounts;
+mod facts;
 pub mod purchase;
 mod replies;
 mod shipping;
@@ -17,6 +20,7 @@ use events::UserId;
 
 pub use self::calls::{AppCalls, unstored};
 pub use self::checkout_rules::check_rules;
+pub use self::directory::{Directory, LateOrders};
 pub use self::replies::{Pending, Replies};
 pub use self::shipping::app_methods;
 

@@ -1,5 +1,7 @@
 //! Checkout rules, shipping rates and tax from an app, against a double.
 
+mod discounts;
+
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use axum::extract::{Query, State};
-use axum::routing::get;
+use axum::routing::{get, post};
 use axum::{Json, Router};
 use cart::pricing::Pricing;
 use cart::pricing::discounts::Discounts;
@@ -25,7 +25,7 @@ use tokio_util::sync::CancellationToken;
 /// Timeout for anything that a test waits for.
 pub const SOON: Duration = Duration::from_secs(20);
 
-/// Stub of the one products endpoint that the cart calls.
+/// Stub of the products endpoints that the cart calls. It has no categories and no customer groups.
 #[derive(Clone, Default)]
 pub struct OtherCatalogue {
     products: Arc<Mutex<HashMap<ProductId, Product>>>,
@@ -48,8 +48,12 @@ impl OtherCatalogue {
         }
         let store = serde_json::json!([{"id": STORE, "name": "Store", "sells_online": true, "is_default": true}]);
         let locations = get(move || std::future::ready(Json(store.clone())));
-        let router =
-            Router::new().route("/products/batch", get(batch)).route("/locations", locations).with_state(self.clone());
+        let router = Router::new()
+            .route("/products/batch", get(batch))
+            .route("/locations", locations)
+            .route("/prices/lookup", post(async |_: String| Json(serde_json::json!({"currency": "EUR", "prices": []}))))
+            .route("/memberships/{id}", get(async || Json(serde_json::json!({"show_net_prices": false}))))
+            .with_state(self.clone());
         format!("http://{}", listen(router).await)
     }
 }

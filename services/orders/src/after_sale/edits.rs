@@ -1,5 +1,6 @@
 //! Order edits and exchanges: the implementation of [`OrderEditsApi`]. See ADR 60.
 
+mod app_discounts;
 mod model;
 mod price;
 pub(crate) mod repository;
@@ -10,6 +11,7 @@ mod terms;
 
 use std::sync::Arc;
 
+use app_discounts::Undiscounted;
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
 use database::audit::Action;
@@ -139,7 +141,8 @@ impl Edits {
         let stored = repository::stored(&db, &sale).await?;
         let checkout = addresses::repository::snapshot(&db, order_id).await?.ok_or_else(record::model::not_found)?;
         drop(db);
-        let email = match active.tax || active.checkout_rules || active.shipping_rates && asks_shipping(&input) {
+        let asks_apps = active.tax || active.checkout_rules || active.discounts;
+        let email = match asks_apps || active.shipping_rates && asks_shipping(&input) {
             true => self.orders.email_for_apps(sale.order.user_id).await?,
             false => None,
         };
@@ -156,6 +159,7 @@ impl Edits {
             prices,
             own_prices,
             taxed_by_app: active.tax,
+            app_shares: Vec::new(),
             shipping,
             revision: model::revision(&sale),
             units,
@@ -174,18 +178,27 @@ impl Edits {
                 let has_services = variants.iter().flat_map(|it| &it.offer).any(|offer| !offer.requires_shipping);
                 terms.tax = terms.tax.map(|tax| OrderTax { billing: has_services.then_some(billing), ..tax });
             }
-            if active.tax {
-                // The app's rates can depend on the prices of the added lines, so those are found first.
-                let estimate = EditTerms { versions: Some(Vec::new()), ..terms.clone() };
-                plan.prices = self.pricing.edit_prices(&in_language, estimate).await?;
+            // The apps' discounts and rates can depend on the prices of the added lines, so those are found first.
+            let estimate = EditTerms { versions: active.tax.then(Vec::new), ..terms.clone() };
+            plan.prices = self.pricing.edit_prices(&in_language, estimate.clone()).await?;
+            let try_out = |plan: &Plan| {
                 let (addition, origins) = plan.pricing(&sale.order, &stored).addition(&plan.input.add, &credit)?;
                 let mut edited = sale.clone();
                 edited.edit(id, Some(&addition), &removal, plan.refund_options())?;
+                Ok::<_, Error>((edited, origins))
+            };
+            if active.discounts {
+                let (edited, origins) = try_out(&plan)?;
+                let seen = Undiscounted::of(&edited, summary(&edited)?).map_err(Error::internal)?;
+                let asking = EditTerms { undiscounted: Some(seen.order.clone()), ..estimate };
+                let offers = self.pricing.edit_prices(&in_language, asking).await?.app_discounts;
+                plan.app_shares = seen.shares(&offers, &origins, &plan.input.add).map_err(Error::internal)?;
+            }
+            if active.tax {
+                let (edited, origins) = try_out(&plan)?;
                 let before = (!credit.is_empty()).then_some(&sale);
                 terms.versions = Some(before.into_iter().chain([&edited]).map(summary).collect::<Result<_, _>>()?);
                 plan.set_prices(self.pricing.edit_prices(&in_language, terms).await?, before, origins);
-            } else {
-                plan.prices = self.pricing.edit_prices(&in_language, terms).await?;
             }
         }
         if asks_shipping(&plan.input) {

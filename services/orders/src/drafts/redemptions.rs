@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use cart_client::staff_orders::{DiscountUse, RedeemDiscounts};
+use cart_client::staff_orders::{DiscountUse, PriceDraft, RedeemDiscounts};
 use database::{Database, Transaction, outbox};
 use events::{CartCheckoutInitiated, CorrelationId, DiscountReleaseRequested, Draft, OrderId};
 use orders_client::drafts::DraftOrder;
@@ -22,6 +22,9 @@ impl Drafts {
         if discounts.is_empty() {
             return Ok(checkout.order_id);
         }
+        if discounts.iter().any(|it| it.app_key.is_some()) {
+            Box::pin(self.check_keys(seen, &discounts)).await?;
+        }
         let (id, saved_at) = (seen.id, seen.updated_at);
         let begin = self.database().write(move |tx| {
             Box::pin(async move {
@@ -36,6 +39,24 @@ impl Drafts {
         let request = RedeemDiscounts { order_id, user_id: checkout.user_id, email, total: checkout.total, discounts };
         self.pricing.redeem_discounts(&self.customers.as_service()?, request).await?;
         Ok(order_id)
+    }
+
+    /// Checks that apps still offer a draft's redemption keys. A key can be free although its points are spent, because
+    /// the app has moved on to the next one.
+    async fn check_keys(&self, seen: &DraftOrder, saved: &[DiscountUse]) -> Result<(), Error> {
+        let mut content = seen.content.clone();
+        let user_id = self.customers.buyer(seen.id, &mut content).await?.user();
+        let request = PriceDraft { user_id, email: content.email, terms: content.terms, saved: None };
+        let current =
+            DiscountUse::of(&self.pricing.price_draft(&self.customers.as_service()?, request).await?.snapshot);
+        let is_offered = |saved: &DiscountUse| {
+            current.iter().any(|now| now.app_key == saved.app_key && now.amount.minor() >= saved.amount.minor())
+        };
+        if saved.iter().filter(|it| it.app_key.is_some()).all(is_offered) {
+            return Ok(());
+        }
+        let message = "an app no longer offers a discount of the draft, or did not reply; review and save it again";
+        Err(Error::conflict("draft_order_changed", message))
     }
 }
 

@@ -47,6 +47,7 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         id: DiscountId::new(),
         name: None,
         code: Some("SALE".to_owned()),
+        app: None,
         target: DiscountTarget::Order,
         value: DiscountValue::Percent(percent_off.parse().unwrap()),
         priority: 0,

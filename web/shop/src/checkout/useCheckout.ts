@@ -28,7 +28,7 @@ function located(error: UserError): UserError {
   return ofAddress([error])[0] ?? { ...error, field: name ? [name] : null }
 }
 
-const outdatesQuote = (error: UserError) => ['CART_CHANGED', 'BELOW_MINIMUM_ORDER', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
+const outdatesQuote = (error: UserError) => ['APP_DISCOUNT_UNAVAILABLE', 'CART_CHANGED', 'BELOW_MINIMUM_ORDER', NOT_SERVED, 'SHIPPING_METHOD_UNAVAILABLE'].includes(error.code) || isDiscountError(error)
 const outdatesOptions = ({ code, field }: UserError) => ['TERMS_CHANGED', 'PAYMENT_METHOD_UNAVAILABLE'].includes(code) || field?.[0] === 'metadata'
 
 function purchaseOf(cart: Cart | null, prices: Prices | undefined, countryCode: string): Purchase | undefined {

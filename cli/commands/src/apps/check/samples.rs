@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use apps::protocol::{
-    Address, BuyLabel, CreatePayment, Customer, GetTaxRates, LabelItem, Line, Purchase, Shipping, Source,
-    ValidateCheckout,
+    Address, BuyLabel, CreatePayment, Customer, GetTaxRates, LabelItem, Line, ListDiscounts, Named, Purchase, Shipping,
+    Source, ValidateCheckout,
 };
 use chrono::{TimeDelta, Utc};
-use events::{Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
+use events::{CategoryId, Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
 
 /// The amount of every sample payment, in minor units.
 pub const PAYMENT_MINOR: u16 = 5000;
@@ -68,18 +68,28 @@ impl Samples {
     /// `checkout.validate` for the cart.
     pub fn validation(&self) -> ValidateCheckout {
         let (shipping, payment_method) = (Some(self.shipping()), Some("hosted".to_owned()));
-        let purchase = Purchase { billing_address: Some(address()), ..self.purchase() };
+        let purchase = Purchase { billing_address: Some(address()), ..described(self.purchase()) };
         ValidateCheckout { purchase, shipping, payment_method, total: self.money(4500) }
     }
 
     /// `checkout.validate` for the draft.
     pub fn sparse_validation(&self) -> ValidateCheckout {
         ValidateCheckout {
-            purchase: self.sparse_purchase(),
+            purchase: described(self.sparse_purchase()),
             shipping: None,
             payment_method: None,
             total: self.money(2000),
         }
+    }
+
+    /// `discounts.list` for the cart.
+    pub fn discounts(&self) -> ListDiscounts {
+        ListDiscounts { country_code: Some("DE".to_owned()), ..for_discounts(self.purchase()) }
+    }
+
+    /// `discounts.list` for the draft.
+    pub fn sparse_discounts(&self) -> ListDiscounts {
+        for_discounts(self.sparse_purchase())
     }
 
     /// `tax.rates` for the cart.
@@ -174,6 +184,34 @@ impl Samples {
 
     fn shipping(&self) -> Shipping {
         Shipping { name: Some("Standard".to_owned()), option_id: None, pickup: false, price: self.money(500) }
+    }
+}
+
+/// Adds the categories, the group and the tags.
+fn described(mut purchase: Purchase) -> Purchase {
+    let named = |name: &str| Named { id: CategoryId::new().uuid(), name: name.to_owned() };
+    for line in &mut purchase.lines {
+        line.categories = Some(Vec::from_iter(line.product_id.map(|_| named("Tea time"))));
+    }
+    if let Some(customer) = &mut purchase.customer {
+        (customer.group, customer.tags) = (Some(named("Wholesale")), Some(vec!["VIP".to_owned()]));
+    }
+    purchase
+}
+
+fn for_discounts(purchase: Purchase) -> ListDiscounts {
+    let Purchase { source, currency_code, language, lines, subtotal, discount_codes, customer, metadata, .. } =
+        described(purchase);
+    ListDiscounts {
+        source,
+        currency_code,
+        language,
+        lines,
+        subtotal,
+        discount_codes,
+        country_code: None,
+        customer,
+        metadata,
     }
 }
 

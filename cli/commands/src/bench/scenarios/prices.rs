@@ -88,6 +88,7 @@ fn discount(number: u32) -> Result<Discount, Failure> {
         id: DiscountId::new(),
         name: Some(format!("Sale {number}")),
         code: None,
+        app: None,
         target,
         value,
         priority: 0,

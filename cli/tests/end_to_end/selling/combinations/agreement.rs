@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use chrono::{Days, Utc};
 use serde_json::{Value, json};
 
-use super::cases::{Afterwards, Book, Payment};
+use super::cases::{Afterwards, Book, Discount, Payment};
 use super::order::Order;
 use super::store::{FILE, Store};
 use super::{amounts, get, list, minor, sum, tax, text, until};
@@ -43,6 +43,8 @@ pub async fn of_order(order: &Order<'_>) {
             sent.webhooks.iter().filter(|data| data["id"] == order.id).cloned().collect()
         };
         let newest = webhooks.iter().max_by_key(|data| data["version"].as_i64()).ok_or("no webhook has arrived")?;
+        let of_apps = if order.case.discount == Discount::ByApp { 2 } else { 0 };
+        same("the webhook's discounts", newest["appDiscounts"].as_array().map_or(0, Vec::len), of_apps)?;
         let figures = |it: &Value| (["total", "paid", "refunded", "due"].map(|field| minor(&it[field])), tax(it));
         same("the webhook", figures(&newest["current"]), figures(current))
     })
@@ -87,6 +89,7 @@ pub async fn of_email(order: &Order<'_>) {
     let total = body.lines().find(|line| line.starts_with("Total")).unwrap_or_default();
     let digits: String = total.chars().filter(char::is_ascii_digit).collect();
     assert_eq!(digits.parse::<i64>(), Ok(minor(&read["current"]["total"])), "{body}");
+    assert_eq!(body.contains("Loyalty points"), order.case.discount == Discount::ByApp, "{body}");
     for item in list(&read["items"]) {
         let is_current = list(&read["current"]["items"]).iter().any(|line| line["item"] == *item);
         assert_eq!(body.contains(text(&item["name"])), is_current, "{item} in {body}");
@@ -121,8 +124,10 @@ pub async fn of_books(store: &Store, orders: &[Order<'_>]) {
         let sales = amounts("grossSales discounts refunds netSales");
         let booked = get(admin, &format!("salesSummary({period}) {{ {sales} }}")).await;
         for by in ["PRODUCT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY"] {
-            let fields = format!("rows {{ {sales} }} unassigned {{ {sales} }}");
+            let fields = format!("rows {{ name {sales} }} unassigned {{ {sales} }}");
             let tables = get(admin, &format!("salesBreakdown(by: {by}, {period}, first: 1000) {{ {fields} }}")).await;
+            let has_points = by == "DISCOUNT" && orders.iter().any(|order| order.case.discount == Discount::ByApp);
+            same("the name of an app's discount", tables.to_string().contains("Loyalty points"), has_points)?;
             same(by, list(&tables).len(), list(&booked).len())?;
             for (table, books) in list(&tables).iter().zip(list(&booked)) {
                 same(by, &table["unassigned"], &Value::Null)?;

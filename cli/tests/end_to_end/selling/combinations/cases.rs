@@ -41,7 +41,7 @@ dimensions! {
     book: Book { Paper, Download, DownloadBilledToFrance }
     shirt: Shirt { Plenty, Bundle, QuantityRule, LastUnits }
     price: Price { Regular, Sale, Group, Tier }
-    discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several }
+    discount: Discount { None, PercentCode, FixedCode, ByCategoryRule, ThreeForTwo, FreeShipping, Several, ByApp }
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }
     tax: Tax { Included, Added, ReverseCharge, Export }
     shipping: Shipping { Flat, FreeOver, ByItemAndClass, ByPostalCode, Pickup, ByApp }

@@ -199,6 +199,7 @@ impl<'a> Purchase<'a> {
             Discount::None => assert_eq!(applied, 0),
             Discount::FreeShipping => assert_eq!(minor(&price["shippingTotal"]), 0),
             Discount::Several => assert_eq!(applied, 4),
+            Discount::ByApp => assert_eq!(applied, 2),
             _ => assert_eq!(applied, 1),
         }
         // A pickup is taxed at the shop, but a download by its billing address.

@@ -122,7 +122,7 @@ impl Discount {
         let free_unit =
             json!({"target": "PRODUCT", "percent": "100", "buyXGetY": {"buyQuantity": 2, "getQuantity": 1}});
         match self {
-            Discount::None => Vec::new(),
+            Discount::None | Discount::ByApp => Vec::new(),
             Discount::PercentCode => vec![percent],
             Discount::FixedCode => vec![fixed],
             Discount::ByCategoryRule => vec![automatic],
@@ -162,7 +162,7 @@ impl Store {
         let group = create(&admin, "customerGroup", json!({"name": "Trade"})).await;
 
         let app = App::start().await;
-        let app_method = app.connect(&admin, &["PAYMENT", "SHIPPING_RATES"]).await;
+        let app_method = app.connect(&admin, &["PAYMENT", "SHIPPING_RATES", "DISCOUNTS"]).await;
 
         let (shelves, of_case, methods) = Default::default();
         let mut store = Store { shop, admin, app, app_method, group, shelves, of_case, methods, sent };

@@ -1,5 +1,6 @@
 //! The prices of swapped and added units.
 
+mod app_discounts;
 mod shipping;
 mod surcharges;
 mod with_app;
@@ -25,6 +26,7 @@ async fn edits_are_priced_in_the_context_of_their_order() {
         let zone = json!({"countryCode": country, "shipping": eur("0"), "taxPercent": "19", "taxIncluded": included});
         desk.admin.mutate("SetDestination", "", zone).await;
     }
+    Box::pin(app_discounts::cases(&desk, shop.client())).await;
     a_fixed_amount_is_kept_and_not_given_again(&desk).await;
     free_units_swap_evenly(&desk).await;
     a_swap_survives_the_old_variant_and_its_discount(&desk).await;

@@ -1,6 +1,7 @@
 //! The one way from a cart to its price. Quotes, checkouts, drafts and edits all take it, so a new pricing rule is added
 //! here. See ADR 45.
 
+mod app_discounts;
 mod app_terms;
 
 use std::borrow::Cow;
@@ -15,6 +16,7 @@ use pricing::{Discount, Priced};
 use service::Error;
 use shop_settings::Shop;
 
+pub use self::app_discounts::Buyer;
 use super::{StalePrices, StoredCart};
 use crate::pricing::apps::Inquiry;
 use crate::pricing::delivery::Delivery;

@@ -22,6 +22,7 @@ impl OrderChecksApi for Carts {
             methods_by_address: rules.has_hiding_app() || methods.any(|method| method.terms.depends_on_place()),
             checkout_rules: rules.has_app(Capability::CheckoutRules),
             shipping_rates: rules.has_app(Capability::ShippingRates),
+            discounts: rules.has_app(Capability::Discounts),
             tax: rules.has_app(Capability::Tax),
         })
     }

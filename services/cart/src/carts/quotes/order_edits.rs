@@ -50,7 +50,8 @@ impl EditPricesApi for Carts {
             now: Utc::now(),
         };
         pricer.app_rates = self.pricing.apps.resolve(None, |replies| ready(pricer.rates_of_app(&replies))).await?;
-        pricer.price()
+        let app_discounts = self.pricing.apps.resolve(None, |replies| ready(pricer.app_discounts(&replies))).await?;
+        Ok(EditPrices { app_discounts, ..pricer.price()? })
     }
 
     async fn edit_shipping(&self, caller: &Caller, terms: EditShippingTerms) -> Result<EditShipping, Error> {

@@ -16,7 +16,7 @@ use events::{Market, ProductId, UserId, VatIdCheck};
 use service::{Caller, Error, async_methods, validate};
 
 use crate::carts::Carts;
-use crate::carts::model::Sources;
+use crate::carts::model::{Buyer, Pricer, Sources};
 use crate::pricing::apps::{Inquiry, Replies};
 use crate::pricing::discounts::{Customer, Ledger, checked_code, staff_orders, wrong_codes};
 
@@ -76,12 +76,19 @@ impl StaffOrdersApi for Carts {
             &SendTo::address(&terms.shipping_address).billed_to(billing),
             (!email.is_empty()).then_some(email.as_str()),
         );
-        let attempt = |replies: Replies| {
+        let country = Some(address.country_code.checked()?);
+        let price = |replies: Replies| {
+            let buyer = Buyer { source: Source::Draft, user_id, email, country, replies: &replies };
+            let of_apps = match terms.without_automatic_discounts {
+                true => Vec::new(),
+                false => Pricer::new(&cart, sources, &offered).app_discounts(buyer)?,
+            };
+            let offered = Vec::from_iter(offered.iter().copied().chain(&of_apps));
             let inquiry =
                 Inquiry { source: Source::Draft, address, user_id, email, saved: saved.as_ref(), replies: &replies };
-            ready(model::price(&cart, terms.clone(), Sources { inquiry: Some(inquiry), ..sources }, &offered))
+            model::price(&cart, terms.clone(), Sources { inquiry: Some(inquiry), ..sources }, &offered)
         };
-        Box::pin(self.pricing.apps.resolve(None, attempt)).await
+        Box::pin(self.pricing.apps.resolve(None, |replies| ready(price(replies)))).await
     }
 
     async fn redeem_discounts(&self, _: &Caller, input: RedeemDiscounts) -> Result<(), Error> {

@@ -74,6 +74,7 @@ fn discount((amount, product): (Money, Option<ProductId>)) -> Discount {
         id: DiscountId::new(),
         name: None,
         code: None,
+        app: None,
         target: product.map_or(DiscountTarget::Order, |_| DiscountTarget::Product),
         value: DiscountValue::Amount(amount),
         priority: 0,

@@ -25,7 +25,7 @@ macro_rules! select_carts {
     ($columns:literal, $condition:literal) => {
         concat!(
             "SELECT c.id, c.user_id, c.status, c.total, c.currency, c.version, c.order_id, c.created_at, c.updated_at,
-                    c.discount_codes, i.id AS item_id, i.quantity, i.price, coalesce(p.name, '') AS name,
+                    c.discount_codes, c.quoted_discounts, i.id AS item_id, i.quantity, i.price, coalesce(p.name, '') AS name,
                     coalesce(i.variant_id, i.product_id) AS product_id,
                     CASE WHEN i.variant_id IS NOT NULL THEN i.product_id END AS line_key,
                     c.metadata, c.private_metadata, i.metadata AS item_metadata, i.inputs,
@@ -436,6 +436,7 @@ fn cart(row: &Row, id: CartId) -> Result<StoredCart, Error> {
         version: row.get("version"),
         order_id: row.get("order_id"),
         codes,
+        quoted_discounts: row.get::<_, Option<_>>("quoted_discounts").unwrap_or_default(),
         details: HashMap::new(),
         private_metadata: MetadataWithLines { entries: row.get("private_metadata"), lines: Vec::new() },
     })

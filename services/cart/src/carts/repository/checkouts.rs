@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction, WriteSql};
-use events::{CartCheckoutInitiated, CartId, EventId, OrderId, ProductId, ReservationId};
+use events::{CartCheckoutInitiated, CartId, DiscountId, EventId, OrderId, ProductId, ReservationId};
 use json::Json;
 use uuid::Uuid;
 
@@ -34,6 +34,8 @@ database::statements! {
          WHERE status NOT IN ('completed', 'compensated') AND waiting_user IS NOT NULL AND waiting_user = ANY($1)
          UNION SELECT id, waiting_user, waiting_email FROM saga_states
          WHERE status NOT IN ('completed', 'compensated') AND waiting_email IS NOT NULL AND waiting_email = ANY($2)";
+    /// Changes neither the version nor `updated_at`, because the shopper has only read the cart.
+    NOTE_QUOTE = "UPDATE carts SET quoted_discounts = $2 WHERE id = $1 AND order_id IS NULL";
     PAYLOAD = "SELECT payload FROM saga_states WHERE order_id = $1";
     PAYLOADS_WITH_BREAKDOWN = "SELECT payload FROM saga_states
          WHERE order_id = ANY($1) AND payload -> 'breakdown' IS NOT NULL";
@@ -270,4 +272,10 @@ fn mirrored<'a>(statement: &WriteSql, holds: &[ReservationLine]) -> Command<'a> 
         .column(holds, |hold| hold.reservation_id)
         .column(holds, |hold| hold.product_id)
         .column(holds, |hold| i64::from(hold.quantity))
+}
+
+/// Stores the discounts of apps that a cart's checkout must get.
+pub async fn note_quote(tx: &Transaction, id: CartId, discounts: &[DiscountId]) -> Result<(), Error> {
+    tx.execute(NOTE_QUOTE, &[&id, &discounts]).await?;
+    Ok(())
 }

@@ -4,18 +4,18 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use apps::{Apps, CallError, Capability};
+use apps::Capability;
 use cache::{Bounds, MemoryCache, SyncCache};
 use cart_client::order_checks::is_from_app;
 use database::BoxFuture;
 use events::{AppId, CartId};
-use futures_util::TryFutureExt;
 use futures_util::future::join_all;
 use service::Error;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 
-use super::replies::{Call, Pending, Replies, Reply};
+use super::Directory;
+use super::replies::{Call, Pending, Replies, Reply, Target};
 
 /// How long a quote may reuse a reply.
 const CACHED_FOR: Duration = Duration::from_secs(30);
@@ -23,14 +23,14 @@ const CACHED_FOR: Duration = Duration::from_secs(30);
 const QUOTE_PERMITS: usize = 24;
 /// How long a quote waits for a permit.
 const PERMIT_TIMEOUT: Duration = Duration::from_secs(1);
-/// A checkout needs three rounds: rates, tax and rules. Changed prices or a changed cart need more.
-const MAX_ROUNDS: usize = 8;
+/// A checkout needs up to seven rounds: facts, discounts, keys, rates, tax, facts and rules. Changed prices or a changed cart need more.
+const MAX_ROUNDS: usize = 16;
 /// A round that starts later could outlast the 12 seconds for which other services wait.
 const LAST_ROUND_AFTER: Duration = Duration::from_secs(8);
 
 /// The cart service's calls to apps. Never use it in a transaction or while holding a connection.
 pub struct AppCalls {
-    apps: Arc<Apps>,
+    pub directory: Arc<Directory>,
     quoted: MemoryCache<Uuid, Reply>,
     quote_permits: SyncCache<(AppId, Capability), Arc<Semaphore>>,
     /// The carts whose checkout has seen newer replies than the cache may have.
@@ -38,9 +38,9 @@ pub struct AppCalls {
 }
 
 impl AppCalls {
-    pub fn new(apps: Arc<Apps>) -> AppCalls {
+    pub fn new(directory: Directory) -> AppCalls {
         AppCalls {
-            apps,
+            directory: Arc::new(directory),
             quoted: MemoryCache::new(Bounds::of(2000).aged(CACHED_FOR)),
             quote_permits: SyncCache::new(Bounds { idle: Some(CACHED_FOR), ..Bounds::default() }),
             checked_out: SyncCache::new(Bounds::of(10_000).aged(CACHED_FOR)),
@@ -83,23 +83,26 @@ impl AppCalls {
         }
     }
 
-    /// [`Apps::call`] logs the reason for a failure.
     fn call(&self, quoted: Option<CartId>, key: Uuid, call: &Call) -> BoxFuture<'_, (Uuid, Option<Reply>)> {
-        let permits =
-            quoted.map(|_| self.quote_permits.get_with(call.target, || Arc::new(Semaphore::new(QUOTE_PERMITS))));
-        let reply = (call.start)(Arc::clone(&self.apps));
+        let permits = match call.target {
+            Target::App(id, capability) if quoted.is_some() => {
+                Some(self.quote_permits.get_with((id, capability), || Arc::new(Semaphore::new(QUOTE_PERMITS))))
+            }
+            Target::App(..) | Target::Facts | Target::Claims => None,
+        };
+        let quoted = quoted.filter(|_| !matches!(call.target, Target::Claims));
+        let reply = (call.start)(Arc::clone(&self.directory));
         let call = async move {
             let Some(permits) = permits else { return reply.await };
-            let _permit =
-                tokio::time::timeout(PERMIT_TIMEOUT, permits.acquire_owned()).await.map_err(|_| CallError::Busy)?;
+            let _permit = tokio::time::timeout(PERMIT_TIMEOUT, permits.acquire_owned()).await.ok()?;
             reply.await
         };
         Box::pin(async move {
             if quoted.is_some_and(|cart| self.checked_out.get(cart).is_none()) {
-                return (key, self.quoted.try_get_with(key, call.map_err(drop)).await.ok());
+                return (key, self.quoted.try_get_with(key, async { call.await.ok_or(()) }).await.ok());
             }
             self.quoted.invalidate(key).await;
-            (key, call.await.ok())
+            (key, call.await)
         })
     }
 }

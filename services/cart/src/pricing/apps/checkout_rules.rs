@@ -3,8 +3,10 @@
 use apps::Capability;
 use apps::protocol::{Purchase, ValidateCheckout};
 use cart_client::order_checks::OrderSummary;
+use events::Market;
 use service::Error;
 
+use super::facts::Subject;
 use super::{Pending, Replies, purchase};
 use crate::pricing::rules::Rules;
 
@@ -17,6 +19,15 @@ pub fn check_rules(
     mut purchase: Purchase,
     order: &OrderSummary,
 ) -> Result<(), Error> {
+    if !rules.has_app(Capability::CheckoutRules) {
+        return Ok(());
+    }
+    let country_code = Some(purchase.shipping_address.country_code.clone());
+    let market = Market { country_code, currency: Some(purchase.currency_code) };
+    let facts = replies.facts(Subject::new(purchase.source, market, &purchase.lines, purchase.customer.as_ref()))?;
+    if let Some(facts) = facts {
+        facts.fill(&mut purchase.lines, purchase.customer.as_mut());
+    }
     purchase.billing_address = order.billing_address.as_ref().map(purchase::address).transpose()?;
     if let Some(customer) = &mut purchase.customer {
         customer.vat_id.clone_from(&order.vat_id);
@@ -25,7 +36,8 @@ pub fn check_rules(
     let request =
         ValidateCheckout { purchase, shipping, payment_method: order.payment_method.clone(), total: order.total };
     let apps = || rules.apps_with(Capability::CheckoutRules);
-    let replies = Pending::join(apps().map(|app| replies.to(app, &request)))?;
+    // Without the facts, an app would take a group's member for a customer without a group.
+    let replies = Pending::join(apps().map(|app| facts.map_or(Ok(None), |_| replies.to(app, &request))))?;
     let messages = Vec::from_iter(replies.iter().flatten().flat_map(|it| &it.errors).map(|it| it.message.as_str()));
     if !messages.is_empty() {
         return Err(Error::conflict("checkout_refused", messages.join("\n")));

@@ -15,7 +15,7 @@ pub fn in_currency<'a>(
 ) -> Vec<Cow<'a, Discount>> {
     let has_amount = |it: &Discount| it.min_subtotal.is_some() || matches!(it.value, DiscountValue::Amount(_));
     // A draft's manual discount has the nil id.
-    let is_automatic = |it: &Discount| it.code.is_none() && !it.id.uuid().is_nil();
+    let is_automatic = |it: &Discount| it.code.is_none() && !it.id.uuid().is_nil() && it.app.is_none();
     let local = Vec::from_iter(discounts.iter().filter(|it| has_amount(it) && it.is_in(to) && is_automatic(it)));
     let convert = |&discount: &&'a Discount| {
         let is_replaced = || local.iter().any(|other| is_same_offer(discount, other));

@@ -149,7 +149,7 @@ impl<'a> Ledger<'a> {
             self.redeemed.push(NewRedemption {
                 order_id,
                 discount_id: applied.id,
-                single_use_code,
+                single_use_code: single_use_code.or_else(|| applied.app_key.as_deref().map(redemptions::code_of_key)),
                 customer: customer.clone(),
                 discounted: applied.amount,
                 order_total,

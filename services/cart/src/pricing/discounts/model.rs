@@ -154,6 +154,7 @@ impl Rule {
             id,
             name: terms.name.clone(),
             code: terms.code.clone(),
+            app: None,
             target: terms.target,
             value: terms.percent.map(DiscountValue::Percent).or(terms.amount.map(DiscountValue::Amount))?,
             priority: terms.priority,

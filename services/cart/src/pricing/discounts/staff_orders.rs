@@ -33,7 +33,10 @@ pub async fn redeem(tx: &Transaction, order: RedeemDiscounts, today: NaiveDate) 
         return Err(used_up());
     }
     ledger.redeem(order.order_id, order.total, uses, &customer);
-    tx.all(&ledger.commands()).await.on_constraint("discounts_within_limit", used_up)?;
+    tx.all(&ledger.commands())
+        .await
+        .on_constraint("discounts_within_limit", used_up)
+        .on_constraint("redemptions_single_use", used_up)?;
     Ok(())
 }
 

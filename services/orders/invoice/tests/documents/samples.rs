@@ -282,6 +282,7 @@ pub fn random(seed: u64) -> (Invoice, PriceBreakdown) {
         id: DiscountId::new(),
         name: None,
         code: None,
+        app: None,
         target: DiscountTarget::Order,
         value: DiscountValue::Percent(Percent::from_thousandths(random.random_range(0..=100_000)).unwrap()),
         priority: 0,

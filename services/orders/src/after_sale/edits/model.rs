@@ -15,6 +15,7 @@ use serde_json::json;
 use service::{Error, validate};
 use shop_settings::Shop;
 
+use super::app_discounts::AppShare;
 use super::price::{Origin, Origins, Pricing, Stored};
 use super::shipping::ShippingChange;
 use crate::after_sale::sale::{Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};
@@ -32,6 +33,7 @@ pub struct Plan {
     pub own_prices: HashMap<Origin, VariantPrice>,
     /// Whether the tax rates in `prices` are an app's.
     pub taxed_by_app: bool,
+    pub app_shares: Vec<AppShare>,
     pub shipping: ShippingChange,
     /// The [`revision`] that it was made for.
     pub revision: usize,
@@ -100,7 +102,14 @@ impl Plan {
 
     /// Returns the order with the plan's prices.
     pub fn pricing<'a>(&'a self, order: &'a Order, stored: &'a Stored) -> Pricing<'a> {
-        Pricing { order, stored, prices: &self.prices, own_prices: &self.own_prices, taxed_by_app: self.taxed_by_app }
+        Pricing {
+            order,
+            stored,
+            prices: &self.prices,
+            own_prices: &self.own_prices,
+            taxed_by_app: self.taxed_by_app,
+            app_shares: &self.app_shares,
+        }
     }
 
     /// Takes the prices for the versions of an order that a tax app has seen. `origins` are those of the added lines.

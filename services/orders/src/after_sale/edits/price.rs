@@ -13,6 +13,7 @@ use pricing::{HUNDRED_PERCENT, allocate, share, tax_on};
 use products_client::MAX_PRICE_MINOR;
 use service::Error;
 
+use super::app_discounts::AppShare;
 use super::swaps::{self, Added, Removed, percent_of};
 use super::terms::has_rates;
 use crate::after_sale::sale::{AddedLine, Addition, RefundPart};
@@ -35,6 +36,8 @@ pub struct Pricing<'a> {
     pub own_prices: &'a HashMap<Origin, VariantPrice>,
     /// An app can tax two variants of one class differently.
     pub taxed_by_app: bool,
+    /// The apps' discounts on the units that replace none.
+    pub app_shares: &'a [AppShare],
 }
 
 /// Identifies units of an edit that have one price.
@@ -169,12 +172,12 @@ impl Pricing<'_> {
                 tax = self.swap(old, step, &mut added).map_err(Error::internal)?;
             }
             (None, None) if offer.unit_price.currency() != currency => return Err(no_price()),
-            (None, None) => self.at_offer(offer, &mut added).map_err(Error::internal)?,
+            (None, None) => self.at_offer(entry, offer, &mut added).map_err(Error::internal)?,
         }
         Ok(Part { origin, added, tax })
     }
 
-    fn at_offer(&self, offer: &VariantOffer, added: &mut AddedLine) -> Result<(), MoneyError> {
+    fn at_offer(&self, entry: usize, offer: &VariantOffer, added: &mut AddedLine) -> Result<(), MoneyError> {
         let surcharged = |price| LineInput::added_to(&added.line.inputs, price);
         (added.line.unit_price, added.percent_off) = (surcharged(offer.unit_price)?, offer.percent_off);
         added.line.compare_at_price = offer
@@ -186,6 +189,12 @@ impl Pricing<'_> {
             let saved = self.money(discount.percent.map_or(0, |percent| percent_of(amount(added), percent)))?;
             added.price.discount = added.price.discount.plus(saved)?;
             added.discounts.push(AppliedDiscount { amount: saved, ..discount.clone() });
+        }
+        for AppShare { discount, units, .. } in self.app_shares.iter().filter(|it| it.entry == entry) {
+            let saved = share(discount.amount.minor(), added.line.quantity.into(), (*units).into());
+            let saved = self.money(saved.min(amount(added)))?;
+            added.price.discount = added.price.discount.plus(saved)?;
+            added.discounts.extend((!saved.is_zero()).then(|| AppliedDiscount { amount: saved, ..discount.clone() }));
         }
         Ok(())
     }

@@ -178,6 +178,7 @@ fn earlier_refund(amount: Money) -> AppliedDiscount {
         id: EARLIER_REFUND,
         name: None,
         code: None,
+        app: None,
         target: DiscountTarget::Order,
         percent: None,
         amount,

@@ -47,6 +47,7 @@ pub fn of(
         variants: variants.into_values().collect(),
         inputs,
         versions: None,
+        undiscounted: None,
     })
 }
 

@@ -1,11 +1,12 @@
 //! The requests to apps that a cart's price needs. Each function fails with `Pending` until their replies are there.
 
 use apps::Capability;
-use apps::protocol::{Customer, Purchase};
+use apps::protocol::{Customer, Line, Purchase};
 use cart_client::order_checks::{LineSummary, ShippingSummary};
+use cart_client::staff_orders::SavedDiscounts;
 use cart_client::taxes::Place;
 use cart_client::{CartItem, Region};
-use events::{PriceBreakdown, PricedLine, ShippingMethodId};
+use events::{PriceBreakdown, PricedLine, ShippingMethodId, UserId};
 use service::Error;
 
 use super::Pricer;
@@ -67,11 +68,11 @@ impl<'a> Pricer<'a> {
         self.sources.inquiry.ok_or_else(|| Error::internal("a price needs an app, but lacks the address"))
     }
 
-    fn purchase(&self, price: &PriceBreakdown) -> Result<Purchase, Error> {
+    /// Describes the lines at a price, or with a draft's saved discounts.
+    pub(super) fn lines(&self, price: &PriceBreakdown, saved: Option<&SavedDiscounts>) -> Result<Vec<Line>, Error> {
         if self.cart.lacks_details() {
             return Err(Error::unavailable(StaleDetails));
         }
-        let (Inquiry { source, address, user_id, email, saved, .. }, cart) = (self.inquiry()?, &self.cart.cart);
         let line = |(at, (item, priced)): (usize, (&CartItem, &PricedLine))| {
             let discount = saved.and_then(|saved| saved.lines.get(at)).unwrap_or(&priced.discount);
             let invalid = |_| Error::invalid("saved.lines", "invalid", "must be in the order's currency");
@@ -89,21 +90,33 @@ impl<'a> Pricer<'a> {
                 metadata: item.metadata.items().to_vec(),
             })
         };
-        let lines: Result<_, Error> = cart.items.iter().zip(&price.lines).enumerate().map(line).collect();
-        let codes = || self.discounts.iter().filter_map(|discount| discount.code.clone()).collect();
-        let customer = Customer { id: user_id, email: email.map(str::to_owned), ..Customer::default() };
+        let lines: Result<_, Error> = self.cart.cart.items.iter().zip(&price.lines).enumerate().map(line).collect();
+        Ok(purchase::lines(lines?, &self.cart.details))
+    }
+
+    pub(super) fn codes(&self) -> Vec<String> {
+        self.discounts.iter().filter_map(|discount| discount.code.clone()).collect()
+    }
+
+    fn purchase(&self, price: &PriceBreakdown) -> Result<Purchase, Error> {
+        let (Inquiry { source, address, user_id, email, saved, .. }, cart) = (self.inquiry()?, &self.cart.cart);
         Ok(Purchase {
             source,
             currency_code: cart.total.currency(),
             language: self.sources.shop.language(self.sources.language),
             prices_include_tax: price.tax_included,
-            lines: purchase::lines(lines?, &self.cart.details),
+            lines: self.lines(price, saved)?,
             subtotal: price.subtotal,
-            discount_codes: saved.map_or_else(codes, |saved| saved.codes.clone()),
+            discount_codes: saved.map_or_else(|| self.codes(), |saved| saved.codes.clone()),
             shipping_address: purchase::address(address)?,
             billing_address: None,
-            customer: (user_id.is_some() || email.is_some()).then_some(customer),
+            customer: customer(user_id, email),
             metadata: purchase::metadata(cart.metadata.items()),
         })
     }
+}
+
+/// Describes a buyer; `None` for an anonymous shopper.
+pub(super) fn customer(id: Option<UserId>, email: Option<&str>) -> Option<Customer> {
+    (id.is_some() || email.is_some()).then(|| Customer { id, email: email.map(str::to_owned), ..Customer::default() })
 }

@@ -21,7 +21,7 @@ use service::Error;
 use crate::carts::model::{Pricer, Sources, StoredCart};
 use crate::catalogue::{CatalogueProduct, ProductDetails};
 use crate::pricing::apps::tax::{TaxApp, tax_unavailable};
-use crate::pricing::apps::{Pending, Replies, purchase};
+use crate::pricing::apps::{Pending, Replies, discounts, purchase};
 use crate::pricing::discounts::Rule;
 use crate::pricing::discounts::model::Uses;
 use crate::pricing::markets::ListPrices;
@@ -75,6 +75,14 @@ impl EditPricer<'_> {
         Ok(lines.collect())
     }
 
+    /// Returns [`EditPrices::app_discounts`]. Errors: [`Pending`].
+    pub fn app_discounts(&self, replies: &Replies) -> Result<Vec<AppliedDiscount>, Error> {
+        let Some(order) = &self.terms.undiscounted else { return Ok(Vec::new()) };
+        let details = self.products.iter().map(|(id, (_, details))| (*id, details.clone())).collect();
+        let purchase = purchase::of_order(Source::Edit, order, &details, self.sources.shop)?;
+        discounts::for_edit(self.sources.rules, replies, purchase)
+    }
+
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
     pub fn price(&self) -> Result<EditPrices, Error> {
         let choices = self.discount_choices()?;
@@ -92,6 +100,7 @@ impl EditPricer<'_> {
             Ok(EditPrices {
                 variants: variants.collect::<Result<_, _>>()?,
                 lacks_zone: false,
+                app_discounts: Vec::new(),
                 lines: self.app_rates.iter().map(line).collect::<Result<_, _>>()?,
             })
         };

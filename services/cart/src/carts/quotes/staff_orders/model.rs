@@ -222,6 +222,7 @@ fn manual(entered: ManualDiscount, cart: &StoredCart, subtotal: Money) -> Result
         id: DiscountId(Uuid::nil()),
         name: filled(entered.name.as_deref()),
         code: None,
+        app: None,
         target: DiscountTarget::Order,
         value,
         priority: i32::MAX,

@@ -64,6 +64,8 @@ database::statements! {
         SELECT order_id, discount_id, code, user_id, ", email_hash!(), ", currency, discounted, order_total
         FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::uuid[], $5::text[], $6::text[], $7::numeric[], $8::numeric[])
             AS held (order_id, discount_id, code, user_id, email, currency, discounted, order_total)");
+    CLAIMED_KEYS = "SELECT code FROM unnest($1::text[]) AS wanted (code)
+        WHERE (SELECT true FROM redemptions WHERE single_use_code = code AND state <> 'released' LIMIT 1)";
     LOCK_ORDER: WriteSql = "SELECT pg_advisory_xact_lock($1::bigint)";
     REDEMPTIONS_OF_ORDER = "SELECT discount_id FROM redemptions WHERE order_id = $1";
     LOCK_COUNTERS_OF_ORDERS = "SELECT id FROM discounts
@@ -192,6 +194,18 @@ pub async fn count_by_customer(
     Ok(db.run(&command).await?.iter().filter_map(count).collect())
 }
 
+/// Returns the single-use code that stands for an app's redemption key. The shop's codes have no lower case.
+pub fn code_of_key(key: &str) -> String {
+    format!("app:{key}")
+}
+
+/// Returns those of the apps' redemption keys that have a live redemption.
+pub async fn claimed(db: &Connection, keys: &[String]) -> Result<Vec<String>, Error> {
+    let rows = db.query(CLAIMED_KEYS, &[&Vec::from_iter(keys.iter().map(|key| code_of_key(key)))]).await?;
+    let codes: Vec<&str> = rows.iter().map(|row| row.get("code")).collect();
+    Ok(keys.iter().filter(|key| codes.contains(&code_of_key(key).as_str())).cloned().collect())
+}
+
 /// Locks an order that has no cart to lock, and returns whether it has redemptions.
 pub async fn lock_order(tx: &Transaction, id: OrderId) -> Result<bool, Error> {
     let lock = Command::new(LOCK_ORDER).with(id.uuid().as_u64_pair().1.cast_signed());
@@ -204,7 +218,7 @@ pub struct NewRedemption {
     pub order_id: OrderId,
     /// The discount.
     pub discount_id: DiscountId,
-    /// The code, if it is a generated one.
+    /// The code, if it is a generated one or stands for an app's key.
     pub single_use_code: Option<String>,
     /// The customer.
     pub customer: Customer,

@@ -107,6 +107,7 @@ impl World {
             id: DiscountId::new(),
             name: None,
             code: None,
+            app: None,
             target: DiscountTarget::Order,
             value: DiscountValue::Amount(cents(discount)),
             priority: 0,
