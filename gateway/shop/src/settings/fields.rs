@@ -68,7 +68,7 @@ impl FieldDefinition {
             buyer_reference: field.buyer_reference,
             excluded_weekdays: field.excluded_weekdays.clone(),
             lead_days: field.lead_days,
-            earliest_date: field.earliest_date(shop, Utc::now()).map(Date),
+            earliest_date: field.earliest_date(shop, Utc::now()),
         }
     }
 }
