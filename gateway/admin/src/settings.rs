@@ -7,6 +7,7 @@ pub mod demo;
 pub mod demo_changes;
 pub mod fields;
 pub mod inputs;
+pub mod login;
 pub mod pages;
 pub mod posts;
 pub mod setup;

@@ -19,8 +19,10 @@ use service::FORWARDED_HOST;
 use users_client::Secret;
 
 /// The fields of `Mutation` that start, renew or end a session. None of them needs a bearer token.
-pub const SESSION_FIELDS: [&str; 9] = [
+pub const SESSION_FIELDS: [&str; 11] = [
     "loginUser",
+    "beginProviderLogin",
+    "completeProviderLogin",
     "registerUser",
     "continueAsGuest",
     "requestPasswordReset",

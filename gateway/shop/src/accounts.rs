@@ -4,6 +4,7 @@ pub mod address_book;
 pub mod export;
 pub mod mutations;
 pub mod permissions;
+pub mod provider_login;
 pub mod session;
 pub mod user;
 pub mod verification;

@@ -90,8 +90,16 @@ async fn event_schemas_are_served() {
 /// none either. A fetch continues where it stopped, and nothing of its request is stored.
 #[tokio::test]
 async fn mutations_follow_the_input_and_payload_convention() {
-    const WITHOUT_KEY: [&str; 6] =
-        ["fetchShop", "fetchWooCommerce", "testConnection", "renderEmail", "loginUser", "refreshSession"];
+    const WITHOUT_KEY: [&str; 8] = [
+        "fetchShop",
+        "fetchWooCommerce",
+        "testConnection",
+        "renderEmail",
+        "loginUser",
+        "beginProviderLogin",
+        "completeProviderLogin",
+        "refreshSession",
+    ];
     let query =
         "{__schema{mutationType{fields(includeDeprecated:true){name type{kind ofType{name fields{name type{kind}}}}
         args{name type{kind name inputFields{...F} ofType{name inputFields{...F}}}}}}}}

@@ -629,6 +629,7 @@ impl UsersApi for Shop {
             user: self.profile(caller, id).await?,
             sessions: Vec::new(),
             addresses: Vec::new(),
+            identities: Vec::new(),
             metadata: Default::default(),
         })
     }

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use secrets::Keyring;
+use service::guarded_client::Hosts;
 use service::{ConfigError, Env, Quota};
 use shop_settings::CurrentShop;
 
@@ -52,6 +53,8 @@ pub struct UsersConfig {
     pub refresh_grace: Duration,
     /// Who may log in as the demo admin while its password is public.
     pub demo_admin: DemoAdmin,
+    /// The addresses that the login provider may have.
+    pub provider_hosts: Hosts,
 }
 
 impl Default for UsersConfig {
@@ -73,13 +76,15 @@ impl Default for UsersConfig {
             backend_url: None,
             refresh_grace: Duration::from_secs(30),
             demo_admin: DemoAdmin::Loopback,
+            provider_hosts: Hosts::Public,
         }
     }
 }
 
 impl UsersConfig {
     /// Reads `BCRYPT_COST`, `BCRYPT_THREADS`, `BCRYPT_QUEUE`, `BCRYPT_WAIT_S`, `LOGIN_FAILURES`, `LOGIN_WINDOW_S`,
-    /// `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, the public URLs, and whether there is a `SMTP_URL`.
+    /// `LOGIN_ALLOW_PRIVATE`, `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, the public URLs, and whether there is a
+    /// `SMTP_URL`.
     pub fn from_env(env: &Env) -> Result<UsersConfig, ConfigError> {
         let default = UsersConfig::default();
         let wait_s = within(env, "BCRYPT_WAIT_S", default.hashing_wait.as_secs(), 1..=MAX_WAIT_S)?;
@@ -88,7 +93,9 @@ impl UsersConfig {
         let days = |variable, default: Duration| {
             positive(env, variable, default.as_secs() / 86_400).map(|days| Duration::from_secs(days * 86_400))
         };
+        let allows_private = env.parse_or("LOGIN_ALLOW_PRIVATE", false, "true or false")?;
         Ok(UsersConfig {
+            provider_hosts: if allows_private { Hosts::Any } else { Hosts::Public },
             bcrypt_cost: within(env, "BCRYPT_COST", default.bcrypt_cost, MIN_COST..=MAX_COST)?,
             hashing_threads: within(env, "BCRYPT_THREADS", default.hashing_threads, 1..=MAX_THREADS)?,
             hashing_queue: within(env, "BCRYPT_QUEUE", default.hashing_queue, 1..=MAX_QUEUE)?,

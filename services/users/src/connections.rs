@@ -2,7 +2,7 @@
 //! (ADR 69).
 
 pub mod bucket;
-mod handlers;
+pub(crate) mod handlers;
 mod model;
 pub(crate) mod repository;
 
@@ -28,8 +28,8 @@ pub(crate) const SEALED: Column = Column {
     id: "name",
     format: Format::Text,
     may_be_plain: false,
-    label: "CASE name WHEN 'email' THEN 'Mail server' ELSE 'Bucket for backups' END",
-    remedy: "Connect it again under Settings > Email or Settings > Backups.",
+    label: "CASE name WHEN 'email' THEN 'Mail server' WHEN 'login' THEN 'Login provider' ELSE 'Bucket for backups' END",
+    remedy: "Connect it again under Settings > Email, Settings > Backups or Settings > Login provider.",
 };
 
 /// The saved settings of a connection.

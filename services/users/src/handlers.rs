@@ -16,6 +16,7 @@ use users_client::{
 };
 
 use crate::model::{self, Attempt};
+use crate::openid::repository as identities;
 use crate::repository::guests::NewGuest;
 use crate::repository::roles::{self, AccountRole};
 use crate::repository::{self, Credentials, EMAIL_TAKEN, NewToken, Started, guests, revocations};
@@ -102,7 +103,7 @@ pub(crate) async fn close(tx: &Transaction, caller: &Caller, id: UserId) -> Resu
 }
 
 /// Returns a username for a guest who creates an account without choosing one.
-async fn free_username(tx: &Transaction, id: UserId) -> Result<String, Error> {
+pub(crate) async fn free_username(tx: &Transaction, id: UserId) -> Result<String, Error> {
     let guest = repository::find(tx, id).await?.ok_or_else(not_found)?;
     let [plain, numbered] = model::default_usernames(&guest.email, id);
     Ok(if guests::is_username_taken(tx, &plain).await? { numbered } else { plain })
@@ -132,22 +133,6 @@ async fn rotate_refresh_token(
         tracing::warn!("a refresh token was reused; revoked its session");
     }
     Ok(None)
-}
-
-impl Users {
-    /// Closes the caller's account without a password, which only a guest may do.
-    async fn close_guest(&self, caller: &Caller, operation: Operation) -> Result<(), Error> {
-        let (id, caller) = (caller.user()?.user_id, caller.clone());
-        idempotency::write(&self.database, operation, move |tx| {
-            Box::pin(async move {
-                if !guests::lock(tx, id).await?.ok_or_else(not_found)? {
-                    return Err(Error::invalid("password", "missing", "the account's password is required"));
-                }
-                close(tx, &caller, id).await
-            })
-        })
-        .await
-    }
 }
 
 #[async_methods]
@@ -407,7 +392,7 @@ impl UsersApi for Users {
         if let Some(response) = self.stored_responses.to(&operation).await? {
             return response;
         }
-        let Some(password) = input.password else { return self.close_guest(caller, operation).await };
+        let Some(password) = input.password else { return self.close_without_password(caller, operation).await };
         let tried = self.try_password(caller, "password", password).await?;
         let (limit, checked, caller) = (self.limit(), tried.clone(), caller.clone());
         let closed = idempotency::write(&self.database, operation, move |tx| {
@@ -477,6 +462,10 @@ impl UsersApi for Users {
                         .map_err(|error| if error.code == EMAIL_TAKEN { resets::invalid_link() } else { error })?;
                     return repository::resets::verify(tx, user.id).await;
                 }
+                // Somebody else may have entered this address, and must not keep a way in.
+                if !user.email_verified {
+                    identities::unlink(tx, user.id).await?;
+                }
                 mail::record(tx, email.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await
             })
@@ -493,6 +482,7 @@ impl UsersApi for Users {
         let sessions = repository::sessions(&db, id).await?;
         let metadata = crate::metadata::repository::public(&db, id).await?;
         let addresses = crate::address_book::repository::read(&db, id).await?;
-        Ok(Export { exported_at: Utc::now(), metadata, user, sessions, addresses })
+        let identities = identities::identities(&db, id).await?;
+        Ok(Export { exported_at: Utc::now(), metadata, user, sessions, addresses, identities })
     }
 }

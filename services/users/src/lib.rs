@@ -17,6 +17,7 @@ mod imports;
 pub mod lifecycle;
 pub mod metadata;
 mod model;
+pub mod openid;
 mod password_hash;
 mod passwords;
 mod repository;
@@ -75,7 +76,7 @@ pub fn migrations() -> Result<Migrations, MigrateError> {
     Migrations::of_service(SERVICE, SCHEMA, &MIGRATIONS)
 }
 
-/// Returns the service's operations, except those of [`api_keys`], [`backups`], [`connections`] and [`setup`].
+/// Returns the service's operations, except those of [`api_keys`], [`backups`], [`connections`], [`openid`] and [`setup`].
 pub fn api(users: Arc<Users>) -> Api {
     Api::default()
         .with::<dyn RevocationsApi>(Arc::new(RevocationFeed(users.database.clone())))
@@ -99,6 +100,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         changes::ALL,
         connections::repository::ALL,
         imports::repository::ALL,
+        openid::repository::ALL,
         repository::ALL,
         repository::guests::ALL,
         metadata::repository::ALL,

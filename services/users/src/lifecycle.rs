@@ -9,6 +9,7 @@ use database::lifecycle::*;
 pub const TABLES: &[Table] = &[
     table("users", Kept(&[ACCESS]), Personal(ACCOUNT_COLUMNS, Erased, Exported("accounts")), Unaffected),
     table("refresh_tokens", Kept(&[ACCESS]), Personal("token_hash", Erased, Exported("accounts")), RevokesDemo),
+    table("identities", Kept(&[ACCESS]), Personal("subject", Erased, Exported("accounts")), RevokesDemo),
     table("login_failures", Reverted, Personal("account address", Expires, Omitted), Unaffected),
     table("new_guests", Reverted, Personal("network", Expires, Omitted), Unaffected),
     table("imported_users", Reverted, Personal("email_hash", Retained, Omitted), Unaffected),
@@ -38,6 +39,11 @@ pub const ACCESS: Keep = Keep {
         CREATE TEMP TABLE former_api_keys AS TABLE api_keys;
         CREATE TEMP TABLE former_setup AS TABLE setup;
         CREATE TEMP TABLE former_access_log AS TABLE operator_acts;
+        CREATE TEMP TABLE former_identities
+            (issuer text, subject text, user_id uuid, linked_at timestamptz, last_login_at timestamptz);
+        DO $$ BEGIN IF to_regclass('identities') IS NOT NULL THEN
+            INSERT INTO former_identities SELECT issuer, subject, user_id, linked_at, last_login_at FROM identities;
+        END IF; END $$;
         ANALYZE former_users, former_sessions",
     merge: include_str!("lifecycle/access.sql"),
 };

@@ -6,13 +6,16 @@ use database::Transaction;
 use events::UserId;
 use mail::Mail;
 use serde_json::{Value, json};
-use service::{Caller, Error};
+use service::idempotency::{self, Operation};
+use service::{Caller, Error, Role};
 use users_client::{ChangePassword, Secret, User};
 
-use crate::handlers::not_found;
+use crate::handlers::{close, not_found};
 use crate::model::{self, Attempt};
-use crate::repository::{self, Limit};
+use crate::openid::repository::has_recent_login;
+use crate::repository::{self, Limit, guests};
 use crate::sessions::too_many_failures;
+use crate::staff::check_token_current;
 use crate::{Users, resets};
 
 /// The result of verifying a signed-in user's password.
@@ -45,6 +48,7 @@ impl Tried {
 /// A password change that is ready for its transaction.
 pub(crate) struct PasswordChange {
     pub tried: Tried,
+    caller: Caller,
     new_hash: String,
     email: Option<Mail>,
     limit: Limit,
@@ -56,6 +60,11 @@ impl PasswordChange {
     pub(crate) async fn apply(&self, tx: &Transaction) -> Result<(), Error> {
         let id = self.tried.user.id;
         self.tried.check(tx, self.limit).await?;
+        if self.tried.hash.is_empty() {
+            // The token stands in for the password, and may be that of someone whose password has just been ended.
+            guests::lock(tx, id).await?;
+            check_token_current(tx, &self.caller).await?;
+        }
         if !repository::update_hash(tx, id, &self.tried.hash, &self.new_hash).await? {
             return Err(self.tried.wrong());
         }
@@ -94,6 +103,9 @@ impl Users {
             if found.user.is_guest {
                 return Err(Error::conflict("guest", "a guest has no password; create an account to set one"));
             }
+            if found.password_hash.is_empty() {
+                return Err(Error::conflict("no_password", "this account has no password; set one first"));
+            }
             // Count by id, because anyone with a token can change the email address.
             let attempt = Attempt::new(&id.to_string(), address);
             if let Some(after) = repository::is_blocked(&db, &attempt, self.limit()).await? {
@@ -105,6 +117,24 @@ impl Users {
         Ok(Tried { field, attempt, user, hash, is_right })
     }
 
+    /// Judges an empty current password, which is right for an account that has none. A password lets staff change
+    /// connections and their second factor, so for them a token alone is not enough.
+    async fn try_no_password(&self, caller: &Caller) -> Result<Tried, Error> {
+        let (id, field) = (caller.user()?.user_id, "current_password");
+        let found = repository::credentials_of(&self.database.read().await?, id).await?.ok_or_else(not_found)?;
+        let user = found.user;
+        if user.is_guest || !found.password_hash.is_empty() {
+            return self.try_password(caller, field, Secret::new("")).await;
+        }
+        let is_staff = user.role == Role::Admin || !user.permissions.is_empty();
+        if is_staff && !has_recent_login(&self.database.read().await?, id).await? {
+            let message = "log in with the provider again, and set the password within 15 minutes";
+            return Err(Error::conflict("recent_login_required", message));
+        }
+        let attempt = Attempt::new(&id.to_string(), caller.address);
+        Ok(Tried { field, attempt, user, hash: String::new(), is_right: true })
+    }
+
     /// Validates a password change, verifies the current password and hashes the new one.
     pub(crate) async fn password_change(
         &self,
@@ -112,12 +142,30 @@ impl Users {
         input: ChangePassword,
     ) -> Result<PasswordChange, Error> {
         model::password("new_password", &input.new_password).map_err(|field| Error::validation(vec![field]))?;
-        let tried = self.try_password(caller, "current_password", input.current_password).await?;
+        let tried = match input.current_password.reveal() {
+            "" => self.try_no_password(caller).await?,
+            _ => self.try_password(caller, "current_password", input.current_password).await?,
+        };
         // Skip hashing for a wrong guess: nothing is written, and it is counted before other guesses are checked.
         let new_hash =
             if tried.is_right { self.hasher.hash(caller.address, input.new_password).await? } else { String::new() };
         let email = self.config.sends_email.get().then(|| resets::changed(tried.user.id, input.language));
-        Ok(PasswordChange { tried, new_hash, email, limit: self.limit() })
+        Ok(PasswordChange { tried, caller: caller.clone(), new_hash, email, limit: self.limit() })
+    }
+
+    /// Closes the caller's account if it has no password.
+    pub(crate) async fn close_without_password(&self, caller: &Caller, operation: Operation) -> Result<(), Error> {
+        let (id, caller) = (caller.user()?.user_id, caller.clone());
+        idempotency::write(&self.database, operation, move |tx| {
+            Box::pin(async move {
+                guests::lock(tx, id).await?;
+                if !repository::credentials_of(tx, id).await?.ok_or_else(not_found)?.password_hash.is_empty() {
+                    return Err(Error::invalid("password", "missing", "the account's password is required"));
+                }
+                close(tx, &caller, id).await
+            })
+        })
+        .await
     }
 
     /// Counts a failure if `result` is the wrong-password error.

@@ -464,12 +464,13 @@ pub(crate) async fn update_hash(tx: &Transaction, id: UserId, old: &str, new: &s
     Ok(tx.execute(UPDATE_HASH, &[&id, &old, &new]).await? > 0)
 }
 
-/// Replaces the password hash of the account with this email address, ends its sessions and clears its login failures.
-/// Returns whether the account exists.
+/// Replaces the password hash of the account with this email address, ends its sessions, unlinks its identities
+/// and clears its login failures. Returns whether the account exists.
 pub(crate) async fn renew_hash(tx: &Transaction, email: &str, hash: &str) -> Result<bool, Error> {
     let Some(row) = tx.query_opt(RENEW_HASH, &[&email, &hash]).await? else { return Ok(false) };
     let id = row.get("id");
     end_sessions(tx, id).await?;
+    crate::openid::repository::unlink(tx, id).await?;
     forget_failures(tx, id).await?;
     Ok(true)
 }

@@ -10,11 +10,13 @@ use service::Error;
 use users_client::api_keys::ApiKeysApi;
 use users_client::backups::{BackupConnectionApi, BackupsApi};
 use users_client::connections::{ConfirmationApi, EmailConnectionApi};
+use users_client::openid::ProviderLoginApi;
 use users_client::setup::SetupApi;
 
 use crate::api_keys::ApiKeys;
 use crate::connections::bucket::{self, BucketConnection};
 use crate::connections::{Connections, Follower};
+use crate::openid::ProviderLogins;
 use crate::setup::Setup;
 use crate::{SERVICE, Users, UsersConfig, api, background, backups, consumers, lifecycle};
 
@@ -54,6 +56,7 @@ pub async fn start(host: &Host, config: UsersConfig, managed: Managed) -> Result
         .with::<dyn SetupApi>(Setup::new(users.clone(), mailer, templates))
         .with::<dyn BackupsApi>(Arc::new(backups::Status { database: database.clone(), recovery }))
         .with::<dyn BackupConnectionApi>(bucket)
+        .with::<dyn ProviderLoginApi>(ProviderLogins::new(users.clone(), connections.clone()))
         .with::<dyn ConfirmationApi>(connections.clone())
         .with::<dyn EmailConnectionApi>(connections)
         .with::<dyn ApiKeysApi>(ApiKeys::new(database.clone(), keys.clone()));

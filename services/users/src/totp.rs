@@ -14,6 +14,7 @@ use database::{Database, Transaction};
 use events::UserId;
 use secrets::Keyring;
 use service::{Caller, Error, email_address};
+use users_client::totp::code_required;
 use users_client::{Secret, User};
 
 use self::repository::{Factor, SECRET};
@@ -47,12 +48,7 @@ impl Code {
 
     /// Uses up the code, which must be a current TOTP or a recovery code of the locked account.
     async fn spend(&self, tx: &Transaction, id: UserId, factor: &Factor) -> Result<(), Error> {
-        let Some((code, keyring)) = &self.0 else {
-            return Err(Error::unprocessable(
-                "totp_required",
-                "enter the code from your authenticator app, or a recovery code",
-            ));
-        };
+        let (code, keyring) = self.0.as_ref().ok_or_else(code_required)?;
         let now = Utc::now().timestamp();
         let secret = factor.secret.as_deref().map(|stored| keyring.open(&SECRET, &id.to_string(), stored));
         let step =

@@ -161,9 +161,12 @@ async fn a_token_is_accepted_only_in_the_authorization_header(world: &World) {
 const EVERYWHERE: [&str; 2] = ["expired", "forged"];
 
 /// Operations that begin, renew or end a session ignore an invalid token.
-const DISREGARDED: [&str; 8] = [
+const DISREGARDED: [&str; 11] = [
     "/register",
     "/login",
+    "/provider-login",
+    "/provider-login/begin",
+    "/provider-login/complete",
     "/refresh",
     "/guests",
     "/password/forgotten",
@@ -171,13 +174,15 @@ const DISREGARDED: [&str; 8] = [
     "/invitation/preview",
     "/invitation/accept",
 ];
-const DISREGARDED_FIELDS: [&str; 9] = [
+const DISREGARDED_FIELDS: [&str; 11] = [
     "Mutation.createFirstAdmin",
     "Mutation.registerUser",
     "Mutation.continueAsGuest",
     "Mutation.requestPasswordReset",
     "Mutation.resetPassword",
     "Mutation.loginUser",
+    "Mutation.beginProviderLogin",
+    "Mutation.completeProviderLogin",
     "Mutation.refreshSession",
     "Mutation.logout",
     "Mutation.acceptStaffInvitation",

@@ -91,7 +91,7 @@ pub struct UpdateProfileInput {
 /// Input for `changePassword`.
 #[derive(Debug, InputObject)]
 pub struct ChangePasswordInput {
-    /// The current password.
+    /// The current password. Empty if the account has none (see `hasPassword`).
     current_password: String,
     /// The new password: at least 8 characters, at most 72 bytes.
     new_password: String,
@@ -137,7 +137,7 @@ pub struct ResetPasswordInput {
 /// Input for `deleteAccount`.
 #[derive(Debug, InputObject)]
 pub struct DeleteAccountInput {
-    /// The account's password, as confirmation. Guests have none and omit it.
+    /// The account's password, as confirmation. Omit it if there is none (see `hasPassword`).
     password: Option<String>,
     /// Idempotency key: repeating the mutation with the same key has no further effect.
     idempotency_key: Option<String>,

@@ -75,8 +75,8 @@ pub trait UsersApi: Send + Sync {
     #[delete("/profile/{id}", signed_in, errors(409))]
     async fn delete_profile(&self, caller: &Caller, id: UserId) -> Result<(), Error>;
 
-    /// Closes the caller's own account. Requires the password unless the caller is a guest.
-    // Requires the password unless the caller is a guest. 409 `last_admin`.
+    /// Closes the caller's own account. Requires the password, if it has one.
+    // 409 `last_admin`.
     #[post("/close-account", signed_in, errors(409, 429, 404 = "The account was just closed"))]
     async fn close_account(&self, caller: &Caller, input: CloseAccount) -> Result<(), Error>;
 

@@ -9,6 +9,7 @@ pub mod connections;
 pub mod guests;
 pub mod imports;
 pub mod metadata;
+pub mod openid;
 pub mod revocations;
 pub mod setup;
 pub mod staff;

@@ -6,6 +6,11 @@ use service::{Caller, Error};
 
 use crate::{ChangePassword, LoginAnswer, Secret, UsersClient};
 
+/// Returns the error for a login that lacks the account's second factor.
+pub fn code_required() -> Error {
+    Error::unprocessable("totp_required", "enter the code from your authenticator app, or a recovery code")
+}
+
 /// The state of an account's two-factor authentication.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct TwoFactorStatus {

@@ -103,7 +103,7 @@ pub struct Logout {
 /// `POST /password`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ChangePassword {
-    /// The current password.
+    /// The current password. Empty if the account has none.
     pub current_password: Secret,
     /// New password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
@@ -154,7 +154,7 @@ pub struct ResetPassword {
 /// `POST /close-account`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CloseAccount {
-    /// The current password. Required unless the caller is a guest.
+    /// The current password. Required if the account has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password: Option<Secret>,
 }
@@ -220,7 +220,7 @@ pub struct User {
     pub username: String,
     /// The user's role. Staff who are not admins have the role of a user.
     pub role: Role,
-    /// Whether the user has proved the email address, by a verification or password reset link.
+    /// Whether the user has proved the email address, by a verification or password reset link, or at a login provider.
     pub email_verified: bool,
     /// Whether the user is a guest. A guest has no password, and may have the same email address as other users.
     // Older releases do not send this field.
@@ -308,6 +308,9 @@ pub struct Export {
     /// The address book; absent if empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub addresses: Vec<crate::address_book::SavedAddress>,
+    /// Its users at login providers; absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub identities: Vec<crate::openid::Identity>,
     /// Public metadata; absent if empty.
     #[serde(default, skip_serializing_if = "events::Metadata::is_empty")]
     pub metadata: events::Metadata,

@@ -12,11 +12,11 @@ use users_client::connections::{
 use users_client::{Secret, User};
 use uuid::Uuid;
 
-use super::{Follower, NAME, SEALED, Saved, failed, model, repository};
+use super::{Console, Follower, NAME, SEALED, Saved, failed, model, repository};
 use crate::{DEMO_LOGINS, Users};
 
-pub(super) const SAVE: Action = Action::named("connection.save");
-pub(super) const REMOVE: Action = Action::named("connection.remove");
+pub(crate) const SAVE: Action = Action::named("connection.save");
+pub(crate) const REMOVE: Action = Action::named("connection.remove");
 
 /// Implements the operations on connections.
 pub struct Connections {
@@ -30,8 +30,12 @@ impl Connections {
         Arc::new(Connections { users, follower })
     }
 
+    pub(crate) fn console(&self) -> &Console {
+        &self.follower.console
+    }
+
     /// Returns the caller's account if they may change connections.
-    pub(super) async fn confirm(&self, caller: &Caller, password: Secret) -> Result<User, Error> {
+    pub(crate) async fn confirm(&self, caller: &Caller, password: Secret) -> Result<User, Error> {
         self.follower.console.allowed.check_editable()?;
         let users = &self.users;
         // The password alone decides, because anybody can change the demo admin's address.
@@ -124,7 +128,7 @@ impl EmailConnectionApi for Connections {
     }
 }
 
-pub(super) async fn record(tx: &Transaction, actor: String, action: Action, name: &str) -> Result<(), Error> {
+pub(crate) async fn record(tx: &Transaction, actor: String, action: Action, name: &str) -> Result<(), Error> {
     let operator = Operator { actor, reason: Some(name.to_owned()) };
     Ok(operator.record(tx, action, Subject::new(Uuid::nil())).await?)
 }

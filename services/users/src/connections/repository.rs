@@ -14,17 +14,17 @@ database::statements! {
     END_BACKUPS = "UPDATE backup_schedule SET destination = NULL, failure = NULL";
 }
 
-pub(super) async fn find(db: &Connection, name: &str) -> Result<Option<Saved>, Error> {
+pub(crate) async fn find(db: &Connection, name: &str) -> Result<Option<Saved>, Error> {
     let row = db.query_opt(CONNECTION, &[&name]).await?;
     Ok(row.map(|row| Saved { sealed: row.get("sealed"), saved_at: row.get("saved_at") }))
 }
 
-pub(super) async fn save(tx: &Transaction, name: &str, sealed: &str) -> Result<(), Error> {
+pub(crate) async fn save(tx: &Transaction, name: &str, sealed: &str) -> Result<(), Error> {
     tx.execute(SAVE_CONNECTION, &[&name, &sealed]).await.map(drop)
 }
 
 /// Deletes the settings. Returns whether there were any.
-pub(super) async fn delete(tx: &Transaction, name: &str) -> Result<bool, Error> {
+pub(crate) async fn delete(tx: &Transaction, name: &str) -> Result<bool, Error> {
     Ok(tx.execute(DELETE_CONNECTION, &[&name]).await? > 0)
 }
 

@@ -39,7 +39,7 @@ database::statements! {
     RECORD_PASSWORD_IMPORT = "UPDATE imported_users SET password_import = $2 WHERE user_id = ANY($1) AND password_import IS NULL";
     OPEN_IMPORTED = "UPDATE users SET is_guest = false, password_hash = $2, updated_at = now(),
             username = CASE WHEN EXISTS (SELECT FROM users WHERE username = $3) THEN $4 ELSE $3 END
-        WHERE id = $1 AND password_hash = '' AND deleted_at IS NULL RETURNING id";
+        WHERE id = $1 AND is_guest AND deleted_at IS NULL RETURNING id";
     RAISE_ROUNDS = "UPDATE setup SET bcrypt_rounds = greatest(bcrypt_rounds, $1), phpass_rounds = greatest(phpass_rounds, $2)
         WHERE bcrypt_rounds < $1 OR phpass_rounds < $2";
 }

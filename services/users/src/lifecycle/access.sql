@@ -68,6 +68,12 @@ INSERT INTO refresh_tokens AS t (token_hash, session_id, user_id, created_at, ex
     WHERE (t.used_at, t.revoked_at) IS DISTINCT FROM (excluded.used_at, excluded.revoked_at);
 DELETE FROM refresh_tokens WHERE user_id IN (SELECT id FROM changed_accounts WHERE changes = 'closed');
 
+-- Linking or unlinking an identity makes a new version of its account.
+DELETE FROM identities WHERE user_id IN (SELECT id FROM changed_accounts);
+INSERT INTO identities (issuer, subject, user_id, linked_at, last_login_at)
+    SELECT issuer, subject, user_id, linked_at, last_login_at FROM former_identities
+    WHERE user_id IN (SELECT id FROM changed_accounts) ON CONFLICT DO NOTHING;
+
 UPDATE api_keys k SET revoked_at = f.revoked_at FROM former_api_keys f
     WHERE f.id = k.id AND k.revoked_at IS NULL AND f.revoked_at IS NOT NULL
     RETURNING format('The API key %s stays revoked', k.name);

@@ -11,6 +11,7 @@ mod encryption;
 mod guests;
 mod imports;
 mod metadata;
+mod openid;
 mod paging;
 mod resets;
 mod rest;

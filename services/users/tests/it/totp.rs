@@ -28,16 +28,16 @@ fn with_code(code: &Secret) -> Login {
 }
 
 /// The staff member Ada, who has turned two-factor authentication on.
-struct Ada {
+pub struct Ada {
     before: LoginAnswer,
     caller: Caller,
     secret: Secret,
     first_code: Secret,
-    enabled: TotpEnabled,
+    pub enabled: TotpEnabled,
 }
 
 impl World {
-    async fn ada_with_totp(&self) -> Ada {
+    pub async fn ada_with_totp(&self) -> Ada {
         let (admin, id) = (self.admin().await, self.register("ada").await.user.id);
         let role = self.staff_role(&admin, "Manager", &[Permission::SystemWrite]).await.unwrap();
         self.users.set_staff_role(&admin, id, SetStaffRole { role_id: role.id }).await.unwrap();

@@ -13,6 +13,10 @@ const SECRETS: &str = "SELECT string_agg(url || secret, ' ') FROM webhooks";
 const SECOND_FACTOR: &str =
     "UPDATE users.users SET totp_enabled = true, totp_secret = '\\x01', recovery_codes = '{a,b}'
     WHERE username = 'careful'";
+const LINK_IDENTITIES: &str = "INSERT INTO users.identities (issuer, subject, user_id)
+    SELECT 'https://id.example', username, id FROM users.users WHERE username IN ('closed', 'renamed', 'reduced')";
+const REPLACE_IDENTITY: &str = "UPDATE users.identities SET subject = 'later' WHERE subject = 'renamed'";
+const IDENTITIES: &str = "SELECT string_agg(subject, ' ' ORDER BY subject) FROM users.identities";
 
 const IMPORT: &str = r#"WITH buyer AS (INSERT INTO orders.imported_buyers (user_id, is_erased, record)
         VALUES (gen_random_uuid(), false, '{"name": "Ines"}') RETURNING user_id)
@@ -99,7 +103,7 @@ pub async fn grant(shop: &Shop, product: &str) -> Access {
     let order = buy(&client_of(shop, &closed), product).await;
     admin.mutate("ShipOrder", "__typename", json!({"id": order})).await;
     shop.database.owner().await.batch_execute(IMPORT).await.expect("import orders");
-    Access {
+    let access = Access {
         key: create_api_key(&admin).await,
         invitation: admin.mutate("InviteStaff", "invitation { id }", invitation).await["invitation"]["id"].clone(),
         webhooks: [webhook("deleted").await, webhook("rotated").await],
@@ -110,7 +114,9 @@ pub async fn grant(shop: &Shop, product: &str) -> Access {
         reduced,
         closed,
         order,
-    }
+    };
+    shop.database.owner().await.batch_execute(LINK_IDENTITIES).await.expect("link identities");
+    access
 }
 
 impl Access {
@@ -142,7 +148,7 @@ impl Access {
         shop.database
             .owner()
             .await
-            .batch_execute(&format!("{SECOND_FACTOR}; {erase}; {ERASE_IMPORTED}"))
+            .batch_execute(&format!("{SECOND_FACTOR}; {REPLACE_IDENTITY}; {erase}; {ERASE_IMPORTED}"))
             .await
             .expect("update");
         Revoked {
@@ -179,6 +185,8 @@ impl Revoked {
         }
         assert_eq!(log_in(shop, "closed", NEW_PASSWORD).await.1["user"]["id"], renamed["user"]["id"]);
 
+        let identities = shop.database.owner().await.query_one(IDENTITIES, &[]).await.expect("read the identities");
+        assert_eq!(identities.get::<_, &str>(0), "later reduced");
         assert_eq!(webhook_secrets(shop).await, self.webhook_secrets);
         assert_eq!(imported(shop).await, self.imported);
         let erased = format!("SELECT count(*) FROM orders.orders WHERE id = '{order}' AND shipping_address IS NULL");
