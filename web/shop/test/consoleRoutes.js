@@ -268,6 +268,7 @@ export const consoleRoutes = [
   { name: 'console-go-live', ...asks({ path: '/console/setup' }, 'Go live') },
   { name: 'console-refunds-due', path: '/console/orders?status=REFUND_DUE' },
   { name: 'console-settings-backups', path: '/console/settings/backups' },
+  { name: 'console-settings-login', path: '/console/settings/login' },
   { name: 'console-status', path: '/console/messages/status' },
   { name: 'console-sagas', path: '/console/messages/sagas' },
   { name: 'console-messages', path: '/console/messages' },

@@ -12,7 +12,7 @@ import { DeleteAccountMutation } from './documents'
 import { tellTabs } from './sessionTabs'
 import { useSession } from './useSession'
 
-const props = defineProps<{ user: Account }>()
+const props = defineProps<{ user: Account; hasPassword: boolean }>()
 const open = defineModel<boolean>('open', { required: true })
 
 const router = useRouter()
@@ -20,13 +20,13 @@ const { adopt } = useSession()
 const { run, userErrors, fault, pending } = useAction(DeleteAccountMutation)
 const form = reactive({ typed: '', password: '' })
 
-/** Deletion is permanent, so it needs a typed confirmation. A guest has no password. */
+/** Deletion is permanent, so it needs a typed confirmation. */
 const isConfirmed = computed(
-  () => isSameEmail(form.typed, props.user.email) && (props.user.isGuest || form.password !== ''),
+  () => isSameEmail(form.typed, props.user.email) && (!props.hasPassword || form.password !== ''),
 )
 
 async function submit() {
-  const payload = await run(props.user.isGuest ? {} : { password: form.password })
+  const payload = await run(props.hasPassword ? { password: form.password } : {})
   if (!payload?.done) return
   open.value = false
   adopt(null)
@@ -47,7 +47,7 @@ async function submit() {
           spellcheck="false"
         />
         <TextField
-          v-if="!user.isGuest"
+          v-if="hasPassword"
           v-model="form.password"
           name="password"
           :label="$t('account.password')"

@@ -1,22 +1,29 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, reactive } from 'vue'
+import { useQuery } from '@urql/vue'
+import { computed, defineAsyncComponent, reactive, ref } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import ClaimOffer from './ClaimOffer.vue'
 import CodeField from './CodeField.vue'
+import { LoginProviderQuery } from './documents'
 import { useCodeStep } from './useCodeStep'
 import { useLogin, useWayOn } from './useLogin'
 import { useSession } from './useSession'
 
 const DemoLogins = defineAsyncComponent(() => import('@/demo/DemoLogins.vue'))
+const ProviderLogin = defineAsyncComponent(() => import('./provider/ProviderLogin.vue'))
 
 const route = useRoute()
 const { user } = useSession()
 const { logIn, pending, errors, fault } = useLogin()
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 useWayOn()
+const { data: offer, fetching } = useQuery({ query: LoginProviderQuery, requestPolicy: 'cache-and-network' })
+/** The provider has sent the browser back. That login replaces the form until it fails. */
+const isReturning = ref('state' in route.query)
+const showsForm = computed(() => !isReturning.value || !(fetching.value || offer.value?.loginProvider))
 const form = reactive({ email: '', password: '' })
 const isToOrder = computed(() => String(route.query.next).startsWith('/checkout'))
 /** The visitor came from an order link in an email, where a guest on another device cannot log in. */
@@ -40,7 +47,8 @@ const enter = ({ email, password }: { email: string; password: string }) =>
         </RouterLink>
       </p>
       <p v-else-if="isToAnOrder" class="mt-4 text-muted">{{ $t('account.guest.elsewhere') }}</p>
-      <FieldForm :state="form" domain="account" class="mt-8" @submit="enter(form)">
+      <ProviderLogin v-if="offer?.loginProvider" v-model:returning="isReturning" :name="offer.loginProvider" />
+      <FieldForm v-if="showsForm" :state="form" domain="account" class="mt-8" @submit="enter(form)">
         <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
         <TextField
           v-model="form.password"
@@ -53,7 +61,7 @@ const enter = ({ email, password }: { email: string; password: string }) =>
         <ActionErrors :errors="shownErrors" :fault="fault" domain="account" />
         <UButton type="submit" size="xl" block :loading="pending">{{ $t('account.login') }}</UButton>
       </FieldForm>
-      <p class="mt-4 text-sm">
+      <p v-if="showsForm" class="mt-4 text-sm">
         <RouterLink
           :to="{ name: 'forgotten-password', query: route.query }"
           class="text-muted underline underline-offset-4 hover:text-default"

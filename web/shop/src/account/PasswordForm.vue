@@ -11,6 +11,8 @@ import { tellTabs } from './sessionTabs'
 import { useAccountRules } from './useAccountRules'
 import { useSession } from './useSession'
 
+defineProps<{ hasPassword: boolean }>()
+
 const { locale } = useI18n()
 const { adopt } = useSession()
 const { run, pending, userErrors, fault } = useAction(ChangePasswordMutation)
@@ -38,6 +40,7 @@ async function submit() {
     @submit="submit"
   >
     <TextField
+      v-if="hasPassword"
       v-model="form.currentPassword"
       name="currentPassword"
       :label="$t('account.currentPassword')"
@@ -54,7 +57,9 @@ async function submit() {
     />
     <ActionErrors :errors="generalErrors(userErrors)" :fault="fault" domain="account" />
     <div class="flex items-center gap-4">
-      <UButton type="submit" size="lg" :loading="pending">{{ $t('account.changePassword') }}</UButton>
+      <UButton type="submit" size="lg" :loading="pending">
+        {{ $t(hasPassword ? 'account.changePassword' : 'account.setPassword') }}
+      </UButton>
       <p role="status" class="text-sm text-success">{{ isSaved ? $t('account.passwordChanged') : '' }}</p>
     </div>
   </FieldForm>

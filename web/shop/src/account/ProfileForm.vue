@@ -11,7 +11,7 @@ import { UpdateProfileMutation } from './documents'
 import { useAccountRules } from './useAccountRules'
 import { useSession } from './useSession'
 
-const props = defineProps<{ user: Account }>()
+const props = defineProps<{ user: Account; hasPassword: boolean }>()
 
 const { locale } = useI18n()
 const { rename } = useSession()
@@ -20,14 +20,14 @@ const rulesOf = useAccountRules()
 const form = reactive({ email: props.user.email, username: props.user.username, currentPassword: '' })
 const isSaved = ref(false)
 const needsPassword = computed(
-  () => !props.user.isGuest && form.email.trim().toLowerCase() !== props.user.email.toLowerCase(),
+  () => props.hasPassword && form.email.trim().toLowerCase() !== props.user.email.toLowerCase(),
 )
 
 async function submit() {
   isSaved.value = false
   const name = props.user.isGuest ? {} : { username: form.username.trim() }
-  const proof = needsPassword.value ? { currentPassword: form.currentPassword, language: locale.value } : {}
-  const payload = await run({ email: form.email.trim(), ...name, ...proof })
+  const proof = needsPassword.value ? { currentPassword: form.currentPassword } : {}
+  const payload = await run({ email: form.email.trim(), ...name, ...proof, language: locale.value })
   if (!payload?.user) return
   rename(payload.user)
   Object.assign(form, { email: payload.user.email, currentPassword: '' })

@@ -173,3 +173,15 @@ export const ClaimOfferQuery = graphql(`
     hasImportedCustomers
   }
 `)
+
+export const LoginProviderQuery = graphql(`
+  query LoginProvider {
+    loginProvider
+  }
+`)
+
+export const HasPasswordQuery = graphql(`
+  query HasPassword {
+    hasPassword
+  }
+`)

@@ -18,6 +18,8 @@ it.each([
   ['en', 'e-mail', 'settings/email'],
   ['en', 'Stripe', 'settings/payments#providers'],
   ['en', '2FA', 'security'],
+  ['en', 'sign in with Google', 'settings/login'],
+  ['de', 'SSO', 'settings/login'],
   ['en', 'two factor', 'security'],
   ['en', 'change my currency', 'settings/general'],
   ['en', 'timezone', 'settings/general'],

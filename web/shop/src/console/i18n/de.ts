@@ -15,6 +15,7 @@ import importedOrders from '../importedOrders/i18n/de.json'
 import imports from '../imports/i18n/de.json'
 import invoices from '../invoices/i18n/de.json'
 import labels from '../labels/i18n/de.json'
+import login from '../login/i18n/de.json'
 import messages from '../messages/i18n/de.json'
 import metadata from '../metadata/i18n/de.json'
 import move from '../move/i18n/de.json'
@@ -45,6 +46,6 @@ import webhooks from '../webhooks/i18n/de.json'
 import withdrawals from '../withdrawals/i18n/de.json'
 import shell from './de.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...login, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
   ...emails,
   ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...themes, ...translations, ...webhooks, ...apps, ...metadata }

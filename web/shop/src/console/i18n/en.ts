@@ -15,6 +15,7 @@ import importedOrders from '../importedOrders/i18n/en.json'
 import imports from '../imports/i18n/en.json'
 import invoices from '../invoices/i18n/en.json'
 import labels from '../labels/i18n/en.json'
+import login from '../login/i18n/en.json'
 import messages from '../messages/i18n/en.json'
 import metadata from '../metadata/i18n/en.json'
 import move from '../move/i18n/en.json'
@@ -45,6 +46,6 @@ import webhooks from '../webhooks/i18n/en.json'
 import withdrawals from '../withdrawals/i18n/en.json'
 import shell from './en.json'
 
-export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
+export default { ...shell, ...settings, ...setup, ...connections, ...status, ...overview, ...orders, ...afterSale, ...reminders, ...returns, ...reviews, ...edits, ...fields, ...giftCards, ...priceLists, ...products, ...imports, ...importedOrders, ...move, ...invoices, ...labels, ...login, ...messages, ...customerGroups, ...customers, ...drafts, ...destinations, ...discounts, ...taxes, ...books, ...reports, ...pages,
   ...emails,
   ...posts, ...stock, ...storefront, ...redirects, ...search, ...withdrawals, ...staff, ...security, ...apiKeys, ...themes, ...translations, ...webhooks, ...apps, ...metadata }

@@ -48,6 +48,12 @@ export const settingsRoutes: RouteRecordRaw[] = [
     meta: { title: 'consoleEmails.title', permission: 'SETTINGS_READ', help: 'merchants/storefront#reword-your-emails' },
   },
   {
+    path: 'settings/login',
+    name: 'console-settings-login',
+    component: () => import('../login/LoginProviderPage.vue'),
+    meta: { title: 'consoleLogin.title', permission: 'SETTINGS_WRITE', adminOnly: true, help: 'merchants/login' },
+  },
+  {
     path: 'staff',
     name: 'console-staff',
     component: () => import('../staff/StaffPage.vue'),

@@ -20,6 +20,7 @@ export const GROUPS: Record<string, Topic[]> = {
     { id: 'emails', icon: 'i-lucide-mail-open', page: ['settings/emails', 'consoleEmails.title'] },
     { id: 'staff', icon: 'i-lucide-users-round', page: ['staff', 'consoleStaff.title'] },
     { id: 'security', icon: 'i-lucide-shield-check', page: ['security', 'consoleSecurity.title'] },
+    { id: 'login', icon: 'i-lucide-log-in', page: ['settings/login', 'consoleLogin.title'] },
   ],
   selling: [
     { id: 'payments', icon: 'i-lucide-credit-card', sections: ['providers', 'stripe', 'manual'] },

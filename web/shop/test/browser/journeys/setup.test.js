@@ -1,10 +1,11 @@
-// An empty shop goes live and sells, with payments, email and backups connected in the console. A demo becomes the merchant’s own.
+// An empty shop goes live and sells, with payments, email, backups and a login provider connected in the console. A demo becomes the merchant’s own.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { beginCheckout, enterDetails } from '../../shopper.js'
+import { ask, beginCheckout, enterDetails, fillCart } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { openBucket } from '../support/bucket.js'
+import { openLoginProvider } from '../support/loginProvider.js'
 import { openMailbox } from '../support/mailbox.js'
 import { caller, logInAsOperator, until, untilOffered } from '../support/operator.js'
 import { openPayPal } from '../support/paypal.js'
@@ -21,7 +22,7 @@ before(async () => {
   bucket = await openBucket()
   demo = await openShop()
   const doubles = { STRIPE_API_BASE: stripe.env.STRIPE_API_BASE, PAYPAL_API_BASE: paypal.url }
-  shop = await openShop({ empty: true, settings: { ...doubles, CONSOLE_CONNECTIONS: 'local', PROBLEMS_CHECK_S: '1' } })
+  shop = await openShop({ empty: true, settings: { ...doubles, CONSOLE_CONNECTIONS: 'local', LOGIN_ALLOW_PRIVATE: 'true', PROBLEMS_CHECK_S: '1' } })
   await stripe.sendWebhooksTo(shop.origin)
 })
 after(() => Promise.all([shop, demo, mailbox, stripe, paypal, bucket].map((server) => server?.close())))
@@ -201,4 +202,59 @@ test('a live shop’s overview advises backups and has no task for a test order,
   await page.getByRole('button', { name: 'Switch to test mode' }).waitFor()
   await until(async () => (await admin('{ orders(test: true, status: CANCELLED) { edges { cursor } } }')).orders.edges.length === 1)
   await leave()
+})
+
+test('a login provider is connected, and logs in a shopper with their cart, and the admin', async (t) => {
+  const provider = await openLoginProvider(`${shop.origin}/login`)
+  t.after(provider.close)
+  const { page, context, complaints, leave } = await visitor(shop, { fresh: true })
+  await logInAsOperator(page, '/console/settings/login', { email: 'ada@example.com', password: PASSWORD })
+  await press(page, 'Connect a provider')
+  await page.getByRole('combobox', { name: 'Provider' }).selectOption('other')
+  const client = { 'Name on the login button': 'Acme ID', 'Issuer URL': provider.issuer, 'Client ID': provider.client_id }
+  await saveConnection(page, { ...client, 'Client secret': 'wrong' })
+  await page.getByText('the provider rejects the client id or the secret').waitFor()
+  await assertAccessible(page)
+  await saveConnection(page, { 'Client secret': provider.client_secret })
+  await page.getByRole('heading', { name: 'Acme ID' }).waitFor()
+
+  async function logInAs(user, next, button = 'Allow') {
+    await context.clearCookies()
+    await page.goto(`/login?next=${encodeURIComponent(next)}`)
+    await press(page, 'Continue with Acme ID')
+    await fill(page, { 'Acme user': user })
+    await press(page, button)
+  }
+
+  const { products } = await ask(page, '{ products { edges { node { id } } } }')
+  await fillCart(page, { product: products.edges[0].node })
+  await logInAs('grace', '/account', 'Deny')
+  await page.getByText('The login was cancelled.').waitFor()
+  await logInAs('unverified', '/account')
+  await page.getByText('The provider has not verified your email address.').waitFor()
+  await assertAccessible(page)
+  await page.goto('/login?code=a&state=b')
+  await page.getByText('This login was not started in this browser tab.').waitFor()
+
+  await logInAs('grace', '/account')
+  await page.getByRole('heading', { name: 'Set a password' }).waitFor()
+  await page.getByRole('button', { name: 'Cart, 1 item' }).waitFor()
+  assert.equal(await page.evaluate(() => globalThis.localStorage.getItem('prost.cart')), null)
+  await press(page, 'Delete account')
+  await fill(page, { 'Type grace@example.com to confirm': 'grace@example.com' })
+  await press(page, 'Delete permanently')
+  await page.waitForURL(`${shop.origin}/`)
+
+  await logInAs('grace', `//${new URL(provider.issuer).host}/`)
+  await page.waitForURL(`${shop.origin}/`)
+
+  // The admin's address was never verified, so this login ends their password.
+  await logInAs('ada', '/console/settings/login')
+  await page.getByRole('heading', { name: 'Acme ID' }).waitFor()
+  await page.goto('/account')
+  await fill(page, { 'New password': PASSWORD })
+  await press(page, 'Set a password')
+  await page.getByLabel('Current password').waitFor()
+  await leave()
+  assert.deepEqual(complaints.filter((complaint) => !complaint.startsWith(`asked for ${provider.issuer}/`)), [])
 })

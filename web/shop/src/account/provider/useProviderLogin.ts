@@ -1,0 +1,72 @@
+import { useMutation } from '@urql/vue'
+import { computed } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { urlPrefix } from '@/app/i18n/preferred'
+import { useCartId } from '@/cart/useCartId'
+import { useAdmission } from '../useAdmission'
+import { BeginProviderLoginMutation, CompleteProviderLoginMutation } from './documents'
+
+const STORAGE_KEY = 'prost.providerLogin'
+
+/** What this tab remembers while it is at the provider. The way on stays here, so no URL from outside can set it. */
+interface Begun {
+  attempt: string
+  prefix: string
+  next?: string
+  hash: string
+}
+
+/** Login with the shop's provider: `begin` leaves the page, and `resume` reads the response that it comes back with. */
+export function useProviderLogin() {
+  const route = useRoute()
+  const router = useRouter()
+  const cartId = useCartId()
+  const beginning = useMutation(BeginProviderLoginMutation)
+  const completion = useMutation(CompleteProviderLoginMutation)
+  const { enter, errors, fault } = useAdmission()
+  let response = { attempt: '', state: '', code: '' }
+  const parameter = (name: string) => [route.query[name]].flat()[0] ?? undefined
+
+  async function begin() {
+    const { data, error } = await beginning.executeMutation({ input: { redirectUri: `${location.origin}/login` } })
+    const { url, attempt, userErrors = [] } = data?.beginProviderLogin ?? {}
+    errors.value = userErrors
+    fault.value = error
+    if (!url || !attempt) return
+    const begun: Begun = { attempt, prefix: urlPrefix, next: parameter('next'), hash: route.hash }
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(begun))
+    location.assign(url)
+  }
+
+  /** Returns whether the login has succeeded or goes on. */
+  async function resume(): Promise<boolean> {
+    const begun = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null') as Begun | null
+    // The redirect URI has no language.
+    if (begun?.prefix && begun.prefix !== urlPrefix) {
+      location.replace(`${begun.prefix}/login${location.search}`)
+      return true
+    }
+    const [state = '', code, refusal = ''] = ['state', 'code', 'error'].map(parameter)
+    sessionStorage.removeItem(STORAGE_KEY)
+    await router.replace({ query: { next: begun?.next }, hash: begun?.hash })
+    if (begun && code) {
+      response = { attempt: begun.attempt, state, code }
+      return complete()
+    }
+    const reason = refusal === 'access_denied' ? 'PROVIDER_LOGIN_CANCELLED' : 'PROVIDER_LOGIN_FAILED'
+    const message = begun && /^[a-z_]{1,40}$/.test(refusal) ? refusal : ''
+    errors.value = [{ code: begun ? reason : 'LOGIN_STATE_MISMATCH', field: null, message }]
+    return false
+  }
+
+  /** Returns whether the login has succeeded or waits for the second factor. */
+  async function complete(totpCode?: string): Promise<boolean> {
+    const { data, error } = await completion.executeMutation({ input: { ...response, totpCode, cartId: cartId.value } })
+    const payload = data?.completeProviderLogin
+    response.attempt = payload?.attempt ?? response.attempt
+    const mayRetry = payload ? payload.userErrors.some(({ code }) => code.includes('TOTP')) : Boolean(totpCode)
+    return enter(payload, error) || mayRetry
+  }
+
+  return { begin, resume, complete, errors, fault, pending: computed(() => beginning.fetching.value || completion.fetching.value) }
+}
