@@ -11,7 +11,7 @@ use gateway_shop::scope::Scope;
 use graphql::{Context, Enum, ID, InputObject, Object, Result};
 use orders_client::OrdersApi;
 use orders_client::customers::CustomersApi;
-use products_client::groups::GroupsApi;
+use products_client::GroupsApi;
 use service::{Error, Permission};
 
 /// A page of the console that shows apps' panels and actions.
