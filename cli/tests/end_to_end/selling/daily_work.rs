@@ -3,6 +3,7 @@
 mod current_order;
 mod customer_sync;
 mod customers;
+mod draft_webhooks;
 mod drafts;
 mod fields;
 mod imported;

@@ -4,7 +4,7 @@
 //! Its event consumer stores messages and their deliveries. The worker then loads each message's data from the service
 //! that owns it, and sends the deliveries of each endpoint in a task of their own.
 
-mod customers;
+mod feeds;
 mod handlers;
 mod http;
 pub mod lifecycle;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
 use events::{
-    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderEdited, OrderShipped,
-    OrderStatus, OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested, StockChanged,
-    StockReleased, StockReserved, StockRestocked,
+    DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderEdited, OrderFailed,
+    OrderShipped, OrderStatus, OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested,
+    StockChanged, StockReleased, StockReserved, StockRestocked,
 };
 use uuid::Uuid;
 
@@ -72,6 +72,7 @@ fn candidates(envelope: &Envelope) -> &'static [EventType] {
         OrderShipped::TYPE => &[EventType::OrderShipped, EventType::OrderUpdated],
         OrderDelivered::TYPE => &[EventType::OrderDelivered, EventType::OrderUpdated],
         OrderCancelled::TYPE => &[EventType::OrderCancelled, EventType::OrderUpdated],
+        OrderFailed::TYPE => &[EventType::OrderFailed],
         PaymentRefunded::TYPE => &[EventType::OrderRefunded],
         ProductCreated::TYPE => &[EventType::ProductCreated],
         ProductUpdated::TYPE => &[EventType::ProductUpdated, EventType::ProductDeleted, EventType::InventoryChanged],

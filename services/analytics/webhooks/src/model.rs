@@ -20,6 +20,13 @@ pub enum Source {
     Products,
 }
 
+/// A list of changes in the orders service, which webhooks poll because no internal event announces them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Feed {
+    Customers,
+    Drafts,
+}
+
 /// A public event type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EventType {
@@ -29,7 +36,12 @@ pub enum EventType {
     OrderShipped,
     OrderDelivered,
     OrderCancelled,
+    OrderFailed,
     OrderRefunded,
+    DraftOrderCreated,
+    DraftOrderUpdated,
+    DraftOrderCompleted,
+    DraftOrderDeleted,
     ProductCreated,
     ProductUpdated,
     ProductDeleted,
@@ -43,14 +55,19 @@ pub enum EventType {
 
 impl EventType {
     /// The types that a webhook can subscribe to.
-    pub const OFFERED: [EventType; 15] = [
+    pub const OFFERED: [EventType; 20] = [
         Self::OrderConfirmed,
         Self::OrderUpdated,
         Self::OrderEdited,
         Self::OrderShipped,
         Self::OrderDelivered,
         Self::OrderCancelled,
+        Self::OrderFailed,
         Self::OrderRefunded,
+        Self::DraftOrderCreated,
+        Self::DraftOrderUpdated,
+        Self::DraftOrderCompleted,
+        Self::DraftOrderDeleted,
         Self::ProductCreated,
         Self::ProductUpdated,
         Self::ProductDeleted,
@@ -73,7 +90,12 @@ impl EventType {
             Self::OrderShipped => "order.shipped",
             Self::OrderDelivered => "order.delivered",
             Self::OrderCancelled => "order.cancelled",
+            Self::OrderFailed => "order.failed",
             Self::OrderRefunded => "order.refunded",
+            Self::DraftOrderCreated => "draft_order.created",
+            Self::DraftOrderUpdated => "draft_order.updated",
+            Self::DraftOrderCompleted => "draft_order.completed",
+            Self::DraftOrderDeleted => "draft_order.deleted",
             Self::ProductCreated => "product.created",
             Self::ProductUpdated => "product.updated",
             Self::ProductDeleted => "product.deleted",
@@ -96,7 +118,12 @@ impl EventType {
             Self::OrderShipped => "The last unit of an order was shipped.",
             Self::OrderDelivered => "An order was marked as delivered.",
             Self::OrderCancelled => "An order was cancelled.",
+            Self::OrderFailed => "An order failed, or was not paid in time.",
             Self::OrderRefunded => "All or part of an order's payment was refunded.",
+            Self::DraftOrderCreated => "Staff created a draft order.",
+            Self::DraftOrderUpdated => "A draft order was changed.",
+            Self::DraftOrderCompleted => "A draft order became an order.",
+            Self::DraftOrderDeleted => "A draft order was deleted, or has expired.",
             Self::ProductCreated => "A product was added to the catalogue.",
             Self::ProductUpdated => "A product changed in more than its stock.",
             Self::ProductDeleted => "A product was removed from the catalogue.",
@@ -118,7 +145,11 @@ impl EventType {
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled
+            | Self::OrderFailed
             | Self::OrderRefunded => Permission::OrdersRead,
+            Self::DraftOrderCreated | Self::DraftOrderUpdated | Self::DraftOrderCompleted | Self::DraftOrderDeleted => {
+                Permission::OrdersWrite
+            }
             Self::ProductCreated | Self::ProductUpdated | Self::ProductDeleted | Self::InventoryChanged => {
                 Permission::CatalogueRead
             }
@@ -126,6 +157,19 @@ impl EventType {
                 Permission::CustomersRead
             }
             Self::Test => Permission::SystemRead,
+        }
+    }
+
+    /// Returns the feed that reports this type, if one does.
+    pub fn feed(self) -> Option<Feed> {
+        match self {
+            Self::CustomerCreated | Self::CustomerUpdated | Self::CustomerConsentUpdated | Self::CustomerDeleted => {
+                Some(Feed::Customers)
+            }
+            Self::DraftOrderCreated | Self::DraftOrderUpdated | Self::DraftOrderCompleted | Self::DraftOrderDeleted => {
+                Some(Feed::Drafts)
+            }
+            _ => None,
         }
     }
 
@@ -138,9 +182,14 @@ impl EventType {
             | Self::OrderShipped
             | Self::OrderDelivered
             | Self::OrderCancelled
+            | Self::OrderFailed
             | Self::OrderRefunded => Some(Source::Orders),
             Self::ProductCreated | Self::ProductUpdated | Self::InventoryChanged => Some(Source::Products),
             Self::ProductDeleted
+            | Self::DraftOrderCreated
+            | Self::DraftOrderUpdated
+            | Self::DraftOrderCompleted
+            | Self::DraftOrderDeleted
             | Self::CustomerCreated
             | Self::CustomerUpdated
             | Self::CustomerConsentUpdated

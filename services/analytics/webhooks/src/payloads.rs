@@ -2,15 +2,18 @@
 //! that a new field of a service's type is not sent by accident. A test compares them with
 //! `docs/developers/webhooks.md`.
 
+mod drafts;
+
 use chrono::{DateTime, Utc};
 use events::{
-    CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
+    AppId, CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
     ShippingMethodId, UserId,
 };
 use orders_client::fulfillments::FulfillmentStatus;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+pub use self::drafts::DraftOrder;
 use super::model::EventType;
 
 /// Returns the request body of a message.
@@ -58,6 +61,8 @@ pub struct Order<'a> {
     billing_address: Option<Address<'a>>,
     shipping_method: Option<ShippingMethod<'a>>,
     items: Vec<Item<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    app_discounts: Vec<AppDiscount<'a>>,
     discount_total: Option<Money>,
     subtotal: Money,
     shipping_total: Money,
@@ -81,6 +86,17 @@ pub struct Order<'a> {
     updated_at: DateTime<Utc>,
     #[serde(skip_serializing_if = "Option::is_none")]
     refund: Option<Refund>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct AppDiscount<'a> {
+    app_id: AppId,
+    id: &'a str,
+    name: Option<&'a str>,
+    key: Option<&'a str>,
+    amount: Money,
+    current_amount: Money,
 }
 
 #[derive(Serialize)]
@@ -196,13 +212,9 @@ impl<'a> Order<'a> {
             shipping_address: order.shipping_address.as_ref().map(address),
             address_stamp: order.address_stamp.as_deref(),
             billing_address: order.billing_address.as_ref().map(address),
-            shipping_method: order.shipping_method.as_ref().map(|method| ShippingMethod {
-                id: method.id,
-                name: method.name.as_deref(),
-                pickup: method.pickup,
-                app_option_id: method.app_option_id.as_deref(),
-            }),
+            shipping_method: order.shipping_method.as_ref().map(shipping_method),
             items: order.items.iter().map(|it| item(it, order.status)).collect(),
+            app_discounts: app_discounts(order),
             discount_total: order.discount_total,
             subtotal: order.subtotal,
             shipping_total: order.shipping_total,
@@ -229,6 +241,25 @@ impl<'a> Order<'a> {
             refund,
         }
     }
+}
+
+/// Lists the apps' discounts at checkout. An edit repeats a discount for each line that it adds.
+fn app_discounts(order: &orders_client::Order) -> Vec<AppDiscount<'_>> {
+    let is_added = |at: &u32| order.items.get(*at as usize).is_some_and(|item| item.edit_id.is_some());
+    let placed = order.discounts.iter().filter(|discount| !discount.lines.iter().any(is_added));
+    let of_apps = placed.filter_map(|discount| {
+        let app = discount.app.as_deref()?;
+        let left = order.current().discounts.iter().find(|it| it.id == discount.id).map(|it| it.amount);
+        Some(AppDiscount {
+            app_id: app.app_id,
+            id: &app.id,
+            name: discount.name.as_deref(),
+            key: app.key.as_deref(),
+            amount: discount.amount,
+            current_amount: left.unwrap_or(Money::zero(discount.amount.currency())),
+        })
+    });
+    of_apps.collect()
 }
 
 fn current(order: &orders_client::Order) -> Current<'_> {
@@ -291,6 +322,15 @@ impl<'a> CustomerRecord<'a> {
             newsletter_consent_at: customer.newsletter_consent_at,
             created_at: customer.created_at,
         }
+    }
+}
+
+fn shipping_method(method: &events::ChosenShipping) -> ShippingMethod<'_> {
+    ShippingMethod {
+        id: method.id,
+        name: method.name.as_deref(),
+        pickup: method.pickup,
+        app_option_id: method.app_option_id.as_deref(),
     }
 }
 

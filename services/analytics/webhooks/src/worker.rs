@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::repository::log;
 use super::repository::queue::{self, Job};
-use super::{Webhooks, customers, loader, sender};
+use super::{Webhooks, feeds, loader, sender};
 
 /// How often to poll for retries, expired leases and the work of other replicas. Also the pause after an error.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -20,7 +20,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const MISSING_KEY_PAUSE: Duration = Duration::from_secs(5);
 /// Shortest time between polls.
 const REST: Duration = Duration::from_millis(50);
-const CUSTOMER_INTERVAL: Duration = Duration::from_secs(2);
+const FEED_INTERVAL: Duration = Duration::from_secs(2);
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Loads and sends deliveries, and prunes the log, until shutdown.
@@ -30,10 +30,10 @@ pub fn work(webhooks: Arc<Webhooks>, jobs: Jobs) -> BoxFuture<'static, ()> {
         metrics::counter!("webhook_attempts_total", "outcome" => "failed").increment(0);
         tokio::join!(
             dispatch(&webhooks, &jobs),
-            jobs.every(CUSTOMER_INTERVAL, "read customer events")
+            jobs.every(FEED_INTERVAL, "read customer and draft order events")
                 .slower_when_idle()
                 .interruptible()
-                .run(|| customers::follow(&webhooks)),
+                .run(|| feeds::follow(&webhooks)),
             jobs.every(SAMPLE_INTERVAL, "count pending webhooks")
                 .slower_when_idle()
                 .interruptible()

@@ -13,20 +13,18 @@ async fn another_system_follows_customers_and_stores_its_ids() {
     let mut desk = Desk::open(Processes::Separate).await;
     each_change_of_consent_reaches_a_webhook(&mut desk).await;
     metadata_is_set_by_the_id_of_the_record_with_or_without_an_account(&desk).await;
+    Box::pin(super::draft_webhooks::each_change_of_a_draft_reaches_a_webhook(&desk)).await;
     Box::pin(super::fields::values_are_checked_and_shown_by_label(&mut desk)).await;
 }
 
 /// Waits until a webhook's log has exactly these events after its first `seen`. Returns the data of the last.
-async fn next_events(desk: &Desk, webhook: &Value, seen: &mut usize, expected: &[&str]) -> Value {
+pub async fn next_events(desk: &Desk, webhook: &Value, seen: &mut usize, expected: &[&str]) -> Value {
     let (field, earlier) = (format!("webhookDeliveries(webhookId: {webhook})"), *seen);
     *seen += expected.len();
     eventually(SOON, || async {
         let parse = |text: &Value| serde_json::from_str(text.as_str().expect("a payload")).expect("JSON");
         let bodies: Vec<Value> = desk.list(&field, "payload").await.iter().rev().skip(earlier).map(parse).collect();
-        let is_complete = bodies
-            .iter()
-            .map(|body| body["type"].clone())
-            .eq(expected.iter().map(|name| json!(format!("customer.{name}"))));
+        let is_complete = bodies.iter().map(|body| body["type"].clone()).eq(expected.iter().map(|name| json!(name)));
         bodies.last().filter(|_| is_complete).map(|body| body["data"].clone()).ok_or_else(|| format!("{bodies:?}"))
     })
     .await
@@ -44,7 +42,7 @@ async fn each_change_of_consent_reaches_a_webhook(desk: &mut Desk) {
     let text = desk.mail.next_email().await.text;
     let token = text.split_once("/newsletter#").expect("a link").1.split_whitespace().next();
     public.mutate("ConfirmNewsletter", "", json!({"token": token})).await;
-    let data = next_events(desk, &webhook, seen, &["created", "consent_updated"]).await;
+    let data = next_events(desk, &webhook, seen, &["customer.created", "customer.consent_updated"]).await;
     assert!(data["email"] == EMAIL && data["newsletterConsentAt"].is_string(), "{data}");
     let manual = include_str!("../../../../../docs/developers/webhooks.md");
     let example = manual.split_once("### Customer\n\n```json").and_then(|(_, rest)| rest.split_once("```"));
@@ -53,10 +51,10 @@ async fn each_change_of_consent_reaches_a_webhook(desk: &mut Desk) {
 
     let id = &data["id"];
     admin.mutate("UpdateCustomer", "", json!({"id": id, "newsletterConsent": false})).await;
-    let withdrawn = next_events(desk, &webhook, seen, &["updated", "consent_updated"]).await;
+    let withdrawn = next_events(desk, &webhook, seen, &["customer.updated", "customer.consent_updated"]).await;
     assert_eq!(withdrawn["newsletterConsentAt"], Value::Null);
     admin.mutate("EraseCustomer", "", json!({"id": id})).await;
-    assert_eq!(next_events(desk, &webhook, seen, &["deleted"]).await, json!({"id": id, "deleted": true}));
+    assert_eq!(next_events(desk, &webhook, seen, &["customer.deleted"]).await, json!({"id": id, "deleted": true}));
     let log = json!(desk.list(&format!("webhookDeliveries(webhookId: {webhook})"), "payload").await);
     assert!(!log.to_string().contains(EMAIL), "{log}");
 }

@@ -12,16 +12,29 @@ use webhooks_client::{WebhookAttempt, WebhookDeliveryStatus};
 
 use super::endpoints::{SECRET, replaced};
 use crate::messages::{Message, NewDelivery, Subscriber};
-use crate::model::{EventType, Source};
+use crate::model::{EventType, Feed, Source};
+
+macro_rules! erase_bodies {
+    ($subject:literal) => {
+        concat!(
+            "UPDATE webhook_messages
+            SET body = jsonb_set(body::jsonb, '{data}', jsonb_build_object('id', object_id, 'deleted', true))::text
+            WHERE object_id = ANY ($1) AND event_type LIKE '",
+            $subject,
+            ".%'"
+        )
+    };
+}
 
 database::statements! {
     SUBSCRIBERS = concat!("SELECT id, events, created_at AS since FROM webhooks WHERE enabled AND ", of_shop!("$1"));
-    CUSTOMER_SUBSCRIBERS = concat!("SELECT id, events, coalesce(customers_read_at, created_at) AS since FROM webhooks
-        WHERE enabled AND array_to_string(events, ' ') LIKE '%customer.%' AND ", of_shop!("$1"));
+    FEED_SUBSCRIBERS = concat!("SELECT id, events, coalesce(customers_read_at, created_at) AS customers,
+            coalesce(drafts_read_at, created_at) AS drafts
+        FROM webhooks WHERE enabled AND ", of_shop!("$1"));
     ADVANCE_CUSTOMERS = "UPDATE webhooks SET customers_read_at = greatest(customers_read_at, created_at, $2) WHERE id = ANY ($1)";
-    ERASE_CUSTOMERS = "UPDATE webhook_messages
-        SET body = jsonb_set(body::jsonb, '{data}', jsonb_build_object('id', object_id, 'deleted', true))::text
-        WHERE object_id = ANY ($1) AND event_type LIKE 'customer.%'";
+    ADVANCE_DRAFTS = "UPDATE webhooks SET drafts_read_at = greatest(drafts_read_at, created_at, $2) WHERE id = ANY ($1)";
+    ERASE_CUSTOMERS = erase_bodies!("customer");
+    ERASE_DRAFTS = erase_bodies!("draft_order");
     /// A message that already exists gets no further deliveries.
     ENQUEUE = "WITH stored AS (
             INSERT INTO webhook_messages (id, event_type, object_id, occurred_at, refund, source, body, load_at, shop)
@@ -115,31 +128,45 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("refunds and attempts serialise to JSON")
 }
 
-fn subscriber(row: &Row) -> Subscriber {
+fn subscriber(row: &Row, since: &str) -> Subscriber {
     Subscriber {
         id: row.get("id"),
         events: row.get::<_, Vec<&str>>("events").into_iter().filter_map(EventType::named).collect(),
-        since: row.get("since"),
+        since: row.get(since),
     }
 }
 
 pub async fn subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
-    Ok(db.query(SUBSCRIBERS, &[&shop]).await?.iter().map(subscriber).collect())
+    Ok(db.query(SUBSCRIBERS, &[&shop]).await?.iter().map(|row| subscriber(row, "since")).collect())
 }
 
-/// Returns the webhooks that have customer events, each with its cursor in their feed.
-pub async fn customer_subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<Subscriber>, Error> {
-    Ok(db.query(CUSTOMER_SUBSCRIBERS, &[&shop]).await?.iter().map(subscriber).collect())
+/// Returns each feed that has subscribers, and those with their cursors in it.
+pub async fn feed_subscribers(db: &Connection, shop: Option<&str>) -> Result<Vec<(Feed, Vec<Subscriber>)>, Error> {
+    let rows = db.query(FEED_SUBSCRIBERS, &[&shop]).await?;
+    let of_feed = |(feed, cursor)| {
+        let mut all: Vec<Subscriber> = rows.iter().map(|row| subscriber(row, cursor)).collect();
+        all.retain(|webhook| webhook.events.iter().any(|kind| kind.feed() == Some(feed)));
+        (!all.is_empty()).then_some((feed, all))
+    };
+    Ok([(Feed::Customers, "customers"), (Feed::Drafts, "drafts")].into_iter().filter_map(of_feed).collect())
 }
 
-pub async fn advance_customers(tx: &Transaction, webhooks: &[Subscriber], to: DateTime<Utc>) -> Result<(), Error> {
+pub async fn advance(tx: &Transaction, feed: Feed, webhooks: &[Subscriber], to: DateTime<Utc>) -> Result<(), Error> {
     let ids: Vec<Uuid> = webhooks.iter().map(|webhook| webhook.id).collect();
-    tx.execute(ADVANCE_CUSTOMERS, &[&ids, &to]).await.map(drop)
+    let sql = match feed {
+        Feed::Customers => ADVANCE_CUSTOMERS,
+        Feed::Drafts => ADVANCE_DRAFTS,
+    };
+    tx.execute(sql, &[&ids, &to]).await.map(drop)
 }
 
-/// Takes deleted customers' data out of earlier messages, so that no retry or replay brings it back to a receiver.
-pub async fn erase_customers(tx: &Transaction, ids: &[Uuid]) -> Result<(), Error> {
-    tx.execute(ERASE_CUSTOMERS, &[&ids]).await.map(drop)
+/// Takes deleted objects' data out of earlier messages, so that no retry or replay brings it back to a receiver.
+pub async fn erase(tx: &Transaction, feed: Feed, ids: &[Uuid]) -> Result<(), Error> {
+    let sql = match feed {
+        Feed::Customers => ERASE_CUSTOMERS,
+        Feed::Drafts => ERASE_DRAFTS,
+    };
+    tx.execute(sql, &[&ids]).await.map(drop)
 }
 
 pub async fn insert(

@@ -1,0 +1,2 @@
+DROP FUNCTION skip_draft_order_events CASCADE;
+ALTER TABLE webhooks DROP COLUMN drafts_read_at;

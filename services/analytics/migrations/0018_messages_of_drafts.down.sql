@@ -1,0 +1,1 @@
+DROP INDEX IF EXISTS webhook_messages_of_draft;
