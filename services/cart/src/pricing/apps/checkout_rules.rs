@@ -12,7 +12,8 @@ use crate::pricing::rules::Rules;
 
 /// Checks that every app allows an order, of which `purchase` is the description.
 ///
-/// Errors: 409 `checkout_refused` with the apps' messages; 409 `checkout_rules_unavailable`; [`Pending`].
+/// Errors: 409 `checkout_refused` with the apps' messages; 409 `checkout_rules_unavailable`; 503, which [`Pending`]
+/// may cause.
 pub fn check_rules(
     rules: &Rules,
     replies: &Replies,
@@ -25,8 +26,12 @@ pub fn check_rules(
     let country_code = Some(purchase.shipping_address.country_code.clone());
     let market = Market { country_code, currency: Some(purchase.currency_code) };
     let facts = replies.facts(Subject::new(purchase.source, market, &purchase.lines, purchase.customer.as_ref()))?;
-    if let Some(facts) = facts {
-        facts.fill(&mut purchase.lines, purchase.customer.as_mut());
+    let apps = || rules.apps_with(Capability::CheckoutRules);
+    // Without the facts, an app would take a group's member for a customer without a group.
+    match facts {
+        Some(facts) => facts.fill(&mut purchase.lines, purchase.customer.as_mut()),
+        None if apps().all(|app| app.allow_on_failure) => return Ok(()),
+        None => return Err(Error::unavailable("checkout rules need the products service")),
     }
     purchase.billing_address = order.billing_address.as_ref().map(purchase::address).transpose()?;
     if let Some(customer) = &mut purchase.customer {
@@ -35,9 +40,7 @@ pub fn check_rules(
     let shipping = purchase::shipping(&purchase, &order.shipping);
     let request =
         ValidateCheckout { purchase, shipping, payment_method: order.payment_method.clone(), total: order.total };
-    let apps = || rules.apps_with(Capability::CheckoutRules);
-    // Without the facts, an app would take a group's member for a customer without a group.
-    let replies = Pending::join(apps().map(|app| facts.map_or(Ok(None), |_| replies.to(app, &request))))?;
+    let replies = Pending::join(apps().map(|app| replies.to(app, &request)))?;
     let messages = Vec::from_iter(replies.iter().flatten().flat_map(|it| &it.errors).map(|it| it.message.as_str()));
     if !messages.is_empty() {
         return Err(Error::conflict("checkout_refused", messages.join("\n")));
