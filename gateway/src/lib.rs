@@ -8,6 +8,7 @@ mod document;
 mod execution;
 mod http;
 mod key_exchange;
+mod mcp;
 mod persisted;
 mod response_cache;
 mod routes;
@@ -22,7 +23,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::middleware::from_fn_with_state;
-use axum::routing::get;
+use axum::routing::{get, post};
 pub use gateway_admin::settings::demo::poison_over;
 pub use gateway_core::clients::{Clients, Operated};
 use gateway_core::gate::Gate;
@@ -163,6 +164,7 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
     let events = async || ([(CONTENT_TYPE, "application/json")], asyncapi::DOCUMENT);
     Router::new()
         .route("/graphql", get(http::get).post(http::post))
+        .route("/mcp", post(mcp::post))
         .route("/schema.graphql", get(schema))
         .route("/storefront.graphql", get(storefront_schema))
         .route("/asyncapi.json", get(events))

@@ -182,7 +182,7 @@ impl Drop for Open {
 
 /// Whether the request's origin is the gateway's own or on the allow list. Clients other than browsers send no origin,
 /// and are allowed.
-fn is_allowed_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> bool {
+pub fn is_allowed_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> bool {
     headers.get(ORIGIN).is_none_or(|origin| allowed.contains(origin) || is_own_origin(headers))
 }
 

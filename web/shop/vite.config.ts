@@ -18,7 +18,7 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 /** The shop that the dev and preview servers proxy to: `PROST_URL=http://127.0.0.1:9100 npm run dev`. */
 const shop = process.env.PROST_URL ?? 'http://127.0.0.1:8080'
 const proxy = Object.fromEntries(
-  ['/graphql', '/custom.css', '/downloads', '/favicon.ico', '/file-uploads', '/fonts', '/images', '/manual', '/pictures', '/imports', '/tax-rate-imports', '/test-payments', '/unsubscribe'].map((path) => [path, { target: shop, ws: path === '/graphql' }]),
+  ['/graphql', '/custom.css', '/downloads', '/favicon.ico', '/file-uploads', '/fonts', '/images', '/manual', '/mcp', '/pictures', '/imports', '/tax-rate-imports', '/test-payments', '/unsubscribe'].map((path) => [path, { target: shop, ws: path === '/graphql' }]),
 )
 
 const isOneOf = (files: string[]) => (id: string) => files.some((file) => id.endsWith(file))

@@ -13,6 +13,7 @@ mod executed;
 mod http;
 mod icon;
 mod keys;
+mod mcp;
 mod orders;
 mod payment_options;
 mod reports;

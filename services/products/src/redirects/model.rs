@@ -25,6 +25,7 @@ const FIXED_PATHS: &[&str] = &[
     "/graphql",
     "/invitation",
     "/login",
+    "/mcp",
     "/newsletter",
     "/preview",
     "/products",

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import CopyId from '../parts/values/CopyId.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -29,6 +30,7 @@ const { can } = useSession()
 const { paging } = useFilters()
 const { keys, next, error, fetching, refresh } = useApiKeys(() => paging.after)
 
+const mcpUrl = `${location.origin}/mcp`
 const isCreating = ref(false)
 const revoking = shallowRef<ApiKey | null>(null)
 
@@ -91,6 +93,10 @@ const columns = computed(() => [
     </template>
   </DataTable>
   <PageTurner :paging="paging" :next="next" />
+  <p class="mt-6 text-sm text-toned">
+    {{ $t('consoleApiKeys.assistant.text') }}
+    <CopyId :id="mcpUrl" :label="$t('consoleApiKeys.assistant.url')" whole />
+  </p>
   <CreateApiKeyDialog v-if="isCreating" @created="refresh" @close="isCreating = false" />
   <RevokeApiKeyDialog v-if="revoking" :api-key="revoking" @close="revoking = null" />
 </template>
