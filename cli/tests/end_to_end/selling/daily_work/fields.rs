@@ -24,7 +24,7 @@ pub(super) async fn values_are_checked_and_shown_by_label(desk: &mut Desk) {
     guest.mutate("UpdateCartMetadata", "", of_cart("")).await;
     assert_refused(&guest, "Checkout", checkout.clone(), "(day) is required").await;
     let earliest = get(&guest, "checkoutFields { earliestDate }").await;
-    assert!(earliest[0]["earliestDate"].as_str().unwrap() > chrono::Utc::now().date_naive().to_string().as_str());
+    assert!(earliest[0]["earliestDate"].as_str() > Some(&chrono::Utc::now().date_naive().to_string()));
     for (day, rule) in [("2020-01-06", "or later"), ("2031-12-28", "(day) must not be a Sunday")] {
         guest.mutate("UpdateCartMetadata", "", of_cart(day)).await;
         assert_refused(&guest, "Checkout", checkout.clone(), rule).await;
