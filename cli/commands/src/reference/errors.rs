@@ -126,6 +126,28 @@ const FAILURE_SOURCES: [&str; 8] = [
 ];
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
+/// The capitalised literals of the MCP endpoint, which are mostly values of its tools' arguments.
+const MCP_VALUES: [&str; 18] = [
+    "APPROVED",
+    "CANCELLED",
+    "CARGO_PKG_VERSION",
+    "CATEGORY",
+    "CLOSED",
+    "COUNTRY",
+    "CUSTOMER_TYPE",
+    "DECLINED",
+    "DISCOUNT",
+    "FAILED_CHECKOUTS",
+    "PAYMENT_METHOD",
+    "PRODUCT",
+    "RECEIVED",
+    "REQUESTED",
+    "RETURNS",
+    "SHIPPING_PROBLEMS",
+    "TO_SHIP",
+    "UNPAID",
+];
+
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
 const NOT_GRAPHQL_ERRORS: [&str; 41] = [
     "ADMIN",
@@ -198,7 +220,7 @@ pub fn page() -> String {
     TEMPLATE
         .replace("$API\n", &api_rows(&sources))
         .replace("$FIELDS", &field_codes(&sources))
-        .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &NOT_GRAPHQL_ERRORS))
+        .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &[&NOT_GRAPHQL_ERRORS[..], &MCP_VALUES].concat()))
         .replace("$FAILURES\n", &described_rows(&FAILURE_SOURCES, FAILURES, &SAGA_NAMES))
         .replace("$IMPORT_FILES\n", &variant_rows("services/products/import/files/src/error.rs"))
         .replace("$IMPORT_LINES\n", &variant_rows("services/products/import/files/src/issue.rs"))

@@ -44,10 +44,13 @@ const SUBJECTS: [(&str, &str); 16] = [
     ("Shipping and tax", "destination shipping tax countr"),
     ("Content and translations", "page post menu section layout terms redirect paths translation contact newsletter"),
     ("Staff and API keys", "staff invitation apikey totp recoverycode admin"),
-    ("Webhooks and apps", "webhook app"),
+    ("Webhooks and apps", "webhook app panel"),
     ("Running a shop", "deadletter outbox saga queues operator search backup recovery problems poison secrets"),
     ("Settings and connections", "shop font renderemail setup connect demo field"),
-    ("Customers and accounts", "customer user account guest address email password profile session logout mydata me"),
+    (
+        "Customers and accounts",
+        "customer user account guest address email password profile session login logout mydata me",
+    ),
 ];
 
 /// Returns the page.
