@@ -6,13 +6,14 @@ use apps::protocol::{ActionResult, PanelCustomer, PanelOrder, PanelProduct, Pane
 use gateway_core::errors::found;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use gateway_shop::integrations::app_panels::reader;
+use gateway_shop::integrations::app_panels::{reader, verified_email};
 use gateway_shop::scope::Scope;
 use graphql::{Context, Enum, ID, InputObject, Object, Result};
 use orders_client::OrdersApi;
 use orders_client::customers::CustomersApi;
 use products_client::GroupsApi;
-use service::{Error, Permission};
+use service::{Error, Found, Permission};
+use users_client::UsersApi;
 
 /// A page of the console that shows apps' panels and actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -121,7 +122,11 @@ async fn subject(scope: &Scope, place: AppPlace, id: &ID) -> Result<SignedSubjec
         AppPlace::Customer => {
             caller.require(Permission::CustomersRead)?;
             let record = clients.orders.customer(caller, id_of(id, "object_id")?).await?;
-            let email = Some(record.email).filter(|email| !email.is_empty());
+            // An app that linked an account to its unverified address could show it somebody else's data.
+            let email = match record.account_id {
+                Some(account) => clients.users.profile(caller, account).await.found()?.and_then(verified_email),
+                None => Some(record.email).filter(|email| !email.is_empty()),
+            };
             let customer = Some(PanelCustomer { id: record.account_id, record_id: Some(record.id), email });
             PanelSubject { place: Place::Customer, order: None, product: None, customer }
         }

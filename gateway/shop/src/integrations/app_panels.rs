@@ -6,7 +6,7 @@ use events::AppId;
 use gateway_core::errors::{fault, found};
 use graphql::{Context, ID, Object, Result};
 use service::{Caller, Error, Found};
-use users_client::UsersApi;
+use users_client::{User, UsersApi};
 
 use crate::scope::Scope;
 
@@ -42,10 +42,14 @@ async fn own_panel(scope: &Scope, app: AppId, language: Option<String>) -> Resul
     if user.is_guest {
         return Ok(None);
     }
-    // Anybody can register with somebody else's address, by which an app might look up its data.
-    let customer = PanelCustomer { id: Some(id), record_id: None, email: user.email_verified.then_some(user.email) };
+    let customer = PanelCustomer { id: Some(id), record_id: None, email: verified_email(user) };
     let subject = PanelSubject { place: Place::Account, order: None, product: None, customer: Some(customer) };
     scope.clients.apps.app_panel(&caller, app, SignedSubject::new(&subject, &scope.keys)?).await.map(Some)
+}
+
+/// Returns the address that an app may get with an account's id. Anybody can register with somebody else's.
+pub fn verified_email(user: User) -> Option<String> {
+    user.email_verified.then_some(user.email)
 }
 
 /// Returns the caller, with the language in which an app should reply.

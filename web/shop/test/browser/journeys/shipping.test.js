@@ -281,6 +281,7 @@ test('an app’s panels and actions appear as text in the console and the accoun
       rows: [
         { label: 'Balance', value: `${100 * credited.size} points` },
         { label: 'About', value: order?.number ?? product?.name ?? customer.id },
+        { label: 'Email', value: customer?.email ?? 'not verified' },
         { label: 'Terms', url: 'https://loyalty.example/terms' },
       ],
       hiddenActionIds: ['close'],
@@ -312,7 +313,7 @@ test('an app’s panels and actions appear as text in the console and the accoun
     for (const response of waiting) response.writeHead(500).end()
     await admin.getByRole('region', { name: 'Slow' }).getByText('This app is unavailable right now.').waitFor()
     assert.deepEqual(await panel.getByRole('button').allInnerTexts(), ['Add 100 points'])
-    await panel.getByText(order.customer.id).waitFor()
+    for (const text of [order.customer.id, 'not verified']) await panel.getByText(text).waitFor()
 
     await panel.getByRole('button').click()
     await dialog.getByRole('button', { name: 'Add 100 points' }).click()
@@ -336,7 +337,7 @@ test('an app’s panels and actions appear as text in the console and the accoun
 
   await page.goto('/account')
   await page.getByRole('heading', { name: 'Loyalty' }).waitFor()
-  await page.getByText(order.customer.id).waitFor()
+  for (const text of [order.customer.id, 'not verified']) await page.getByText(text).waitFor()
   assert.equal(await page.getByRole('main').getByRole('link', { name: 'Terms' }).getAttribute('href'), 'https://loyalty.example/terms')
   await assertAccessible(page)
   await leave()
