@@ -13,8 +13,8 @@ async fn another_system_follows_customers_and_stores_its_ids() {
     let mut desk = Desk::open(Processes::Separate).await;
     each_change_of_consent_reaches_a_webhook(&mut desk).await;
     metadata_is_set_by_the_id_of_the_record_with_or_without_an_account(&desk).await;
-    Box::pin(super::draft_webhooks::each_change_of_a_draft_reaches_a_webhook(&desk)).await;
     Box::pin(super::fields::values_are_checked_and_shown_by_label(&mut desk)).await;
+    Box::pin(super::draft_webhooks::each_change_of_a_draft_reaches_a_webhook(&desk)).await;
 }
 
 /// Waits until a webhook's log has exactly these events after its first `seen`. Returns the data of the last.
