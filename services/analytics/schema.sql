@@ -205,6 +205,7 @@ CREATE TABLE webhook_messages (
 );
 CREATE INDEX webhook_messages_age ON webhook_messages (created_at);
 CREATE INDEX webhook_messages_of_customer ON webhook_messages (object_id) WHERE event_type ~~ 'customer.%'::text;
+CREATE INDEX webhook_messages_of_draft ON webhook_messages (object_id) WHERE event_type ~~ 'draft_order.%'::text;
 CREATE INDEX webhook_messages_unloaded ON webhook_messages (source, load_at) WHERE load_at IS NOT NULL;
 
 CREATE TABLE webhooks (
@@ -227,12 +228,18 @@ CREATE TABLE webhooks (
     customers_read_at timestamp with time zone,
     -- An encrypted list of the secrets before the previous one, with their expiries
     older_secrets text,
+    -- cursor in the feed of draft order events; null stands for created_at
+    drafts_read_at timestamp with time zone,
     CONSTRAINT webhooks_pkey PRIMARY KEY (id)
 ) WITH (fillfactor=50);
 -- Last defined in migration 0014_customer_webhooks
 CREATE TRIGGER webhooks_skip_customer_events BEFORE UPDATE OF enabled, events ON webhooks
     FOR EACH ROW WHEN (NOT old.enabled OR array_to_string(old.events, ' '::text) !~~ '%customer.%'::text)
     EXECUTE FUNCTION skip_customer_events();
+-- Last defined in migration 0017_draft_order_webhooks
+CREATE TRIGGER webhooks_skip_draft_order_events BEFORE UPDATE OF enabled, events ON webhooks
+    FOR EACH ROW WHEN (NOT old.enabled OR array_to_string(old.events, ' '::text) !~~ '%draft_order.%'::text)
+    EXECUTE FUNCTION skip_draft_order_events();
 
 -- Last defined in migration 0001_foundation
 CREATE FUNCTION keep_event_partitions(days_ahead integer, days_kept integer)
@@ -285,5 +292,16 @@ CREATE FUNCTION skip_customer_events()
 AS $function$
 BEGIN
     NEW.customers_read_at := now();
+    RETURN NEW;
+END $function$;
+
+-- Last defined in migration 0017_draft_order_webhooks
+CREATE FUNCTION skip_draft_order_events()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'public'
+AS $function$
+BEGIN
+    NEW.drafts_read_at := now();
     RETURN NEW;
 END $function$;

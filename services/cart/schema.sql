@@ -84,6 +84,8 @@ CREATE TABLE carts (
     has_list_prices boolean NOT NULL DEFAULT false,
     -- The buyer's VAT ID, and the response of VIES
     vat_id_check jsonb,
+    -- The discounts of apps in the shopper's last quote, without which a checkout is refused
+    quoted_discounts uuid[],
     CONSTRAINT carts_pkey PRIMARY KEY (id),
     CONSTRAINT carts_order CHECK ((status = ANY (ARRAY['checking_out'::text, 'ordered'::text])) = (order_id IS NOT NULL)),
     CONSTRAINT carts_owner CHECK ((status = ANY (ARRAY['active'::text, 'abandoned'::text])) OR user_id IS NOT NULL),

@@ -143,6 +143,15 @@ CREATE TABLE draft_completions (
 );
 CREATE INDEX draft_completions_due ON draft_completions (due_at);
 
+-- the feed of draft order webhooks; times rise in commit order, so they are its cursor
+CREATE TABLE draft_order_events (
+    at timestamp with time zone NOT NULL,
+    draft_id uuid NOT NULL,
+    kind text NOT NULL,
+    CONSTRAINT draft_order_events_pkey PRIMARY KEY (at),
+    CONSTRAINT draft_order_events_kind_check CHECK (kind = ANY (ARRAY['created'::text, 'updated'::text, 'completed'::text, 'deleted'::text]))
+);
+
 CREATE TABLE draft_orders (
     id uuid NOT NULL,
     email text NOT NULL,
@@ -155,6 +164,10 @@ CREATE TABLE draft_orders (
     CONSTRAINT draft_orders_order_id_key UNIQUE (order_id)
 );
 CREATE INDEX draft_orders_email ON draft_orders (lower(email));
+-- Last defined in migration 0071_draft_order_events
+CREATE CONSTRAINT TRIGGER changes_record_draft_order_event AFTER INSERT OR DELETE OR UPDATE ON draft_orders DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW
+    EXECUTE FUNCTION record_draft_order_event();
 
 -- orders, drafts, withdrawals, form submissions and emails that were erased on request; a restore erases them again
 CREATE TABLE erased_rows (
@@ -1671,6 +1684,23 @@ BEGIN
         greatest(clock_timestamp(), (SELECT at + interval '1 microsecond' FROM customer_events ORDER BY at DESC LIMIT 1)), OLD.id,
         CASE WHEN TG_OP = 'DELETE' THEN 'deleted' WHEN OLD.words IS NULL THEN 'created' ELSE 'updated' END,
         OLD.consent_at IS DISTINCT FROM NEW.consent_at OR OLD.consent_at IS NOT NULL AND OLD.email <> NEW.email);
+    RETURN NULL;
+END $function$;
+
+-- Last defined in migration 0071_draft_order_events
+CREATE FUNCTION record_draft_order_event()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('orders.draft_order_events')::bigint);
+    INSERT INTO draft_order_events (at, draft_id, kind) VALUES (
+        greatest(clock_timestamp(), (SELECT at + interval '1 microsecond' FROM draft_order_events ORDER BY at DESC LIMIT 1)),
+        coalesce(NEW.id, OLD.id),
+        CASE WHEN TG_OP = 'INSERT' THEN 'created' WHEN TG_OP = 'DELETE' THEN 'deleted'
+             WHEN OLD.order_id IS NULL AND NEW.order_id IS NOT NULL THEN 'completed' ELSE 'updated' END);
     RETURN NULL;
 END $function$;
 

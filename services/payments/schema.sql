@@ -258,7 +258,7 @@ CREATE TABLE operator_acts (
     -- the saga that the subject is part of, if it is part of one
     correlation_id uuid,
     CONSTRAINT operator_acts_pkey PRIMARY KEY (id),
-    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'payment.refund'::text, 'payment.take_back'::text, 'payment.resend_refund'::text, 'payment.abandon_refund'::text, 'payment.mark_paid'::text, 'gift_card.create'::text, 'gift_card.update'::text, 'gift_card.reveal'::text, 'connection.save'::text, 'connection.remove'::text, 'payment.mark_as_test'::text, 'app.create'::text, 'app.update'::text, 'app.rotate_secret'::text, 'app.delete'::text])) NOT VALID,
+    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'payment.refund'::text, 'payment.take_back'::text, 'payment.resend_refund'::text, 'payment.abandon_refund'::text, 'payment.mark_paid'::text, 'gift_card.create'::text, 'gift_card.update'::text, 'gift_card.reveal'::text, 'connection.save'::text, 'connection.remove'::text, 'payment.mark_as_test'::text, 'app.create'::text, 'app.update'::text, 'app.rotate_secret'::text, 'app.delete'::text, 'app.run_action'::text])) NOT VALID,
     CONSTRAINT operator_acts_outcome_check CHECK (outcome = ANY (ARRAY['begun'::text, 'done'::text, 'missing'::text]))
 );
 CREATE INDEX operator_acts_event ON operator_acts (event_id);

@@ -48,7 +48,7 @@ CREATE TABLE connections (
     -- Also the version of the settings; a key rotation leaves it unchanged
     saved_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     CONSTRAINT connections_pkey PRIMARY KEY (name),
-    CONSTRAINT connections_name_check CHECK (name = ANY (ARRAY['email'::text, 'backups'::text])) NOT VALID
+    CONSTRAINT connections_name_check CHECK (name = ANY (ARRAY['email'::text, 'backups'::text, 'login'::text])) NOT VALID
 );
 
 -- Audit trail: append-only; envelope is what was published, byte for byte (hence json, not jsonb)
@@ -93,6 +93,18 @@ CREATE TABLE idempotency_records (
 );
 CREATE INDEX idempotency_records_age ON idempotency_records USING brin (created_at);
 CREATE INDEX idempotency_records_keys ON idempotency_records (created_at) WHERE action ~~ 'http:%'::text;
+
+-- The users of OpenID Connect providers, and the accounts that they log in to
+CREATE TABLE identities (
+    issuer text NOT NULL,
+    subject text NOT NULL,
+    user_id uuid NOT NULL,
+    linked_at timestamp with time zone NOT NULL DEFAULT now(),
+    last_login_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT identities_pkey PRIMARY KEY (issuer, subject),
+    CONSTRAINT identities_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id)
+);
+CREATE INDEX identities_of_user ON identities (user_id);
 
 -- Outlives a change of address and an erasure, so that a later import undoes neither
 CREATE TABLE imported_users (
@@ -336,6 +348,10 @@ CREATE TRIGGER users_are_listed_again AFTER UPDATE OF email, username ON users
 CREATE TRIGGER users_erase_addresses BEFORE UPDATE OF deleted_at ON users
     FOR EACH ROW WHEN (new.deleted_at IS NOT NULL)
     EXECUTE FUNCTION erase_addresses();
+-- Last defined in migration 0028_identities
+CREATE TRIGGER users_erase_identities AFTER UPDATE OF deleted_at ON users
+    FOR EACH ROW WHEN (new.deleted_at IS NOT NULL AND NOT new.is_guest)
+    EXECUTE FUNCTION erase_identities();
 -- Last defined in migration 0015_metadata
 CREATE TRIGGER users_erase_metadata BEFORE UPDATE OF deleted_at ON users
     FOR EACH ROW WHEN (new.deleted_at IS NOT NULL)
@@ -350,6 +366,17 @@ BEGIN
     NEW.addresses := NULL;
     NEW.previous_emails := NULL;
     RETURN NEW;
+END $function$;
+
+-- Last defined in migration 0028_identities
+CREATE FUNCTION erase_identities()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'users'
+AS $function$
+BEGIN
+    DELETE FROM identities WHERE user_id = NEW.id;
+    RETURN NULL;
 END $function$;
 
 -- Last defined in migration 0015_metadata
