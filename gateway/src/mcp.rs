@@ -144,7 +144,9 @@ async fn run(gateway: &Gateway, caller: Caller, tool: &Tool, arguments: &Value) 
     record(prepared.kind, &response.errors, started);
     // A model would take the null of a field that failed for a fact, so partial data is not returned.
     if let Some(error) = response.errors.into_iter().next() {
-        return Err(error.message);
+        let code = error.extensions.as_ref().and_then(|extensions| extensions.get("code"));
+        let is_cursor = code.is_some_and(|code| *code == async_graphql::Value::from("INVALID_CURSOR"));
+        return Err(if is_cursor { format!("`after`: {}", error.message) } else { error.message });
     }
     let mut data = response.data.into_json().map_err(|error| error.to_string())?;
     let now = Utc::now().with_timezone(&shop.time_zone);

@@ -20,9 +20,6 @@ pub struct Operation {
     pub components: Value,
 }
 
-/// Tags of operations without a rule here: process information is public, and GraphQL has its own rules.
-const EXCLUDED_TAGS: [&str; 2] = ["process", "graphql"];
-
 /// Returns the REST operations of all services. [`super::introspection`] lists the gateway's GraphQL fields.
 pub async fn operations(world: &World) -> Vec<Operation> {
     let mut all = Vec::new();
@@ -33,7 +30,7 @@ pub async fn operations(world: &World) -> Vec<Operation> {
     all
 }
 
-/// Returns the gateway's uploads and downloads: its routes that read a token, apart from GraphQL.
+/// Returns the gateway's uploads, downloads and MCP endpoint: its routes that read a token, apart from GraphQL.
 pub async fn file_routes(world: &World) -> Vec<Operation> {
     let mut routes = operations_of(world, "gateway").await;
     routes.retain(|route| route.operation["security"][0].is_object());
@@ -51,7 +48,8 @@ async fn operations_of(world: &World, service: &'static str) -> Vec<Operation> {
     for (path, operations) in paths.filter(|(path, _)| !MONITORING.contains(&path.as_str())) {
         for (method, operation) in operations.as_object().expect("operations by method") {
             let Ok(method) = Method::from_bytes(method.to_uppercase().as_bytes()) else { continue };
-            if operation["tags"][0].as_str().is_some_and(|tag| EXCLUDED_TAGS.contains(&tag)) {
+            // Process information is public, and GraphQL has its own rules.
+            if operation["tags"][0] == "process" || path == "/graphql" {
                 continue;
             }
             all.push(Operation {
