@@ -298,6 +298,7 @@ test('an app’s panels and actions appear as text in the console and the accoun
   await once(slow.listen(0, '127.0.0.1'), 'listening')
   t.after(() => slow.close().closeAllConnections())
 
+  await set(GERMANY)
   const { page, complaints, leave } = await visitor(shop, PHONE)
   const orderId = await placeOwnOrder(page)
   const { order } = await operator('query ($id: ID!) { order(id: $id) { number customer { id } items { product { id name } } } }', { id: orderId })
