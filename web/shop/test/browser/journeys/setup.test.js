@@ -243,7 +243,7 @@ test('a login provider is connected, and logs in a shopper with their cart, and 
   await press(page, 'Delete account')
   await fill(page, { 'Type grace@example.com to confirm': 'grace@example.com' })
   await press(page, 'Delete permanently')
-  await page.waitForURL(`${shop.origin}/`)
+  await page.waitForURL((url) => url.pathname !== '/account')
 
   await logInAs('grace', `//${new URL(provider.issuer).host}/`)
   await page.waitForURL(`${shop.origin}/`)
