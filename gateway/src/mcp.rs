@@ -68,6 +68,10 @@ pub async fn post(State(gateway): State<Arc<Gateway>>, caller: Caller, request: 
         let reason = "send one JSON-RPC 2.0 request or notification; batches are not supported";
         return Ok(refuse(&Value::Null, Failure(INVALID_REQUEST, reason.to_owned())));
     };
+    if [method, id.and_then(Value::as_str).unwrap_or_default()].iter().any(|text| text.chars().count() > 200) {
+        let reason = "id and method must have at most 200 characters";
+        return Ok(refuse(&Value::Null, Failure(INVALID_REQUEST, reason.to_owned())));
+    }
     // With this code, a client of revision 2026-07-28 falls back to `initialize`. That revision's own code prevents it.
     if method != "initialize" && version.is_some_and(|version| !VERSIONS.iter().any(|known| version == known)) {
         let reason = format!("MCP-Protocol-Version must be one of {}", VERSIONS.join(", "));
