@@ -205,8 +205,9 @@ fn is_empty(value: &Value) -> bool {
 }
 
 /// Error codes for a feature or resource that this shop or caller lacks.
-const ABSENT: [&str; 14] = [
+const ABSENT: [&str; 15] = [
     "NO_LABEL_APP",
+    "NO_LOGIN_PROVIDER",
     "CONNECTIONS_RESTRICTED",
     "NOTHING_DUE",
     "INVALID_VERIFICATION_TOKEN",

@@ -686,7 +686,7 @@ fn accounts() -> Vec<FieldRule> {
                 "clientSecret": "secret", "shopUrl": "https://example.com"}),
         ),
         change("Mutation.disconnectLogin", ADMIN.absent(), json!({"password": PASSWORD})),
-        field("Query.loginProvider", PUBLIC, json!({})),
+        field("Query.loginProvider", ABSENT, json!({})),
         field("Query.hasPassword", SIGNED_IN, json!({})),
         change("Mutation.beginProviderLogin", ABSENT, json!({})),
         change("Mutation.completeProviderLogin", ABSENT, json!({"attempt": "a", "state": "b", "code": "c"})),

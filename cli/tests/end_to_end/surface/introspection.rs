@@ -17,7 +17,7 @@ const DEPTH: usize = 4;
 const NESTED: usize = 1;
 
 /// These types get a smaller depth, to stay within the complexity limit. Other fields reach their subtypes.
-const SHALLOW: ([&str; 2], usize) = (["Findings", "ProductGroup"], 2);
+const SHALLOW: ([&str; 3], usize) = (["Findings", "ProductGroup", "Section"], 2);
 
 /// Settings under which the gateway accepts a selection of all subfields.
 pub const LARGE_DOCUMENTS: [(&str, &str); 2] = [("GRAPHQL_MAX_TOKENS", "4000"), ("GRAPHQL_MAX_COMPLEXITY", "40000")];

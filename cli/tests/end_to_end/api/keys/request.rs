@@ -137,6 +137,11 @@ fn vary(body: &mut Value) -> bool {
             "FR".clone_into(code);
             true
         }
+        Value::String(font) if name == "content_base64" => {
+            font.pop();
+            font.push('B');
+            true
+        }
         Value::String(id) if name == "vat_id" => {
             id.push(' ');
             true
