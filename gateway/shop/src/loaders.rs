@@ -609,7 +609,7 @@ impl Loaders {
         let (carts, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |keys| {
             let ask = async |to: SendTo, ids: Vec<CartId>| {
-                let found = carts.quotes(&caller, &to, &ids).await?;
+                let found = carts.quotes(&caller, &to, &ids, false).await?;
                 Ok(found.into_iter().map(|of_cart| (of_cart.cart_id, of_cart.quote)).collect())
             };
             grouped(keys, ask).await
@@ -653,7 +653,7 @@ impl Loaders {
     pub async fn cart_price(&self, caller: &Caller, id: CartId) -> Result<Option<Arc<CartPrice>>, Error> {
         let (quotes, caller) = (self.clients.cart.clone(), caller.clone());
         let fetch = async move |ids: Vec<CartId>| {
-            let found = quotes.cart_prices(&caller, &ids).await?;
+            let found = quotes.cart_prices(&caller, &ids, false).await?;
             Ok(found.into_iter().map(|price| (price.cart_id, Arc::new(price))).collect())
         };
         self.batches().cart_prices.load(id, fetch).await

@@ -412,7 +412,7 @@ impl CartApi for Shop {
     async fn checkout(&self, _: &Caller, _: CartId, _: CheckoutCart) -> Result<CartCheckoutInitiated, Error> {
         outside()
     }
-    async fn quotes(&self, caller: &Caller, to: &SendTo, ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
+    async fn quotes(&self, caller: &Caller, to: &SendTo, ids: &[CartId], _: bool) -> Result<Vec<CartQuote>, Error> {
         self.called(caller, "quotes")?;
         let charges = Charges { shipping_total: euros("4.90"), ..Charges::none(Currency::EUR) };
         let quote = (to.country_code != Region::Country(*b"AQ")).then(|| Quote {

@@ -151,7 +151,7 @@ impl OrderMutations {
             let shipping_address = match input.shipping_address {
                 Some(address) => address,
                 None => {
-                    let prices = scope.clients.cart.cart_prices(&scope.caller, &[cart_id]).await?;
+                    let prices = scope.clients.cart.cart_prices(&scope.caller, &[cart_id], true).await?;
                     if prices.iter().any(|cart| cart.requires_shipping) {
                         return Err(Error::invalid(
                             "shipping_address",

@@ -32,7 +32,7 @@ use events::{CartCheckoutInitiated, CartId, CartItemId, UserId};
 use service::{Caller, Error, Found};
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,
-    WhoseCart,
+    Visibility, WhoseCart,
 };
 
 service::client! {
@@ -146,6 +146,7 @@ pub trait CartApi: Send + Sync {
         caller: &Caller,
         to: &SendTo,
         #[query(ListCarts.ids)] cart_ids: &[CartId],
+        #[query(Visibility.unseen)] unseen: bool,
     ) -> Result<Vec<CartQuote>, Error>;
 }
 

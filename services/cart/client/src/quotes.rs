@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
 use crate::shipping::ShippingMethod;
-use crate::{CartClient, ListCarts, Quote, SendTo};
+use crate::{CartClient, ListCarts, Quote, SendTo, Visibility};
 
 /// The price of a cart's goods, without shipping and added tax.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -188,6 +188,7 @@ pub trait QuotesApi: Send + Sync {
         &self,
         caller: &Caller,
         #[query(ListCarts.ids)] cart_ids: &[CartId],
+        #[query(Visibility.unseen)] unseen: bool,
     ) -> Result<Vec<CartPrice>, Error>;
 
     /// Returns the shipping options of several carts for an address, omitting carts that the caller may not see. With

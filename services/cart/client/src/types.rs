@@ -307,6 +307,15 @@ pub struct ListCarts {
     pub ids: Vec<CartId>,
 }
 
+/// Query that says whether a cart's shopper gets to see its price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct Visibility {
+    /// True if the shopper will not see this price. Checkout then still requires the apps' discounts of the last quote.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unseen: bool,
+}
+
 /// Query for the active carts of several users.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]

@@ -212,8 +212,14 @@ impl CartApi for Carts {
         .await
     }
 
-    async fn quotes(&self, caller: &Caller, to: &SendTo, cart_ids: &[CartId]) -> Result<Vec<CartQuote>, Error> {
-        let quotes = self.quote_each(caller, to, cart_ids).await?;
+    async fn quotes(
+        &self,
+        caller: &Caller,
+        to: &SendTo,
+        cart_ids: &[CartId],
+        unseen: bool,
+    ) -> Result<Vec<CartQuote>, Error> {
+        let quotes = self.quote_each(caller, to, cart_ids, unseen).await?;
         Ok(quotes.into_iter().map(|(cart_id, quote)| CartQuote { cart_id, quote: quote.ok() }).collect())
     }
 }

@@ -33,12 +33,12 @@ use crate::pricing::markets::ListPrices;
 #[async_methods]
 impl QuotesApi for Carts {
     async fn quote(&self, caller: &Caller, id: CartId, to: &SendTo) -> Result<Quote, Error> {
-        let (_, quote) = self.quote_each(caller, to, &[id]).await?.pop().ok_or_else(cart_not_found)?;
+        let (_, quote) = self.quote_each(caller, to, &[id], false).await?.pop().ok_or_else(cart_not_found)?;
         quote
     }
 
-    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId]) -> Result<Vec<CartPrice>, Error> {
-        self.price_each(caller, cart_ids, None, model::cart_price).await
+    async fn cart_prices(&self, caller: &Caller, cart_ids: &[CartId], unseen: bool) -> Result<Vec<CartPrice>, Error> {
+        self.price_each(caller, cart_ids, None, unseen, model::cart_price).await
     }
 
     async fn shipping_options(
@@ -48,7 +48,7 @@ impl QuotesApi for Carts {
         cart_ids: &[CartId],
     ) -> Result<Vec<CartShippingOptions>, Error> {
         let place = to.place()?;
-        self.price_each(caller, cart_ids, Some(to), |pricer, _| {
+        self.price_each(caller, cart_ids, Some(to), false, |pricer, _| {
             model::shipping_options(pricer, &place, to.shipping_method_id)
         })
         .await
@@ -62,9 +62,10 @@ impl Carts {
         caller: &Caller,
         to: &SendTo,
         cart_ids: &[CartId],
+        unseen: bool,
     ) -> Result<Vec<(CartId, Result<Quote, Error>)>, Error> {
         let place = to.place()?;
-        self.price_each(caller, cart_ids, Some(to), |pricer, offers| {
+        self.price_each(caller, cart_ids, Some(to), unseen, |pricer, offers| {
             match model::quote(pricer, offers, &place, to.shipping_method_id) {
                 Err(error) if error.status != StatusCode::CONFLICT || is_from_app(&error) => Err(error),
                 quote => Ok((pricer.cart().cart.id, quote)),
@@ -80,6 +81,7 @@ impl Carts {
         caller: &Caller,
         cart_ids: &[CartId],
         to: Option<&SendTo>,
+        unseen: bool,
         price: P,
     ) -> Result<Vec<T>, Error>
     where
@@ -89,7 +91,7 @@ impl Carts {
         if cart_ids.len() > MAX_CARTS {
             return Err(Error::invalid("ids", "too_many", format!("request at most {MAX_CARTS} carts at a time")));
         }
-        self.with_fresh_details(caller, cart_ids, || self.price_as_stored(caller, cart_ids, to, &price)).await
+        self.with_fresh_details(caller, cart_ids, || self.price_as_stored(caller, cart_ids, to, unseen, &price)).await
     }
 
     async fn price_as_stored<T, P>(
@@ -97,6 +99,7 @@ impl Carts {
         caller: &Caller,
         cart_ids: &[CartId],
         to: Option<&SendTo>,
+        unseen: bool,
         price: &P,
     ) -> Result<Vec<T>, Error>
     where
@@ -155,7 +158,7 @@ impl Carts {
         }
         prices.extend(try_join_all(waiting).await?);
         let (prices, promises): (Vec<T>, Vec<_>) = prices.into_iter().unzip();
-        for (id, discounts) in promises.into_iter().flatten() {
+        for (id, discounts) in promises.into_iter().flatten().filter(|_| !unseen) {
             self.note_quote(id, discounts).await?;
         }
         Ok(prices)

@@ -218,7 +218,10 @@ async fn a_failed_tax_call_refuses_the_price_until_the_app_recovers() {
     it.add_zone().await;
     for reply in [Value::Null, json!({}), json!({"lines": [], "shipping": {"rates": []}})] {
         it.reply(TAX, reply);
-        assert_eq!(refusal(it.shop.carts.quotes(&it.ada, &london(None), &[it.cart.id]).await), "tax_unavailable");
+        assert_eq!(
+            refusal(it.shop.carts.quotes(&it.ada, &london(None), &[it.cart.id], false).await),
+            "tax_unavailable"
+        );
         assert_eq!(refusal(it.check_out(None).await), "tax_unavailable");
     }
     assert_eq!(it.options(&london(None)).await.len(), 1);

@@ -65,7 +65,8 @@ async fn a_checkout_costs_what_was_quoted_for_its_country() {
     ] {
         let cart = cart_of(&shop, &ada, price).await;
         let region = country.parse().expect("a country");
-        let quoted = http.quotes(&ada, &SendTo::country(region), &[cart.id, CartId::new()]).await.expect("quoted");
+        let quoted =
+            http.quotes(&ada, &SendTo::country(region), &[cart.id, CartId::new()], false).await.expect("quoted");
         let [of_cart] = quoted.as_slice() else { panic!("{quoted:?}") };
         let quote = of_cart.quote.clone().expect("the country is served");
         let order = CheckoutCart { expected_total: Some(quote.total), ..to(country) };
@@ -82,7 +83,7 @@ async fn a_shop_without_zones_ships_everywhere_for_free() {
     let shop = Shop::open().await;
     let ada = shop.shopper();
     let cart = cart_of(&shop, &ada, "9.00").await;
-    let quoted = shop.carts.quotes(&ada, &SendTo::country(GERMANY), &[cart.id]).await.expect("quoted");
+    let quoted = shop.carts.quotes(&ada, &SendTo::country(GERMANY), &[cart.id], false).await.expect("quoted");
     assert_eq!(quoted[0].quote.as_ref().map(|quote| quote.total), Some(eur("9.00")));
     let begun = shop.carts.checkout(&ada, cart.id, to("DE")).await.expect("begun");
     assert_eq!((begun.charges, begun.total), (None, eur("9.00")));
@@ -99,8 +100,9 @@ async fn checkout_is_rejected_for_a_country_without_a_zone() {
     assert!(refused.message.contains("AT"), "{}", refused.message);
     assert_eq!(shop.get(&ada, cart.id).await.status, CartStatus::Active);
     assert_eq!(
-        shop.carts.quotes(&ada, &SendTo::country(Region::Country(*b"AT")), &[cart.id]).await.expect("requested")[0]
-            .quote,
+        shop.carts.quotes(&ada, &SendTo::country(Region::Country(*b"AT")), &[cart.id], false).await.expect("requested")
+            [0]
+        .quote,
         None
     );
 
@@ -121,7 +123,10 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
 
     let unknown = Region::Country(*b"XX");
     assert_eq!(refusal(shop.pricing.set_destination(&admin, unknown, rate("1", "0", true)).await), "validation_failed");
-    assert_eq!(refusal(shop.carts.quotes(&ada, &SendTo::country(unknown), &[cart.id]).await), "validation_failed");
+    assert_eq!(
+        refusal(shop.carts.quotes(&ada, &SendTo::country(unknown), &[cart.id], false).await),
+        "validation_failed"
+    );
     let wrong = events::Address { postal_code: "hello".to_owned(), ..to("AU").shipping_address };
     let order = CheckoutCart { billing_address: Some(wrong), ..to("UK") };
     let refused = shop.carts.checkout(&ada, cart.id, order).await.expect_err("refused");

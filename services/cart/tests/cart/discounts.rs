@@ -149,9 +149,9 @@ async fn a_cart_with_an_order_is_quoted_with_the_discounts_of_that_order() {
     let begun = buy(&shop.carts, &ada).await.expect("begun");
     create(&shop, DiscountTerms { code: None, ..ten_percent("") }).await;
 
-    let quotes = shop.carts.quotes(&ada.0, &SendTo::country(Region::GB), &[ada.1]).await.expect("quoted");
+    let quotes = shop.carts.quotes(&ada.0, &SendTo::country(Region::GB), &[ada.1], false).await.expect("quoted");
     assert_eq!(quotes[0].quote.as_ref().map(|quote| quote.total), Some(begun.total));
-    let price = shop.carts.cart_prices(&ada.0, &[ada.1]).await.expect("priced").remove(0);
+    let price = shop.carts.cart_prices(&ada.0, &[ada.1], false).await.expect("priced").remove(0);
     assert_eq!(price.discounts.iter().map(|applied| applied.id).collect::<Vec<_>>(), [last.id]);
     assert_eq!(price.discount_codes[0].problem_code, None);
 }
@@ -399,7 +399,7 @@ async fn a_code_matches_without_its_accents_and_with_invisible_characters() {
     let (ada, product) = (shop.shopper(), shop.product("10.00").await);
     let cart = shop.cart_with(&ada, product, 1).await.id;
     let codes = async || {
-        let price = shop.carts.cart_prices(&ada, &[cart]).await.expect("priced").remove(0);
+        let price = shop.carts.cart_prices(&ada, &[cart], false).await.expect("priced").remove(0);
         Vec::from_iter(price.discounts.into_iter().filter_map(|discount| discount.code))
     };
     for (typed, meant) in [

@@ -185,7 +185,7 @@ async fn a_code_for_other_countries_names_them() {
     let cart = it.cart(&[(it.shop.product("16").await, 1)]).await;
     it.add_code(&cart, "half").await;
 
-    let unknown = it.shop.carts.cart_prices(&cart.0, &[cart.1]).await.unwrap().remove(0).discount_codes;
+    let unknown = it.shop.carts.cart_prices(&cart.0, &[cart.1], false).await.unwrap().remove(0).discount_codes;
     assert_eq!((unknown[0].problem_code.as_deref(), unknown[0].blocks_checkout), (Some("discount_country"), false));
     assert_eq!(unknown[0].country_codes, ["DE", "GB"]);
     assert_eq!(it.quote(&cart, "AT").await.discount_codes, unknown);

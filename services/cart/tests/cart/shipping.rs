@@ -60,7 +60,7 @@ fn percent_off(target: DiscountTarget, percent: &str, code: Option<&str>) -> Dis
 
 async fn quote(api: &impl CartApi, caller: &Caller, cart: CartId, method: Option<ShippingMethodId>) -> Option<Quote> {
     let to = SendTo { shipping_method_id: method, ..SendTo::country(Region::GB) };
-    api.quotes(caller, &to, &[cart]).await.expect("quoted").remove(0).quote
+    api.quotes(caller, &to, &[cart], false).await.expect("quoted").remove(0).quote
 }
 
 /// Returns the price and the violated limit of each option.
@@ -95,7 +95,7 @@ async fn the_worked_example_costs_the_same_in_quote_and_checkout() {
     let cart = shop.carts.add_item(&ada, add).await.expect("added");
     shop.carts.apply_code(&ada, cart.id, EnteredCode { code: "ten".to_owned() }).await.expect("applied");
 
-    let goods = http.cart_prices(&ada, &[cart.id]).await.expect("priced").remove(0);
+    let goods = http.cart_prices(&ada, &[cart.id], false).await.expect("priced").remove(0);
     assert_eq!((goods.discount_total, goods.subtotal), (eur("4.25"), eur("38.22")));
     let quote = quote(&http, &ada, cart.id, None).await.expect("served");
     let breakdown = quote.breakdown.expect("a breakdown");
@@ -156,7 +156,7 @@ async fn free_shipping_counts_the_subtotal_after_discounts() {
     let half = percent_off(DiscountTarget::Shipping, "50", Some("HALF"));
     shop.discounts.create_discount(&admin, half).await.expect("created");
     shop.carts.apply_code(&ada, cart, EnteredCode { code: "HALF".to_owned() }).await.expect("applied");
-    let goods = shop.carts.cart_prices(&ada, &[cart]).await.expect("priced").remove(0);
+    let goods = shop.carts.cart_prices(&ada, &[cart], false).await.expect("priced").remove(0);
     assert_eq!(goods.discount_codes[0].problem_code, None, "a shipping code applies before there is an address");
     assert_eq!(options(&*shop.carts, &ada, cart).await, [(eur("2.45"), None)]);
     assert_eq!(shop.carts.checkout(&ada, cart, checkout()).await.expect("begun").total, eur("47.45"));
@@ -176,7 +176,7 @@ async fn pickup_is_stored_with_the_checkout_and_downloads_cost_no_shipping() {
     let download = product(&shop, "11.90", |download| download.needs_no_shipping = true).await;
     let cart = shop.cart_with(&ada, download, 1).await.id;
     assert!(options(&*shop.carts, &ada, cart).await.is_empty());
-    assert!(!shop.carts.cart_prices(&ada, &[cart]).await.expect("priced")[0].requires_shipping);
+    assert!(!shop.carts.cart_prices(&ada, &[cart], false).await.expect("priced")[0].requires_shipping);
     let begun = shop.carts.checkout(&ada, cart, by(ShippingMethodId::new())).await.expect("the method is ignored");
     assert_eq!((begun.total, begun.breakdown.expect("a breakdown").shipping_method), (eur("11.90"), None));
 }

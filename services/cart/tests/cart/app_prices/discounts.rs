@@ -22,11 +22,13 @@ fn points() -> Value {
 async fn of_parallel_checkouts_one_spends_a_key_and_its_failure_gives_it_back() {
     let it = Fixture::open(&[Discounts]).await;
     it.reply(DISCOUNTS, points());
+    // Only the points take the carts below this minimum.
+    it.settings.set(shop_settings::Shop { minimum_order_value: Some(eur("20")), ..Default::default() });
     let mut buyers = Vec::new();
     for _ in 0..8 {
         let buyer = it.shop.shopper();
         let cart = it.shop.cart_with(&buyer, it.cart.items[0].product_id, 2).await;
-        assert_eq!(it.shop.carts.cart_prices(&buyer, &[cart.id]).await.unwrap()[0].subtotal, eur("17.00"));
+        assert_eq!(it.shop.carts.cart_prices(&buyer, &[cart.id], false).await.unwrap()[0].subtotal, eur("17.00"));
         buyers.push((buyer, cart.id));
     }
     assert_eq!(it.shop.number("SELECT count(*) FROM redemptions").await, 0, "a quote holds nothing");
@@ -60,8 +62,8 @@ async fn an_app_that_is_down_refuses_only_a_checkout_that_was_quoted_its_discoun
     let (first, second) = (shop.cart_with(&unquoted, product, 2).await, shop.cart_with(&insisting, product, 2).await);
     it.reply(DISCOUNTS, points());
     assert_eq!(it.quote(&london(None)).await.unwrap().total, eur("17.00"));
-    shop.carts.cart_prices(&insisting, &[second.id]).await.unwrap();
-    shop.carts.cart_prices(&shop.someone(service::Role::Admin), &[first.id]).await.unwrap();
+    shop.carts.cart_prices(&insisting, &[second.id], false).await.unwrap();
+    shop.carts.cart_prices(&shop.someone(service::Role::Admin), &[first.id], false).await.unwrap();
 
     it.reply(DISCOUNTS, Value::Null);
     assert_eq!(shop.carts.checkout(&unquoted, first.id, checkout()).await.unwrap().total, eur("22.00"));
@@ -70,6 +72,8 @@ async fn an_app_that_is_down_refuses_only_a_checkout_that_was_quoted_its_discoun
     shop.carts.checkout(&insisting, second.id, expecting("22.00")).await.unwrap();
 
     assert_eq!(refusal(it.check_out(None).await), LOST);
+    shop.carts.cart_prices(&it.ada, &[it.cart.id], true).await.unwrap();
+    shop.over_http().await.quotes(&it.ada, &london(None), &[it.cart.id], true).await.unwrap();
     assert_eq!(refusal(it.check_out(None).await), LOST, "a retry has not seen the new price");
     assert_eq!(it.quote(&london(None)).await.unwrap().total, eur("22.00"));
     assert_eq!(it.check_out(None).await.unwrap().total, eur("22.00"));

@@ -145,7 +145,7 @@ impl Orders {
         let to = SendTo { shipping_method_id: input.shipping_method_id, ..SendTo::address(&input.shipping_address) };
         let billing = input.billing_address.as_ref().filter(|address| service::validate(*address).is_ok());
         let to = to.billed_to(billing.and_then(Place::of));
-        let quotes = self.cart.quotes(caller, &to, &[input.cart_id]).await?;
+        let quotes = self.cart.quotes(caller, &to, &[input.cart_id], true).await?;
         let covered: i64 = gift_cards.iter().map(|card| card.amount.minor()).sum();
         let mut totals = quotes.into_iter().filter_map(|cart| cart.quote).map(|quote| quote.total);
         // Only the checkout knows the value of a card in another currency. The payments service then decides.
