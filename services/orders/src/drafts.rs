@@ -12,7 +12,7 @@ use cart_client::order_checks::{OrderCheck, OrderSource, OrderSummary};
 use cart_client::staff_orders::{PriceDraft, PricedOrder, StaffOrdersApi};
 use database::audit::{Action, Operator, Subject};
 use database::{Database, Transaction};
-use events::{CartCheckoutInitiated, DraftOrderId, Metadata, OrderId};
+use events::{CartCheckoutInitiated, DraftOrderId, Metadata, MetadataChange, OrderId};
 use orders_client::drafts::{CompleteDraft, DraftContent, DraftOrder, DraftOrdersApi};
 use orders_client::{Order, OrdersClient};
 use service::idempotency::{self, Operation};
@@ -159,7 +159,9 @@ impl Drafts {
         let entries = empty.apply_within("metadata", &content.metadata, shop.order_metadata_limit())?;
         shop.check_fields(FieldOwner::Order, "metadata", &empty, &content.metadata)?;
         let (caller, user_id) = (caller.with_idempotency_key(None), buyer.user());
-        let request = PriceDraft { user_id, email: content.email.clone(), terms: content.terms.clone(), saved: None };
+        let metadata = self.metadata_for_apps(content).await?;
+        let request =
+            PriceDraft { user_id, email: content.email.clone(), terms: content.terms.clone(), metadata, saved: None };
         let mut priced = match self.pricing.price_draft(&caller, request).await.found()? {
             Some(priced) => priced,
             // A cart service of the previous release lacks the route.
@@ -167,6 +169,12 @@ impl Drafts {
         };
         priced.snapshot.metadata.entries = entries;
         Ok(priced)
+    }
+
+    /// A cart service of the previous release refuses metadata, so it is sent only if a discount app needs it.
+    async fn metadata_for_apps(&self, content: &DraftContent) -> Result<Vec<MetadataChange>, Error> {
+        let is_needed = !content.metadata.is_empty() && self.orders.active_apps().await?.discounts;
+        Ok(if is_needed { content.metadata.clone() } else { Vec::new() })
     }
 
     /// Builds the snapshot of a draft's order at the saved price, and redeems its discounts.

@@ -161,6 +161,10 @@ pub struct PriceDraft {
     pub email: String,
     /// Items, addresses and prices.
     pub terms: OrderTerms,
+    /// The draft's public metadata, which discount apps get.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 100)]
+    pub metadata: Vec<MetadataChange>,
     /// Set when a saved draft is completed in a shop with apps. The response then lists only stored shipping methods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]

@@ -59,7 +59,7 @@ pub fn as_saved(draft: &DraftOrder, user_id: Option<UserId>) -> Result<PriceDraf
         lines: lines.map(|line| line.discount).collect(),
     };
     let terms = OrderTerms { without_automatic_discounts: true, ..agreed_terms(draft)? };
-    Ok(PriceDraft { user_id, email: draft.content.email.clone(), terms, saved: Some(saved) })
+    Ok(PriceDraft { user_id, email: draft.content.email.clone(), terms, metadata: Vec::new(), saved: Some(saved) })
 }
 
 /// Gives the `current` price of a draft's [`agreed_terms`] the saved discounts, struck-out prices, surcharges and pricing context.

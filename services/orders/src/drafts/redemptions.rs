@@ -44,9 +44,14 @@ impl Drafts {
     /// Checks that apps still offer a draft's redemption keys. A key can be free although its points are spent, because
     /// the app has moved on to the next one.
     async fn check_keys(&self, seen: &DraftOrder, saved: &[DiscountUse]) -> Result<(), Error> {
+        // An earlier attempt has passed this check, and may hold the keys itself.
+        if repository::has_completion(&self.database().read().await?, seen).await? {
+            return Ok(());
+        }
         let mut content = seen.content.clone();
         let user_id = self.customers.buyer(seen.id, &mut content).await?.user();
-        let request = PriceDraft { user_id, email: content.email, terms: content.terms, saved: None };
+        let metadata = self.metadata_for_apps(&content).await?;
+        let request = PriceDraft { user_id, email: content.email, terms: content.terms, metadata, saved: None };
         let current =
             DiscountUse::of(&self.pricing.price_draft(&self.customers.as_service()?, request).await?.snapshot);
         let is_offered = |saved: &DiscountUse| {

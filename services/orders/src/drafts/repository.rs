@@ -33,6 +33,7 @@ database::statements! {
     BEGIN_COMPLETION = "INSERT INTO draft_completions (order_id, draft_id, saved_at, due_at)
         VALUES ($1, $2, $3, now() + interval '30 seconds')
         ON CONFLICT (draft_id, saved_at) DO UPDATE SET due_at = excluded.due_at RETURNING order_id";
+    HAS_COMPLETION = "SELECT EXISTS (SELECT FROM draft_completions WHERE draft_id = $1 AND saved_at = $2)";
     END_COMPLETION = "DELETE FROM draft_completions WHERE order_id = $1";
     OVERDUE_COMPLETIONS = "SELECT order_id FROM draft_completions WHERE due_at <= now() ORDER BY due_at LIMIT 100";
     ABANDON_COMPLETIONS = "DELETE FROM draft_completions WHERE order_id = ANY ($1) AND due_at <= now() RETURNING order_id";
@@ -101,6 +102,11 @@ pub async fn complete(tx: &Transaction, id: DraftOrderId, order: OrderId, actor:
 /// Records that discounts may be redeemed for a locked draft. Returns the order id, which all attempts share.
 pub async fn begin_completion(tx: &Transaction, draft: &DraftOrder) -> Result<OrderId, Error> {
     Ok(tx.query_one(BEGIN_COMPLETION, &[&OrderId::new(), &draft.id, &draft.updated_at]).await?.get(0))
+}
+
+/// Returns whether a completion of this version of a draft has begun, and may hold redemptions.
+pub async fn has_completion(db: &Connection, draft: &DraftOrder) -> Result<bool, Error> {
+    Ok(db.query_one(HAS_COMPLETION, &[&draft.id, &draft.updated_at]).await?.get(0))
 }
 
 /// Leaves the redemptions to the order. Returns false if they have been released.

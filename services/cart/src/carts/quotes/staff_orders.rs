@@ -12,7 +12,7 @@ use cart_client::markets::MarketChoice;
 use cart_client::staff_orders::{OrderTerms, PriceDraft, PricedOrder, RedeemDiscounts, StaffOrdersApi};
 use cart_client::taxes::Place;
 use chrono::Utc;
-use events::{Market, ProductId, UserId, VatIdCheck};
+use events::{Market, Metadata, ProductId, UserId, VatIdCheck};
 use service::{Caller, Error, async_methods, validate};
 
 use crate::carts::Carts;
@@ -37,12 +37,16 @@ impl StaffOrdersApi for Carts {
         terms: OrderTerms,
     ) -> Result<PricedOrder, Error> {
         let terms = OrderTerms { without_automatic_discounts: true, ..terms };
-        self.price_draft(caller, PriceDraft { user_id: buyer, email: String::new(), terms, saved: None }).await
+        self.price_draft(
+            caller,
+            PriceDraft { user_id: buyer, email: String::new(), terms, metadata: Vec::new(), saved: None },
+        )
+        .await
     }
 
     async fn price_draft(&self, caller: &Caller, input: PriceDraft) -> Result<PricedOrder, Error> {
         validate(&input)?;
-        let PriceDraft { user_id, email, terms, saved } = input;
+        let PriceDraft { user_id, email, terms, metadata, saved } = input;
         validate(&terms)?;
         let (shop, rules) = (self.config.shop.get(), self.pricing.current_rules().await?);
         let automatic: &[_] = if terms.without_automatic_discounts { &[] } else { &rules.automatic };
@@ -77,11 +81,15 @@ impl StaffOrdersApi for Carts {
             (!email.is_empty()).then_some(email.as_str()),
         );
         let country = Some(address.country_code.checked()?);
+        // Other apps must get the same request at the draft's completion, which has no metadata.
+        let mut with_metadata = cart.clone();
+        with_metadata.cart.metadata =
+            Metadata::default().apply_within("metadata", &metadata, shop.order_metadata_limit())?;
         let price = |replies: Replies| {
             let buyer = Buyer { source: Source::Draft, user_id, email, country, replies: &replies };
             let of_apps = match terms.without_automatic_discounts {
                 true => Vec::new(),
-                false => Pricer::new(&cart, sources, &offered).app_discounts(buyer)?,
+                false => Pricer::new(&with_metadata, sources, &offered).app_discounts(buyer)?,
             };
             let offered = Vec::from_iter(offered.iter().copied().chain(&of_apps));
             let inquiry =
