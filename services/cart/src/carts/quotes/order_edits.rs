@@ -50,8 +50,10 @@ impl EditPricesApi for Carts {
             now: Utc::now(),
         };
         pricer.app_rates = self.pricing.apps.resolve(None, |replies| ready(pricer.rates_of_app(&replies))).await?;
-        let app_discounts = self.pricing.apps.resolve(None, |replies| ready(pricer.app_discounts(&replies))).await?;
-        Ok(EditPrices { app_discounts, ..pricer.price()? })
+        let priced = pricer.price()?;
+        let app_discounts =
+            self.pricing.apps.resolve(None, |replies| ready(pricer.app_discounts(&priced, &replies))).await?;
+        Ok(EditPrices { app_discounts, ..priced })
     }
 
     async fn edit_shipping(&self, caller: &Caller, terms: EditShippingTerms) -> Result<EditShipping, Error> {

@@ -1,14 +1,17 @@
 //! The apps' discounts. No I/O. See ADR 88.
 
 use apps::Capability;
-use apps::protocol::{ListDiscounts, OfferedDiscount, Purchase, Reduced};
-use events::{AppDiscount, AppId, AppliedDiscount, DiscountId, DiscountTarget, DiscountValue, Market, ProductId};
+use apps::protocol::{Line, ListDiscounts, OfferedDiscount, Purchase, Reduced};
+use events::{
+    AppDiscount, AppId, AppliedDiscount, DiscountId, DiscountTarget, DiscountValue, GIFT_CARD_TAX_CLASS, Market,
+    ProductId,
+};
 use pricing::{Discount, Selection};
 use service::Error;
 use uuid::Uuid;
 
 use super::facts::Subject;
-use super::{Pending, Replies};
+use super::{Pending, Replies, purchase};
 use crate::pricing::rules::Rules;
 
 /// After the shop's discounts, and before a draft's manual one.
@@ -50,11 +53,27 @@ pub fn for_cart(
     Ok(offered.into_iter().map(discount).collect())
 }
 
-/// Returns the offers that can extend to the added units of an edited order. An edit claims no key.
+/// Returns the offers that can extend to the added units of an edited order. An edit claims no key. Apps see only the
+/// lines that can get a share: no gift cards, no custom lines, and none of the `excluded` variants.
 ///
 /// Errors: [`Pending`].
-pub fn for_edit(rules: &Rules, replies: &Replies, order: Purchase) -> Result<Vec<AppliedDiscount>, Error> {
-    let Purchase { source, currency_code, language, lines, subtotal, discount_codes, customer, metadata, .. } = order;
+pub fn for_edit(
+    rules: &Rules,
+    replies: &Replies,
+    order: Purchase,
+    excluded: &[ProductId],
+) -> Result<Vec<AppliedDiscount>, Error> {
+    let Purchase { source, currency_code, language, lines, discount_codes, customer, metadata, .. } = order;
+    let is_eligible = |line: &Line| {
+        line.product_id.is_some_and(|id| !excluded.contains(&id))
+            && line.tax_class.as_deref() != Some(GIFT_CARD_TAX_CLASS)
+    };
+    let (lines, positions): (Vec<_>, Vec<u32>) =
+        lines.into_iter().zip(0..).filter(|(line, _)| is_eligible(line)).unzip();
+    if lines.is_empty() {
+        return Ok(Vec::new());
+    }
+    let subtotal = purchase::subtotal(&lines, currency_code)?;
     let country_code = Some(order.shipping_address.country_code);
     let request = ListDiscounts {
         source,
@@ -69,6 +88,10 @@ pub fn for_edit(rules: &Rules, replies: &Replies, order: Purchase) -> Result<Vec
     };
     let mut offered = offered(rules, replies, request)?;
     offered.retain(|it| it.target != DiscountTarget::Shipping && it.app.as_ref().is_some_and(|app| app.key.is_none()));
+    for it in &mut offered {
+        let covered = positions.iter().zip(0..).filter(|(_, at)| it.lines.is_empty() || it.lines.contains(at));
+        it.lines = covered.map(|(position, _)| *position).collect();
+    }
     Ok(offered)
 }
 

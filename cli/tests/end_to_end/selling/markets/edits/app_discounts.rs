@@ -21,6 +21,8 @@ struct Books {
     is_down: bool,
     /// The number in the key of the points.
     redemptions: u32,
+    /// The metadata in the last request for a draft's discounts.
+    metadata: Value,
     /// The requests for checkout rules, and the webhooks.
     received: Vec<Value>,
 }
@@ -54,6 +56,9 @@ async fn respond(State(app): State<App>, Json(request): Json<Value>) -> Result<J
     }
     if books.is_down {
         return Err(StatusCode::INTERNAL_SERVER_ERROR);
+    }
+    if data["source"] == "draft" {
+        books.metadata = data["metadata"].clone();
     }
     let teas = data["lines"].as_array().expect("lines").iter().filter(|line| line["categories"][0]["name"] == "Tea");
     let cents = |line: &Value| text(&line["total"]["amount"]).replace('.', "").parse::<i64>().expect("a decimal");
@@ -110,6 +115,7 @@ pub async fn cases(desk: &Desk, visitor: Client) {
     let order = club.a_failed_order_gives_its_key_back().await;
     club.an_edit_extends_a_percentage_and_redeems_nothing(&order).await;
     club.a_draft_claims_its_key_when_it_is_completed(&order).await;
+    club.a_discount_that_is_not_combinable_competes().await;
     admin.mutate("DeleteApp", "", connected).await;
     admin.mutate("DeleteWebhook", "", webhook).await;
 }
@@ -170,6 +176,29 @@ impl Club<'_> {
         assert_eq!(self.desk.edit(order, &[], &[units(&self.tea, 2)]).await, "72.00", "only the 10 %");
         assert_eq!(self.desk.edit(order, &[(1, 2)], &[]).await, "-72.00");
         self.app.books().redemptions = 0;
+    }
+
+    async fn a_discount_that_is_not_combinable_competes(&self) {
+        let (admin, email) = (&self.desk.admin, "rival@example.com");
+        let by_staff = json!({"productId": self.tea, "quantity": 1, "unitPrice": eur("10")});
+        let fields = json!({"items": [units(&self.tea, 1), by_staff], "shippingAddress": address(),
+            "metadata": [{"key": "club", "value": "gold"}]});
+        let input = draft_input(email, fields);
+        let saved = admin.mutate("CreateDraftOrder", "draftOrder { prices { total { amount } } }", input).await;
+        assert_eq!(saved["draftOrder"]["prices"]["total"]["amount"], "50.00", "40 - 4 - 2 + 10 + 6");
+        assert_eq!(self.app.books().metadata, json!({"club": "gold"}));
+
+        let rival = self.desk.discount(&[&self.tea], json!({"percent": "12", "combinable": false})).await;
+        let input = draft_input(email, json!({"items": [units(&self.tea, 1)], "shippingAddress": address()}));
+        let saved = admin.mutate("CreateDraftOrder", "draftOrder { prices { total { amount } } }", input).await;
+        assert_eq!(saved["draftOrder"]["prices"]["total"]["amount"], "40.00", "the app's 10 % are of 40.00");
+        admin.mutate("UpdateDiscount", "", json!({"id": rival, "disabled": true})).await;
+
+        self.desk.discount(&[&self.tea], json!({"code": "TEA20", "percent": "20", "combinable": false})).await;
+        let fields = json!({"items": [units(&self.tea, 1)], "shippingAddress": address(), "discountCodes": ["TEA20"]});
+        let order = admin.complete(&admin.draft(email, fields).await, "paid").await;
+        assert_eq!(admin.order_in(&order, &["CONFIRMED"], SOON).await["total"]["amount"], "38.00", "40 - 8 + 6");
+        assert_eq!(self.desk.edit(&json!({"id": order}), &[], &[units(&self.tea, 1)]).await, "32.00", "only the code");
     }
 
     async fn a_draft_claims_its_key_when_it_is_completed(&self, holder: &Value) {

@@ -42,19 +42,26 @@ impl Pricer<'_> {
         if let Some(country) = buyer.country {
             stored.cart.market.country_code = (country != Region::Elsewhere).then(|| country.to_string());
         }
-        let (price, cart) = (stored.price(&self.discounts()?, None)?.breakdown, &stored.cart);
+        // A discount that is not combinable never applies together with an app's.
+        let combinable = Vec::from_iter(self.discounts()?.into_iter().filter(|it| it.combinable));
+        let (price, cart) = (stored.price(&combinable, None)?.breakdown, &stored.cart);
+        let mut excluded = Vec::from_iter(stored.gift_card_items().map(|item| item.id));
+        excluded.extend(&stored.priced_by_staff);
+        let lines = self.lines(&price, None)?.into_iter().zip(&cart.items);
+        let (lines, products): (Vec<_>, Vec<_>) =
+            lines.filter(|(_, item)| !excluded.contains(&item.id)).map(|(line, item)| (line, item.product_id)).unzip();
         let request = ListDiscounts {
             source: buyer.source,
             currency_code: cart.total.currency(),
             language: self.sources.shop.language(self.sources.language),
-            lines: self.lines(&price, None)?,
-            subtotal: price.subtotal,
+            subtotal: purchase::subtotal(&lines, cart.total.currency())?,
+            lines,
             discount_codes: self.codes(),
             country_code: cart.market.country_code.clone(),
             customer: customer(buyer.user_id, buyer.email),
             metadata: purchase::metadata(cart.metadata.items()),
         };
-        discounts::for_cart(rules, buyer.replies, request, &Vec::from_iter(cart.items.iter().map(|it| it.product_id)))
+        discounts::for_cart(rules, buyer.replies, request, &products)
     }
 
     /// Returns the apps' discounts that a quote promises, in the order of their ids. One on shipping counts even before

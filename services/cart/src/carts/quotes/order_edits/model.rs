@@ -75,12 +75,18 @@ impl EditPricer<'_> {
         Ok(lines.collect())
     }
 
-    /// Returns [`EditPrices::app_discounts`]. Errors: [`Pending`].
-    pub fn app_discounts(&self, replies: &Replies) -> Result<Vec<AppliedDiscount>, Error> {
+    /// Returns [`EditPrices::app_discounts`], except on variants whose discount in `prices` is not combinable.
+    ///
+    /// Errors: [`Pending`].
+    pub fn app_discounts(&self, prices: &EditPrices, replies: &Replies) -> Result<Vec<AppliedDiscount>, Error> {
         let Some(order) = &self.terms.undiscounted else { return Ok(Vec::new()) };
         let details = self.products.iter().map(|(id, (_, details))| (*id, details.clone())).collect();
         let purchase = purchase::of_order(Source::Edit, order, &details, self.sources.shop)?;
-        discounts::for_edit(self.sources.rules, replies, purchase)
+        let rules = || self.stored_discounts.iter().chain(&self.sources.rules.automatic).map(|rule| &rule.discount);
+        let is_exclusive = |applied: &AppliedDiscount| rules().any(|it| it.id == applied.id && !it.combinable);
+        let excluded =
+            prices.variants.iter().filter(|it| it.offer.iter().flat_map(|it| &it.discounts).any(is_exclusive));
+        discounts::for_edit(self.sources.rules, replies, purchase, &Vec::from_iter(excluded.map(|it| it.product_id)))
     }
 
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
