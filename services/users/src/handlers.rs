@@ -361,6 +361,9 @@ impl UsersApi for Users {
                         repository::keep_previous_email(tx, id, email).await?;
                     }
                 }
+                if let Some(email) = change.email.as_deref() {
+                    identities::unlink_unless_email(tx, id, email, caller.user_id() == Some(id)).await?;
+                }
                 let user = repository::update(tx, id, &change).await?.ok_or_else(not_found)?;
                 if change.email.is_some() && caller.user_id() != Some(id) {
                     repository::resets::confirm_address(tx, id).await?;
@@ -462,10 +465,8 @@ impl UsersApi for Users {
                         .map_err(|error| if error.code == EMAIL_TAKEN { resets::invalid_link() } else { error })?;
                     return repository::resets::verify(tx, user.id).await;
                 }
-                // Somebody else may have entered this address, and must not keep a way in.
-                if !user.email_verified {
-                    identities::unlink(tx, user.id).await?;
-                }
+                // Whoever held the account before must not keep a way in.
+                identities::unlink(tx, user.id).await?;
                 mail::record(tx, email.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await
             })

@@ -7,7 +7,7 @@ use users_client::User;
 use users_client::openid::Identity;
 
 use super::Person;
-use crate::repository::{user, user_columns};
+use crate::repository::{resets, user, user_columns};
 
 database::statements! {
     IDENTITY_OWNER = concat!("SELECT ", user_columns!(), " FROM users
@@ -40,6 +40,21 @@ pub(super) async fn link(tx: &Transaction, person: &Person, id: UserId) -> Resul
 pub(crate) async fn unlink(tx: &Transaction, id: UserId) -> Result<(), Error> {
     tx.execute(UNLINK_IDENTITIES, &[&id]).await?;
     Ok(())
+}
+
+/// Removes the identities of an account whose address is about to change, unless it is already `email`. An owner
+/// without a password keeps them, having no other way in.
+pub(crate) async fn unlink_unless_email(
+    tx: &Transaction,
+    id: UserId,
+    email: &str,
+    by_owner: bool,
+) -> Result<(), Error> {
+    let Some(account) = resets::lock(tx, id).await? else { return Ok(()) };
+    if account.user.email.eq_ignore_ascii_case(email) || (by_owner && account.password_hash.is_empty()) {
+        return Ok(());
+    }
+    unlink(tx, id).await
 }
 
 pub(super) async fn end_password(tx: &Transaction, id: UserId, username: &str) -> Result<(), Error> {
