@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use chrono::Utc;
+use reqwest::StatusCode;
 use service::{Caller, Error, async_methods};
 use users_client::Secret;
 use users_client::connections::{Confirmation, ConnectionSource, ConnectionStatus, checked};
@@ -13,19 +14,22 @@ use users_client::openid::{
 
 use super::attempt::LoginAttempt;
 use super::id_token::{self, Expected};
-use super::provider::{Provider, fetch};
+use super::provider::{Provider, accept, send};
 use super::settings::{Settings, redirect_uris};
 use super::{Person, changed, failed};
 use crate::connections::handlers::{REMOVE, SAVE, record};
 use crate::connections::{Connections, Console, SEALED, Saved, repository as saved};
 use crate::handlers::not_found;
 use crate::model::Attempt;
+use crate::repository::Limit;
 use crate::sessions::too_many_failures;
 use crate::{Users, repository, totp};
 
 /// The key of the provider's row in `connections`.
 const NAME: &str = "login";
 const MAX_INPUT_CHARS: usize = 8000;
+/// Far above the limit for passwords, because all accounts of a network share it.
+const MAX_REJECTED_CODES: u32 = 200;
 
 /// Implements login with a provider, and the connection to it.
 pub struct ProviderLogins {
@@ -66,7 +70,8 @@ impl ProviderLogins {
         self.settings().await?.ok_or_else(missing)
     }
 
-    /// Like [`Self::exchange`]. Failures count against the caller's network, since each costs the provider a request.
+    /// Exchanges a code for the provider's user. Rejected codes count against the caller's network, since anybody can
+    /// make them up, and each costs the provider a request.
     async fn identify(
         &self,
         caller: &Caller,
@@ -74,27 +79,23 @@ impl ProviderLogins {
         attempt: &LoginAttempt,
         code: &Secret,
     ) -> Result<Person, Error> {
-        let (users, counter) = (&self.users, Attempt::new("provider logins", caller.address));
-        let blocked = repository::is_blocked(&users.database.read().await?, &counter, users.limit()).await?;
+        let (database, counter) = (&self.users.database, Attempt::new("provider logins", caller.address));
+        let limit = Limit { failures: MAX_REJECTED_CODES, ..self.users.limit() };
+        let blocked = repository::is_blocked(&database.read().await?, &counter, limit).await?;
         if let Some(after) = blocked {
             return Err(too_many_failures(after));
         }
-        match self.exchange(settings, attempt, code).await {
-            Ok(person) => Ok(person),
-            Err(error) => {
-                tracing::warn!(reason = %error.message, "a login with the provider failed");
-                Err(users.failed(counter, error).await)
-            }
-        }
-    }
-
-    /// Exchanges a code for the provider's user.
-    async fn exchange(&self, settings: &Settings, attempt: &LoginAttempt, code: &Secret) -> Result<Person, Error> {
         let (provider, keys, Settings { issuer, client_id, .. }) = (&self.provider, &self.users.keys, settings);
         let endpoints = provider.endpoints(issuer).await.map_err(failed)?;
         let request =
             provider.token_request(&endpoints, settings, code.reveal(), &attempt.redirect_uri, &attempt.verifier(keys));
-        let tokens = fetch("token endpoint", request.map_err(failed)?).await.map_err(failed)?;
+        let (status, body) = send("token endpoint", request.map_err(failed)?).await.map_err(failed)?;
+        if status == StatusCode::BAD_REQUEST && body["error"] != "invalid_client" {
+            database
+                .write_statement(move |db| Box::pin(async move { repository::fail(db, &counter, limit).await }))
+                .await?;
+        }
+        let tokens = accept("token endpoint", (status, body)).map_err(failed)?;
         let token = tokens["id_token"].as_str().ok_or_else(|| failed("the provider has sent no ID token"))?;
         let jwks = provider.keys(&endpoints).await.map_err(failed)?;
         let expected = Expected { issuer, client_id, nonce: &attempt.nonce(keys), now_s: Utc::now().timestamp() };
@@ -151,7 +152,9 @@ impl ProviderLoginApi for ProviderLogins {
         let is_second_step = attempt.person.is_some();
         let person = match attempt.person.take() {
             Some(person) => person,
-            None => self.identify(caller, &settings, &attempt, &input.code).await?,
+            None => self.identify(caller, &settings, &attempt, &input.code).await.inspect_err(|error| {
+                tracing::warn!(reason = %error.message, "a login with the provider failed");
+            })?,
         };
         let found = users.account_of_person(&person).await?;
         let needs_code = found.as_ref().is_some_and(|user| user.two_factor_enabled);

@@ -158,14 +158,19 @@ impl Provider {
 
 /// Returns the JSON object of a successful response.
 pub(super) async fn fetch(name: &str, request: RequestBuilder) -> Result<Value, String> {
-    match send(name, request).await? {
+    accept(name, send(name, request).await?)
+}
+
+/// Like [`fetch`], for a response that has arrived.
+pub(super) fn accept(name: &str, response: (StatusCode, Value)) -> Result<Value, String> {
+    match response {
         (StatusCode::OK, body) if body.is_object() => Ok(body),
         (status, body) => Err(refusal(name, status, &body)),
     }
 }
 
 /// Returns a response's status and body, which is null unless it is JSON.
-async fn send(name: &str, request: RequestBuilder) -> Result<(StatusCode, Value), String> {
+pub(super) async fn send(name: &str, request: RequestBuilder) -> Result<(StatusCode, Value), String> {
     let unreachable = |error: RequestError| format!("cannot reach the provider's {name}: {error}");
     let response = request.send().await.map_err(|error| unreachable(error.into()))?;
     let status = response.status();

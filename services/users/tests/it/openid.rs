@@ -120,9 +120,9 @@ async fn a_wrong_response_of_the_provider_lets_nobody_in_and_says_why() {
         ("email_verified", Value::Null, "provider_email_unverified", "not verified"),
         ("email", json!("ada"), "provider_email_unverified", "no valid email address"),
     ];
-    for (number, (claim, value, expected, reason)) in cases.into_iter().enumerate() {
+    for (claim, value, expected, reason) in cases {
         let input = shop.visit(with(claims("ada"), claim, value)).await;
-        let error = shop.logins.complete_provider_login(&from(&format!("192.0.2.{number}")), input).await.unwrap_err();
+        let error = shop.logins.complete_provider_login(&from("198.51.100.1"), input).await.unwrap_err();
         assert!(error.code == expected && error.message.contains(reason), "{claim}: {error:?}");
     }
     let of_another = json!({"sub": "ada", "userinfo": claims("bob")});
@@ -136,7 +136,8 @@ async fn a_wrong_response_of_the_provider_lets_nobody_in_and_says_why() {
     assert_eq!(shop.sql("SELECT FROM users.users WHERE username <> 'owner'").await, 0);
 
     assert!(shop.complete(own.clone()).await.unwrap().session.is_some());
-    for _ in 0..10 {
+    // Only rejected codes count, so the failures above have left this network its whole limit.
+    for _ in 0..200 {
         let repeated = shop.logins.complete_provider_login(&from("198.51.100.1"), own.clone()).await;
         assert_eq!(code(repeated), is(409, "provider_login_failed"));
     }
@@ -206,6 +207,33 @@ async fn a_provider_login_ends_all_other_access_to_an_unverified_account() {
     for name in ["eve", "mal"] {
         assert!(!ids.contains(&shop.log_in(claims(name)).await.unwrap().user.id), "{name}");
     }
+}
+
+#[tokio::test]
+async fn recovering_an_account_unlinks_its_identities() {
+    let shop = Shop::new().await;
+    let (world, linked) = (&shop.world, async || shop.sql("SELECT FROM users.identities").await);
+    let readdress = async |caller: &Caller, id, email: &str, password: Option<&str>| {
+        let (email, current_password) = (Some(email.to_owned()), password.map(Secret::new));
+        let change = UpdateProfile { email, current_password, ..UpdateProfile::default() };
+        world.users.update_profile(caller, id, change).await.unwrap();
+    };
+    let ada = shop.log_in(claims("ada")).await.unwrap();
+    world.request_reset(&anonymous(), "ada").await.unwrap();
+    world.reset(&anonymous(), &world.link().await.unwrap(), PASSWORD).await.unwrap();
+    assert_eq!(linked().await, 0, "also if the address was verified");
+
+    let caller = world.caller(&shop.log_in(claims("ada")).await.unwrap().token);
+    readdress(&caller, ada.user.id, "ADA@example.com", Some(PASSWORD)).await;
+    assert_eq!(linked().await, 1, "the address is the same");
+    readdress(&caller, ada.user.id, "ada@other.example", Some(PASSWORD)).await;
+    assert_eq!(linked().await, 0);
+
+    let bob = shop.log_in(claims("bob")).await.unwrap();
+    readdress(&world.caller(&bob.token), bob.user.id, "bob@other.example", None).await;
+    assert_eq!(linked().await, 1, "he has no other way in");
+    readdress(&shop.owner, bob.user.id, "bob@third.example", None).await;
+    assert_eq!(linked().await, 0);
 }
 
 #[tokio::test]
