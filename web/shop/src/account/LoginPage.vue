@@ -19,11 +19,12 @@ const route = useRoute()
 const { user } = useSession()
 const { logIn, pending, errors, fault } = useLogin()
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
-useWayOn()
 const { data: offer, fetching } = useQuery({ query: LoginProviderQuery, requestPolicy: 'cache-and-network' })
 /** The provider has sent the browser back. That login replaces the form until it fails. */
 const isReturning = ref('state' in route.query)
 const showsForm = computed(() => !isReturning.value || !(fetching.value || offer.value?.loginProvider))
+// A restored session must not lead away before the provider's code is exchanged.
+const goOn = useWayOn(() => !showsForm.value)
 const form = reactive({ email: '', password: '' })
 const isToOrder = computed(() => String(route.query.next).startsWith('/checkout'))
 /** The visitor came from an order link in an email, where a guest on another device cannot log in. */
@@ -47,7 +48,12 @@ const enter = ({ email, password }: { email: string; password: string }) =>
         </RouterLink>
       </p>
       <p v-else-if="isToAnOrder" class="mt-4 text-muted">{{ $t('account.guest.elsewhere') }}</p>
-      <ProviderLogin v-if="offer?.loginProvider" v-model:returning="isReturning" :name="offer.loginProvider" />
+      <ProviderLogin
+        v-if="offer?.loginProvider"
+        v-model:returning="isReturning"
+        :name="offer.loginProvider"
+        @entered="goOn"
+      />
       <FieldForm v-if="showsForm" :state="form" domain="account" class="mt-8" @submit="enter(form)">
         <TextField v-model="form.email" name="email" :label="$t('account.email')" type="email" autocomplete="email" />
         <TextField

@@ -47,14 +47,15 @@ export function useLogin() {
 /**
  * After a login, also one in another tab or a restored one, goes to the requested page on this origin. That page
  * replaces the form in the history. If it is the previous entry, this goes back instead, because a duplicate entry
- * would make the next Back do nothing.
+ * would make the next Back do nothing. While `isHeld`, only a call of the returned function goes on.
  */
-export function useWayOn() {
+export function useWayOn(isHeld = () => false) {
   const { user } = useSession()
   const route = useRoute()
   const router = useRouter()
   const next = () => (typeof route.query.next === 'string' && /^\/(?![/\\])/.test(route.query.next) ? route.query.next + route.hash : '/')
   const isBefore = () => router.options.history.state.back === next()
   const goOn = () => (isBefore() ? router.back() : void router.replace(next()))
-  watch(user, (account) => account && !account.isGuest && goOn())
+  watch(user, (account) => account && !account.isGuest && !isHeld() && goOn())
+  return goOn
 }

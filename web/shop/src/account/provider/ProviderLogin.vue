@@ -7,10 +7,10 @@ import { useCodeStep } from '../useCodeStep'
 import { useProviderLogin } from './useProviderLogin'
 
 defineProps<{ name: string }>()
+const emit = defineEmits<{ entered: [] }>()
 /** Whether the browser is back from the provider, and that login is not over. */
 const isReturning = defineModel<boolean>('returning', { required: true })
-
-const { begin, resume, complete, errors, fault, pending } = useProviderLogin()
+const { begin, resume, complete, errors, fault, pending } = useProviderLogin(() => emit('entered'))
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 /** The technical cause, which the shopper can pass on to the shop. */
 const reason = computed(

@@ -1,9 +1,13 @@
-import { useMutation } from '@urql/vue'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { useClientHandle, useMutation } from '@urql/vue'
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
 import { urlPrefix } from '@/app/i18n/preferred'
 import { useCartId } from '@/cart/useCartId'
+import { HasPasswordQuery } from '../documents'
 import { useAdmission } from '../useAdmission'
+import { useSession } from '../useSession'
 import { BeginProviderLoginMutation, CompleteProviderLoginMutation } from './documents'
 
 const STORAGE_KEY = 'prost.providerLogin'
@@ -17,7 +21,11 @@ interface Begun {
 }
 
 /** Login with the shop's provider: `begin` leaves the page, and `resume` reads the response that it comes back with. */
-export function useProviderLogin() {
+export function useProviderLogin(onEntered: () => void) {
+  const { t } = useI18n()
+  const toast = useToast()
+  const { client } = useClientHandle()
+  const { isStaff, restored } = useSession()
   const route = useRoute()
   const router = useRouter()
   const cartId = useCartId()
@@ -46,6 +54,8 @@ export function useProviderLogin() {
       location.replace(`${begun.prefix}/login${location.search}`)
       return true
     }
+    // A session that was restored later would replace this login's cookie, or lead away from its error.
+    await restored
     const [state = '', code, refusal = ''] = ['state', 'code', 'error'].map(parameter)
     sessionStorage.removeItem(STORAGE_KEY)
     await router.replace({ query: { next: begun?.next }, hash: begun?.hash })
@@ -65,7 +75,18 @@ export function useProviderLogin() {
     const payload = data?.completeProviderLogin
     response.attempt = payload?.attempt ?? response.attempt
     const mayRetry = payload ? payload.userErrors.some(({ code }) => code.includes('TOTP')) : Boolean(totpCode)
-    return enter(payload, error) || mayRetry
+    if (!enter(payload, error)) return mayRetry
+    if (isStaff.value) void offerPassword()
+    onEntered()
+    return true
+  }
+
+  /** This login may have ended a staff member's password, and they have 15 minutes to set one. */
+  async function offerPassword() {
+    const { data } = await client.query(HasPasswordQuery, {}, { requestPolicy: 'network-only' })
+    if (data?.hasPassword !== false) return
+    const actions = [{ label: t('account.setPassword'), to: { name: 'account' } }]
+    toast.add({ title: t('account.setPasswordText'), color: 'warning', duration: 0, actions })
   }
 
   return { begin, resume, complete, errors, fault, pending: computed(() => beginning.fetching.value || completion.fetching.value) }

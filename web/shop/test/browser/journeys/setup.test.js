@@ -251,6 +251,7 @@ test('a login provider is connected, and logs in a shopper with their cart, and 
   // The admin's address was never verified, so this login ends their password.
   await logInAs('ada', '/console/settings/login')
   await page.getByRole('heading', { name: 'Acme ID' }).waitFor()
+  await page.getByText('Your account has no password.').first().waitFor()
   await page.goto('/account')
   await fill(page, { 'New password': PASSWORD })
   await press(page, 'Set a password')
