@@ -15,7 +15,8 @@ const SECOND_FACTOR: &str =
     WHERE username = 'careful'";
 const LINK_IDENTITIES: &str = "INSERT INTO users.identities (issuer, subject, user_id)
     SELECT 'https://id.example', username, id FROM users.users WHERE username IN ('closed', 'renamed', 'reduced')";
-const REPLACE_IDENTITY: &str = "UPDATE users.identities SET subject = 'later' WHERE subject = 'renamed'";
+const REPLACE_IDENTITY: &str = "INSERT INTO users.identities (issuer, subject, user_id)
+    SELECT 'https://id.example', 'later', id FROM users.users WHERE username = 'renamed'";
 const IDENTITIES: &str = "SELECT string_agg(subject, ' ' ORDER BY subject) FROM users.identities";
 
 const IMPORT: &str = r#"WITH buyer AS (INSERT INTO orders.imported_buyers (user_id, is_erased, record)
