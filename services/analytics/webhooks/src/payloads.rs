@@ -6,8 +6,8 @@ mod drafts;
 
 use chrono::{DateTime, Utc};
 use events::{
-    AppId, CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId, ProductId,
-    ShippingMethodId, UserId,
+    AppId, CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId,
+    ProductId, ShippingMethodId, UserId,
 };
 use orders_client::fulfillments::FulfillmentStatus;
 use serde::{Deserialize, Serialize};
