@@ -127,7 +127,8 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The capitalised literals of the MCP endpoint, which are mostly values of its tools' arguments.
-const MCP_VALUES: [&str; 18] = [
+const MCP_VALUES: [&str; 19] = [
+    "INVALID_CURSOR",
     "APPROVED",
     "CANCELLED",
     "CARGO_PKG_VERSION",
