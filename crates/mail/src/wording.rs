@@ -88,7 +88,8 @@ mod tests {
             ("Visit prize.example", "Hi,"),
         ] {
             let data = serde_json::json!({"customer_name": name});
-            assert_eq!(Wording::new("", Language::English, &data).fill("Hi {first_name},"), expected);
+            let template = "Hi {first_name},";
+            assert_eq!(Wording::new("", Language::English, &data).fill(template), expected);
         }
     }
 }
