@@ -5,7 +5,7 @@ revocations and cart for the shop settings. deploy/helm/tests/check.py compares 
 {{- define "prost.services" -}}
 gateway: {port: 8080, calls: [users, products, cart, orders, payments, analytics], secrets: [ALERT_URL]}
 products: {port: 8081, calls: [users, cart, orders, payments], consumer: true}
-cart: {port: 8082, calls: [users, products], consumer: true}
+cart: {port: 8082, calls: [users, products, orders], consumer: true}
 users: {port: 8083, calls: [cart], secrets: [SMTP_URL, ALERT_URL]}
 orders: {port: 8084, calls: [users, products, cart, payments], consumer: true, secrets: [SMTP_URL]}
 payments: {port: 8085, calls: [users, cart], consumer: true, secrets: [STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET, PAYPAL_CLIENT_ID, PAYPAL_CLIENT_SECRET, PAYPAL_MODE, PAYPAL_WEBHOOK_ID]}
