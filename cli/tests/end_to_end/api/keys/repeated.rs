@@ -84,6 +84,9 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("orders", Method::POST, "/labels/pdf"),
     ("orders", Method::POST, "/labels/{id}/callback"),
     ("payments", Method::POST, "/apps/{id}/calls"),
+    // A panel only reads, and an action's key goes to the app.
+    ("payments", Method::POST, "/apps/{id}/panel"),
+    ("payments", Method::POST, "/apps/{id}/actions"),
     // These read reviews, or delete those that are left.
     ("orders", Method::POST, "/orders/{id}/reviewable-products"),
     ("products", Method::POST, "/reviews/lookup"),
