@@ -5,27 +5,40 @@ import { changedFields, conflictOf, formOf, mergeOnto, toGroupInput, toUpdateInp
 import type { Product, ProductForm, Scope } from './productForm'
 import { placeErrors } from './useProductRules'
 
-/** Keeps a form beside the version that it started from, and saves the difference if that version is still current. */
-export function useProductEditor(product: () => Product, scope: Scope, reload: () => Promise<Product | null>) {
+/** The mutations of a variant and of its product, with their errors combined. */
+function useUpdates(scope: Scope) {
   const variantUpdate = useAction(UpdateProductMutation)
   const groupUpdate = useAction(UpdateProductGroupMutation)
   const userErrors = computed(() => [...variantUpdate.userErrors.value, ...groupUpdate.userErrors.value])
+  const isConflict = computed(() => userErrors.value.some(({ code }) => code === 'PRODUCT_CHANGED'))
+  const errors = computed(() => placeErrors(userErrors.value.filter(({ code }) => code !== 'PRODUCT_CHANGED'), scope))
+  const fault = computed(() => variantUpdate.fault.value ?? groupUpdate.fault.value)
+
+  function clearErrors() {
+    for (const update of [variantUpdate, groupUpdate]) {
+      update.userErrors.value = []
+      update.fault.value = undefined
+    }
+  }
+
+  return { variantUpdate, groupUpdate, isConflict, errors, fault, clearErrors }
+}
+
+/** Keeps a form beside the version that it started from, and saves the difference if that version is still current. */
+export function useProductEditor(product: () => Product, scope: Scope, reload: () => Promise<Product | null>) {
+  const { variantUpdate, groupUpdate, isConflict, errors, fault, clearErrors } = useUpdates(scope)
 
   const original = ref(formOf(product(), scope))
   const form = ref(formOf(product(), scope))
   const version = ref(versionOf(product(), scope))
   const pending = ref(false)
-  const isConflict = computed(() => userErrors.value.some(({ code }) => code === 'PRODUCT_CHANGED'))
 
   /** Continues from a newer version, with `next` in the form. */
   function adopt(newer: Product, next: ProductForm) {
     original.value = formOf(newer, scope)
     version.value = versionOf(newer, scope)
     form.value = next
-    for (const update of [variantUpdate, groupUpdate]) {
-      update.userErrors.value = []
-      update.fault.value = undefined
-    }
+    clearErrors()
   }
 
   // Dialogs on the same page change the product, too. Fields changed on both sides are left to conflict on saving.
@@ -87,10 +100,10 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
     form,
     original,
     changeCount: computed(() => changedFields(form.value, original.value).length),
-    errors: computed(() => placeErrors(userErrors.value.filter(({ code }) => code !== 'PRODUCT_CHANGED'), scope)),
+    errors,
     isConflict,
     pending,
-    fault: computed(() => variantUpdate.fault.value ?? groupUpdate.fault.value),
+    fault,
     adopt,
     discard: () => adopt(product(), formOf(product(), scope)),
     save,
