@@ -25,7 +25,7 @@ pub struct PanelApp {
     pub name: Option<String>,
 }
 
-/// What an app shows on one page. All texts are plain text.
+/// The panel and actions of an app on one page. All texts are plain text.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct AppPanel {
     /// The heading; null if the app has only actions here, or has never replied.

@@ -465,7 +465,7 @@ impl UsersApi for Users {
                         .map_err(|error| if error.code == EMAIL_TAKEN { resets::invalid_link() } else { error })?;
                     return repository::resets::verify(tx, user.id).await;
                 }
-                // Whoever held the account before must not keep a way in.
+                // The previous owner's identity must no longer log in.
                 identities::unlink(tx, user.id).await?;
                 mail::record(tx, email.as_slice()).await?;
                 repository::resets::reset(tx, link.user, &new, &token).await

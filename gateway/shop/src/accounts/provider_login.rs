@@ -35,7 +35,7 @@ impl ProviderLoginQueries {
 /// Input for `beginProviderLogin`.
 #[derive(Default, InputObject)]
 pub struct BeginProviderLoginInput {
-    /// Where the provider sends the browser afterwards: `/login` at the shop's URL (the default) or at the server's
+    /// The redirect URI: `/login` at the shop's URL (the default) or at the server's
     /// BACKEND_URL. Any other URL is rejected.
     redirect_uri: Option<String>,
 }

@@ -1,4 +1,4 @@
-//! Who sees which parts of a panel. No I/O.
+//! The access rules of panels and actions. No I/O.
 
 use apps::panels::{AppAction, AppPanel};
 use apps::protocol::{PanelContent, PanelList, PanelSubject, Place, Staff};

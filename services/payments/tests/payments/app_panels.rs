@@ -1,4 +1,4 @@
-//! Who gets an app's panel, and what an action sends and records.
+//! Access to an app's panels, and an action's request and audit entry.
 
 use std::sync::{Arc, Mutex};
 

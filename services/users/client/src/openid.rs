@@ -55,7 +55,7 @@ pub struct ProviderOffer {
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BeginProviderLogin {
-    /// Where the provider sends the browser afterwards: `/login` at the shop's URL (the default) or at `BACKEND_URL`.
+    /// The redirect URI: `/login` at the shop's URL (the default) or at `BACKEND_URL`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub redirect_uri: Option<String>,

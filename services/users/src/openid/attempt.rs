@@ -15,7 +15,7 @@ use super::settings::Settings;
 
 const LIFETIME: TimeDelta = TimeDelta::minutes(15);
 
-/// What the browser keeps between the steps of a login.
+/// The state of a login in progress, which the browser stores.
 #[derive(Serialize, Deserialize)]
 pub(super) struct LoginAttempt {
     seed: String,
