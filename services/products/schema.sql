@@ -845,8 +845,6 @@ CREATE INDEX products_by_price ON products (price, id) WHERE deleted_at IS NULL;
 CREATE INDEX products_by_similar_sku ON products (ltrim(lower(sku COLLATE "C"), '0'::text));
 CREATE INDEX products_by_tag ON products USING gin (tags) WHERE tags <> '{}'::text[];
 CREATE INDEX products_on_sale ON products (id) WHERE compare_at_price > price;
-CREATE INDEX products_parts ON products USING gin (fold_text(name) gin_trgm_ops, sku gin_trgm_ops);
-CREATE INDEX products_search ON products USING gin (search);
 CREATE UNIQUE INDEX products_sku_living ON products (sku) WHERE deleted_at IS NULL;
 CREATE INDEX products_unnumbered ON products (id) WHERE change_position IS NULL;
 CREATE UNIQUE INDEX products_variant_living ON products (group_id, jsonb_hash_extended(options, 0::bigint)) WHERE deleted_at IS NULL;

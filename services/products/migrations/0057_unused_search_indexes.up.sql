@@ -1,0 +1,2 @@
+-- Since 0.4.0, searches read search_documents.
+DROP INDEX IF EXISTS products_search, products_parts;
