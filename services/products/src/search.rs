@@ -74,9 +74,10 @@ async fn expand(
     let spellings = terms.spellings();
     let entries = repository::look_up(db, &spellings, languages).await?;
     terms.expand(&spellings, &entries);
-    let Some(language) = language else { return Ok(()) };
-    let lookups: Vec<_> = terms.list.iter().map(|term| repository::originals(db, term, language)).collect();
-    let originals = try_join_all(lookups).await?;
+    let lookups: Vec<_> =
+        terms.list.iter().filter_map(|term| Some(repository::originals(db, term, language?))).collect();
+    let (originals, unmatched) = tokio::try_join!(try_join_all(lookups), repository::unmatched(db, &terms.splits))?;
     terms.list.iter_mut().zip(originals).for_each(|(term, originals)| term.add_originals(originals));
+    terms.remove(&unmatched);
     Ok(())
 }

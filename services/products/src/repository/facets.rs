@@ -73,19 +73,22 @@ fn read(row: &Row, currency: Currency) -> Result<ProductFacets, Error> {
 
 /// The searches differ only in their categories, so the category counts are computed once for all of them.
 fn statement(first: &Search, searches: &[Search], members: &Members) -> Statement {
-    let mut samples = Samples::default();
+    let (mut samples, priced) = (Samples::default(), priced(first));
     let categorised = samples.add_counted(Search { categories: Vec::new(), ..first.clone() });
     let counts: Vec<String> = searches.iter().map(|search| total_and_stock(&mut samples, search)).collect();
+    let unpriced = searches.iter().map(|search| Search { min_price: None, max_price: None, ..search.clone() });
+    let unpriced: Vec<_> =
+        unpriced.map(|search| (search.words.is_some().then(|| samples.add(search.clone())), search)).collect();
     let mut sql = samples.begin(&format!(
-        "p.other_category_ids || p.category_id AS ids, {} AS is_in_stock{}",
+        "p.other_category_ids || p.category_id AS ids, {priced}.price, {priced}.currency, {} AS is_in_stock{}",
         super::CAN_BE_BOUGHT,
-        members.columns.replace("PRICED", priced(first))
+        members.columns.replace("PRICED", priced)
     ));
     sql.add(&categories(&categorised, members));
-    for (nth, (search, counts)) in searches.iter().zip(counts).enumerate() {
+    for (nth, ((sample, search), counts)) in unpriced.into_iter().zip(counts).enumerate() {
         sql.add(if nth == 0 { "" } else { " UNION ALL " });
         sql.add(&format!("SELECT {nth} AS nth, * FROM category, {counts}"));
-        prices(&mut sql, &Search { min_price: None, max_price: None, ..search.clone() });
+        prices(&mut sql, &search, sample);
     }
     sql.add(" ORDER BY nth");
     sql
@@ -128,19 +131,21 @@ fn categories(sample: &str, members: &Members) -> String {
     )
 }
 
-/// The price range of all matches, not only of the sample, so that it never hides a cheaper product.
-fn prices(sql: &mut Statement, search: &Search) {
+/// The price range of all matches, so that it never hides a cheaper product. A search by words passes its sample, which
+/// usually has them all.
+fn prices(sql: &mut Statement, search: &Search, sample: Option<String>) {
     let priced = priced(search);
     let select = |sql: &mut Statement| {
         sql.add(&format!("(SELECT {priced}.price"));
         matches(sql, search);
         sql.bind(&format!(" AND {priced}.currency = ?"), search.currency.code());
     };
-    if search.words.is_some() {
+    if let Some(sample) = sample {
         // Without the fence the planner scans the price index for the first match, which for a rare word reads most of it.
-        sql.add(", (SELECT min(price) AS min_price, max(price) AS max_price FROM ");
+        sql.add(", (SELECT min(price) AS min_price, max(price) AS max_price FROM (");
+        sql.bind(&format!("SELECT price FROM {sample} WHERE currency = ? UNION ALL "), search.currency.code());
         select(sql);
-        sql.add(" OFFSET 0) matching) price");
+        sql.add(&format!(" AND (SELECT count(*) FROM {sample}) > {COUNTED} OFFSET 0)) matching) price"));
         return;
     }
     sql.add(", (SELECT ");

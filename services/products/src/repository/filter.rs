@@ -19,9 +19,14 @@ pub fn priced(search: &Search) -> &'static str {
 /// `FROM … WHERE …`: the variants that pass the search, as `p`. With a text, their search documents are `d`.
 pub fn matches(sql: &mut Statement, search: &Search) {
     match &search.words {
-        Some(words) => {
+        Some(words) if words.is_broad => {
             documents(sql, words.query.clone(), search.language);
-            sql.add(if words.is_broad { " JOIN products p ON p.id = d.product_id" } else { VARIANT });
+            sql.add(" JOIN products p ON p.id = d.product_id");
+        }
+        Some(words) => {
+            // The planner overrates synonyms and forms, and would scan the table if it saw the query.
+            documents_of(sql, "(SELECT ?::text::tsquery)", words.query.clone(), search.language);
+            sql.add(VARIANT);
         }
         None => sql.add(" FROM products p"),
     }
@@ -34,11 +39,15 @@ pub fn matches(sql: &mut Statement, search: &Search) {
 
 /// `FROM …`: the search documents that match a query, as `d`. A variant has one per language.
 pub fn documents(sql: &mut Statement, query: String, language: Option<Language>) {
+    documents_of(sql, "?::text::tsquery", query, language);
+}
+
+fn documents_of(sql: &mut Statement, operand: &str, query: String, language: Option<Language>) {
     // A generic plan would parse the query again for every row.
     sql.replan();
-    sql.bind(" FROM (SELECT * FROM search_documents WHERE words @@ ?::text::tsquery", query);
+    sql.bind(&format!(" FROM (SELECT * FROM search_documents WHERE words @@ {operand}"), query);
     let language = language.map(|language| language.to_string()).unwrap_or_default();
-    sql.bind(" AND language = CASE WHEN ? = ANY(translated) THEN ? ELSE '' END) d", language);
+    sql.bind(" AND (language = ? OR language = '' AND ? <> ALL(translated))) d", language);
 }
 
 /// `AND …`: no cheaper variant of the group of `p` passes the search.

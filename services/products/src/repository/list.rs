@@ -19,7 +19,7 @@ use crate::model::words::{Rank, Words};
 /// Maximum number of matches from which suggestions are chosen.
 const CONSIDERED: i64 = 1000;
 /// The number of matches above which the planner may choose how to join them.
-const BROAD: i64 = 5000;
+const BROAD: i64 = 15_000;
 /// Maximum number of variants that are read for a cover or a rough count.
 const SAMPLED: i64 = 1000;
 
@@ -133,14 +133,20 @@ fn score(sql: &mut Statement, words: &Words) {
     // Among equals, the shortest name is the closest match.
     sql.add("-(1.0::real / (1 + length(ts_filter(d.labels, '{a}')))");
     sql.bind(" + 100 * (lower(p.sku) = lower(?))::int", words.text.clone());
-    // One test spares the others for a match in the description alone.
-    let any = words.ranks.iter().filter(|rank| rank.weights.is_none()).map(|rank| rank.query.as_str());
-    sql.bind(" + CASE WHEN d.labels @@ ?::text::tsquery THEN 0", any.collect::<Vec<_>>().join("|"));
-    for Rank { weights, query, points } in &words.ranks {
-        let labels = weights.map_or("d.labels".to_owned(), |weights| format!("ts_filter(d.labels, '{{{weights}}}')"));
-        sql.bind(&format!(" + {points} * ({labels} @@ ?::text::tsquery)::int"), query.clone());
+    // One test spares the others for a match in the description alone, and another for one outside name and category.
+    let any = words.ranks.iter().filter(|rank| rank.weights == Some("a,b,c")).map(|rank| rank.query.as_str());
+    let any = any.collect::<Vec<_>>().join("|");
+    let (first, others): (Vec<_>, _) =
+        words.ranks.iter().partition(|rank| matches!(rank.weights, None | Some("a,b,c")));
+    for (labels, ranks) in [("d.labels", first), ("ts_filter(d.labels, '{a,b}')", others)] {
+        sql.bind(&format!(" + CASE WHEN {labels} @@ ?::text::tsquery THEN 0"), any.clone());
+        for Rank { weights, query, points } in ranks {
+            let labels =
+                weights.map_or("d.labels".to_owned(), |weights| format!("ts_filter(d.labels, '{{{weights}}}')"));
+            sql.bind(&format!(" + {points} * ({labels} @@ ?::text::tsquery)::int"), query.clone());
+        }
     }
-    sql.add(" ELSE 0 END)::real AS score");
+    sql.add(" ELSE 0 END ELSE 0 END)::real AS score");
 }
 
 /// The column that identifies a listed or counted row.
@@ -199,7 +205,10 @@ pub async fn is_broad(db: &Connection, query: String, language: Option<Language>
     let mut sql = Statement::default();
     sql.add("WITH matching AS MATERIALIZED (SELECT");
     documents(&mut sql, query, language);
-    sql.bind(") SELECT true FROM matching OFFSET ? LIMIT 1", BROAD);
+    sql.add(
+        ") SELECT true FROM matching WHERE (SELECT reltuples FROM pg_class WHERE oid = 'search_documents'::regclass)",
+    );
+    sql.bind(" > ?::bigint OFFSET ? LIMIT 1", BROAD);
     Ok(!sql.query(db).await?.is_empty())
 }
 

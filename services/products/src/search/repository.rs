@@ -1,6 +1,6 @@
 //! SQL for the vocabulary, and for searches that found nothing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use database::{AsSql, Connection, Row, Transaction};
 use events::Language;
@@ -31,6 +31,8 @@ database::statements! {
         WHERE bit_count(typed & ~letters) <= 2 AND length(word) >= length($1) - 2
         ORDER BY 2 * bit_count(typed & ~letters) + bit_count(typed # letters) + abs(length(word) - length($1)), word
         LIMIT 1000";
+    UNMATCHED = "SELECT query FROM unnest($1::text[]) AS query, CAST(query AS tsquery) AS parsed WHERE NOT EXISTS (
+        WITH matching AS MATERIALIZED (SELECT FROM search_documents WHERE words @@ parsed) SELECT FROM matching)";
     TRANSLATED_LABELS = "SELECT tokens, label_vector(name, 'A') @@ $3::text::tsquery
         FROM (SELECT language, name, CASE WHEN object_id IS NULL THEN substr(id, length('option:') + 1)
                 ELSE (SELECT c.name FROM categories c WHERE c.id = object_id) END AS original
@@ -77,6 +79,12 @@ pub(super) async fn look_up(
 /// Returns the words with the most similar letters and length.
 pub(super) async fn similar(db: &Connection, word: &str) -> Result<Vec<String>, Error> {
     Ok(db.query(SIMILAR_WORDS, &[&word]).await?.iter().map(|row| row.get(0)).collect())
+}
+
+/// Returns the queries that match no document.
+pub(super) async fn unmatched(db: &Connection, queries: &BTreeSet<String>) -> Result<Vec<String>, Error> {
+    let rows = db.query_replanned(UNMATCHED.as_sql(), &[&Vec::from_iter(queries)]).await?;
+    Ok(rows.iter().map(|row| row.get(0)).collect())
 }
 
 /// Reads the argument of [`Term::add_originals`].

@@ -50,6 +50,8 @@ pub struct Spelling {
 pub struct Terms {
     /// The terms in the order of the text.
     pub list: Vec<Term>,
+    /// The queries for a word written as two, which the terms have among theirs.
+    pub splits: BTreeSet<String>,
     synonyms: Vec<Vec<String>>,
     language: String,
 }
@@ -113,7 +115,7 @@ impl Terms {
         if let Some(last) = list.last_mut().filter(|term| !term.is_excluded && !term.is_quoted) {
             last.partial = last.exact.iter().map(|query| format!("{query}:*")).collect();
         }
-        Terms { list, synonyms, language: language.to_owned() }
+        Terms { list, splits: BTreeSet::new(), synonyms, language: language.to_owned() }
     }
 
     /// Returns the words that can be typos, with their positions.
@@ -173,9 +175,11 @@ impl Terms {
                 let (start, end) = word.split_at(at);
                 let end = end.strip_suffix('s').unwrap_or(end);
                 exact.push(format!("'{start}' <-> ('{end}' | '{end}s')"));
+                self.splits.extend(exact.last().cloned());
                 // "Lederjacke" finds "Jacke aus Leder".
                 if matches!(self.language.as_str(), "de" | "nl") && start.len() > 2 && end.len() > 3 {
                     partial.push(format!("'{start}' & '{end}':*"));
+                    self.splits.extend(partial.last().cloned());
                 }
             }
             for term in &mut self.list[terms.clone()] {
@@ -184,6 +188,13 @@ impl Terms {
                 term.exact.extend(exact.iter().cloned());
                 term.partial.extend(partial.iter().cloned());
             }
+        }
+    }
+
+    /// Removes queries that match no product. Each would be tested on every product that another query finds.
+    pub fn remove(&mut self, unmatched: &[String]) {
+        for queries in self.list.iter_mut().flat_map(|term| [&mut term.exact, &mut term.partial]) {
+            queries.retain(|query| !unmatched.contains(query));
         }
     }
 
@@ -200,8 +211,8 @@ impl Terms {
     /// Returns the parts of the rank. A match in the description alone earns no points.
     pub fn ranks(&self) -> Vec<Rank> {
         let terms: Vec<&Term> = self.list.iter().filter(|term| !term.is_excluded).take(MAX_EXPANDED).collect();
-        let mut ranks = Vec::new();
-        let mut add = |weights, query, points| ranks.push(Rank { weights, query, points });
+        let mut ranks = BTreeMap::<_, u8>::new();
+        let mut add = |weights, query, points| *ranks.entry((weights, query)).or_default() += points;
         for term in &terms {
             add(None, term.query(), 3);
             add(None, term.exact_query(), 2);
@@ -221,8 +232,8 @@ impl Terms {
             add(Some("a"), head, 1);
             add(Some("a,b"), same_head, 5);
             add(Some("a"), format!("{EDGE} <-> {in_order} <-> {EDGE}"), 6);
-            add(None, in_order, 2);
+            add(None, if terms.len() > 1 { in_order } else { first.exact_query() }, 2);
         }
-        ranks
+        ranks.into_iter().map(|((weights, query), points)| Rank { weights, query, points }).collect()
     }
 }

@@ -134,4 +134,11 @@ async fn searches_use_indexes() {
         (whole.min_price.unwrap().amount(), whole.max_price.unwrap().amount()),
         ("1.00".into(), "900.00".into())
     );
+    // The price range of a broad search includes the matches that are too old to be counted.
+    let oldest =
+        "UPDATE catalog.products SET price = 0.5 WHERE id = (SELECT id FROM catalog.products ORDER BY id LIMIT 1)";
+    measured.shop.owner.batch_execute(oldest).await.unwrap();
+    let broad =
+        service.facets(anyone, &ProductFilter { q: Some("valley".into()), ..Default::default() }).await.unwrap();
+    assert_eq!((broad.total_count_is_exact, broad.min_price.unwrap().amount()), (false, "0.50".into()));
 }
