@@ -3,17 +3,13 @@
 
 use database::Database;
 use events::UserId;
-use service::{Error, Role, email_address};
+use service::{Claims, Error, Role, email_address};
 use users_client::{Secret, User};
-use uuid::Uuid;
 
 use crate::Users;
 use crate::demo_admin::revoke_grants;
 use crate::model::Attempt;
 use crate::repository::{self, Credentials};
-
-/// Rows per insert statement.
-const CHUNK: usize = 1000;
 
 /// The password hash of a locked demo login: well-formed, and of no known password.
 pub(crate) const LOCKED_HASH: &str = "$2b$10$.....................................................";
@@ -109,29 +105,17 @@ impl Users {
         Ok(repository::find_for_login(&db, &Attempt::new(login.email, None), self.limit(), login.email).await?.1)
     }
 
-    /// Registers `count` customers who all have `password`, with one hash and a few statements.
+    /// Registers `count` customers who all have `password`, with one hash. Works on the schema of any release.
     pub async fn register_many(&self, count: usize, password: Secret) -> Result<Vec<Account>, Error> {
         let hash = self.hasher.hash(None, password).await?;
-        let run = Uuid::now_v7().simple();
-        let rows: Vec<(String, String, &'static str)> = (0..count)
-            .map(|number| {
-                let name = format!("customer-{run}-{number}");
-                (format!("{name}@prost.example"), name, Role::User.as_str())
-            })
-            .collect();
-        let mut accounts = Vec::with_capacity(count);
-        for chunk in rows.chunks(CHUNK) {
-            let (chunk, hash) = (chunk.to_vec(), hash.clone());
-            let users = self
-                .database
-                .write_statement(move |db| Box::pin(async move { repository::insert_many(db, &chunk, &hash).await }))
-                .await?;
-            for user in users {
-                let response = self.registered(user)?;
-                accounts.push(Account { id: response.user.id, email: response.user.email, token: response.token });
-            }
-        }
-        Ok(accounts)
+        let ids: Vec<UserId> = (0..count).map(|_| UserId::new()).collect();
+        let insert =
+            self.database.write(move |tx| Box::pin(async move { repository::insert_customers(tx, &ids, &hash).await }));
+        let account = |(id, email, username): (UserId, String, String)| {
+            let token = self.keys.sign(&Claims::new(id, &email, &username, Role::User))?.reveal().to_owned();
+            Ok(Account { id, email, token })
+        };
+        insert.await?.into_iter().map(account).collect()
     }
 
     /// Sets a random password for an owner who forgot theirs. Database access is the only authorisation. Ends all of

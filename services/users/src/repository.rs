@@ -59,6 +59,10 @@ database::statements! {
         SELECT id, email, username, $4, role
         FROM unnest($1::uuid[], $2::text[], $3::text[], $5::text[]) AS account (id, email, username, role)
         ON CONFLICT DO NOTHING RETURNING ", user_columns!());
+    /// Names only columns that every release has, because `bench --against` fills an earlier release's shop.
+    INSERT_CUSTOMERS = "INSERT INTO users (id, email, username, password_hash, role)
+        SELECT id, id || '@prost.example', 'customer-' || id, $2, 'user' FROM unnest($1::uuid[]) AS id
+        RETURNING id, email, username";
     /// Which of these email addresses have an account.
     KNOWN_EMAILS = "SELECT lower(email) AS email FROM users WHERE lower(email) = ANY($1) AND NOT is_guest";
     /// One account.
@@ -259,6 +263,20 @@ pub(crate) async fn insert_many(
         .with(hash)
         .column(accounts, |(_, _, role)| *role);
     tx.run(&command).await?.iter().map(user).collect()
+}
+
+/// Creates customers for a benchmark, and returns their ids, email addresses and usernames.
+pub(crate) async fn insert_customers(
+    tx: &Transaction,
+    ids: &[UserId],
+    hash: &str,
+) -> Result<Vec<(UserId, String, String)>, Error> {
+    Ok(tx
+        .query(INSERT_CUSTOMERS, &[&ids, &hash])
+        .await?
+        .iter()
+        .map(|row| (row.get(0), row.get(1), row.get(2)))
+        .collect())
 }
 
 /// Returns those of `emails` that have an account. Input and output are lower-case.

@@ -236,6 +236,15 @@ async fn bulk_created_customers_share_one_hash() {
 }
 
 #[tokio::test]
+async fn customers_for_a_benchmark_are_created_on_the_schema_of_0_2_0() {
+    let released = users::migrations().unwrap().list().iter().filter(|step| step.version <= 15).cloned().collect();
+    let released = database::migrate::Migrations::checked(users::SERVICE, users::SCHEMA, released).unwrap();
+    let (db, world) = (testkit::TestDatabase::new(&[released]).await, World::new().await);
+    let users = users::Users::new(db.database(users::SERVICE, users::SCHEMA), world.keys, crate::support::config());
+    assert_eq!(users.register_many(3, Secret::new(PASSWORD)).await.unwrap().len(), 3);
+}
+
+#[tokio::test]
 async fn a_shop_with_real_accounts_is_distinguished_from_a_new_or_demo_shop() {
     let world = World::new().await;
     assert!(!world.users.is_no_demo().await.unwrap(), "there are no accounts yet");
