@@ -2,6 +2,7 @@
 
 mod completion;
 mod extension;
+mod shape;
 
 use std::sync::Arc;
 
@@ -15,6 +16,7 @@ use gateway_shop::scope::Scope;
 
 use crate::document::{executed, is_small, item_costs, operation};
 use crate::execution::extension::Metering;
+pub use crate::execution::shape::Shape;
 use crate::http::with_codes;
 use crate::{GatewayConfig, MAX_COMPLEXITY};
 
@@ -39,6 +41,8 @@ pub struct Executable {
     pub variables: Variables,
     /// Whether the document may contain `@skip` or `@include`.
     pub has_directives: bool,
+    /// The hash of the document's text, the name and the variables.
+    pub shape: Shape,
     /// The context of the resolvers.
     pub scope: Arc<Scope>,
     /// The result of [`Executor::meter`].
@@ -130,7 +134,7 @@ impl Executable {
         }
         let mut request = Request::new(String::new()).variables(variables).data(self.scope.clone());
         if let Some(meter) = &self.meter {
-            request = request.data(meter.clone());
+            request = request.data(meter.clone()).data(self.shape);
         }
         request.operation_name.clone_from(&self.name);
         request.set_parsed_query(document);

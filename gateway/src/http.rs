@@ -33,7 +33,7 @@ use service::{Caller, Error, HoldsToken, Permission};
 use traces::Span;
 
 use crate::document::{asks_only_for, check_arguments, check_defaults, check_variables, operation, with_defaults};
-use crate::execution::{Executable, Outcome};
+use crate::execution::{Executable, Outcome, Shape};
 use crate::persisted::PersistedQuery;
 use crate::response_cache::CacheKey;
 use crate::{Gateway, response_cache, spans, websocket};
@@ -305,7 +305,8 @@ impl Gateway {
             field_scopes: Mutex::default(),
         });
         let (name, has_directives) = (parameters.operation_name, text.contains('@'));
-        let executable = Executable { document, name, variables, has_directives, scope: Arc::new(scope), meter };
+        let (shape, scope) = (Shape::of(&text, name.as_deref(), &variables), Arc::new(scope));
+        let executable = Executable { document, name, variables, has_directives, shape, scope, meter };
         Ok(Prepared { executable, kind, is_catalogue_query, is_session_mutation, span })
     }
 

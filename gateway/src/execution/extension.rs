@@ -2,7 +2,7 @@
 
 use std::future::poll_fn;
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::task::Poll;
 
 use async_graphql::async_trait::async_trait;
@@ -10,15 +10,21 @@ use async_graphql::extensions::{
     Extension, ExtensionContext, ExtensionFactory, NextExecute, NextResolve, NextValidation, ResolveInfo,
 };
 use async_graphql::{QueryPathSegment, Response, ServerError, ServerResult, ValidationResult, Value};
+use cache::{Bounds, SyncCache};
 use gateway_core::errors::coded;
 use gateway_core::meter::{Meter, with_cost};
+
+use super::Shape;
 
 /// Additional cost of a value while it is being resolved: its future is much larger than its result.
 const PENDING_COST: usize = 8;
 /// Assumed size of a number, boolean or null, and of the punctuation around any value.
 const VALUE_BYTES: usize = 6;
 
-/// The extension. Every request must have a [`Meter`] in its data.
+/// The results of requests that passed validation, which costs a tenth of the time that Prost spends on a purchase.
+static VALID: LazyLock<SyncCache<Shape, ValidationResult>> = LazyLock::new(|| SyncCache::new(Bounds::of(10_000)));
+
+/// The extension. Every request must have a [`Meter`] and its [`Shape`] in its data.
 #[derive(Clone, Copy)]
 pub struct Metering {
     /// Maximum estimated cost.
@@ -38,7 +44,11 @@ impl Extension for Metering {
         ctx: &ExtensionContext<'_>,
         next: NextValidation<'_>,
     ) -> Result<ValidationResult, Vec<ServerError>> {
-        let result = next.run(ctx).await?;
+        let shape = *ctx.data_unchecked::<Shape>();
+        let result = match VALID.get(shape) {
+            Some(result) => result,
+            None => next.run(ctx).await.inspect(|result| VALID.insert(shape, *result))?,
+        };
         let (cost, limit) = (result.complexity, self.max_complexity);
         if cost <= limit {
             return Ok(result);

@@ -129,3 +129,19 @@ async fn mutations_follow_the_input_and_payload_convention() {
         assert!(fields.iter().any(|field| field["name"] == "userErrors"), "{name}");
     }
 }
+
+/// Remembered validations distinguish only such strings.
+#[test]
+fn enum_values_are_in_upper_case() {
+    use async_graphql::parser::types::{TypeKind, TypeSystemDefinition};
+    let mut count = 0;
+    for definition in async_graphql::parser::parse_schema(gateway::sdl()).unwrap().definitions {
+        let TypeSystemDefinition::Type(definition) = definition else { continue };
+        let TypeKind::Enum(of) = definition.node.kind else { continue };
+        for name in of.values.iter().map(|value| value.node.value.node.as_str()) {
+            assert!(name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase), "{name}");
+            count += 1;
+        }
+    }
+    assert!(count > 100);
+}

@@ -142,3 +142,28 @@ async fn a_persisted_query_is_found_only_under_its_own_hash() {
         assert_eq!(execute(&running, body, None).await, (200, json!({"data": {"__typename": "Query"}})));
     }
 }
+
+#[tokio::test]
+async fn a_known_document_is_validated_again_for_other_variables() {
+    let running = Running::with(|config| config.max_complexity = 100);
+    let query = "query($n: Int, $sort: ProductSort, $filter: ProductFilter) {
+        products(first: $n, sort: $sort, filter: $filter) { edges { node { id name } } } }";
+    for (name, value, is_valid) in [
+        ("filter", json!({"q": "mug"}), true),
+        ("filter", json!({"q": "cup"}), true),
+        ("filter", json!({"q": 1}), false),
+        ("filter", json!({"q": ["mug"]}), false),
+        ("filter", json!({"text": "mug"}), false),
+        ("sort", json!("PRICE_ASC"), true),
+        ("sort", json!("PRICE"), false),
+        ("sort", json!("name"), false),
+        ("n", json!(100), false),
+    ] {
+        let mut variables = json!({"n": 2, "sort": "NAME", "filter": {"q": "mug"}});
+        variables[name] = value;
+        for _ in 0..2 {
+            let (status, response) = execute(&running, json!({"query": query, "variables": variables}), None).await;
+            assert_eq!(status, if is_valid { 200 } else { 400 }, "{variables}: {response}");
+        }
+    }
+}
