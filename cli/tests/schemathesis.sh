@@ -45,11 +45,12 @@ failed=()
 # run CALLER TOKEN SERVICE_INDEX [OPTIONS]
 run() {
     echo "== ${services[$3]}, $1"
-    # Starting or fetching an import and creating a webhook are left out, because the shop would request generated URLs.
+    # Starting or fetching an import and creating a webhook or an app are left out, because the shop would request generated URLs.
     # The 503 of /health/shop is intended.
     "$tool/bin/schemathesis" run "http://127.0.0.1:$((port + $3))/openapi.json" ${2:+--header "Authorization: Bearer $2"} \
         --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance \
-        --exclude-path '/imports/{id}/start' --exclude-path /webhooks --exclude-path /woocommerce-fetches --exclude-path /shop-fetches --exclude-path /health/shop \
+        --exclude-path '/imports/{id}/start' --exclude-path /webhooks --exclude-path /woocommerce-fetches --exclude-path /shop-fetches \
+        --exclude-path /apps --exclude-path '/app-replicas/{id}' --exclude-path /health/shop \
         --max-redirects 0 --max-examples 15 --phases examples,coverage,fuzzing \
         --suppress-health-check all --generation-database none --warnings off "${@:4}" "${options[@]}" ||
         failed+=("${services[$3]} ($1)")
