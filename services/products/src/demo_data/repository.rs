@@ -14,7 +14,8 @@ database::statements! {
             SELECT array_agg(id) AS ids,
                 bool_and(version = 1 AND sku = ANY($1) AND coalesce(image_url LIKE '/images/%', sku = $2)) AS is_unedited
             FROM products WHERE group_id = g.id AND deleted_at IS NULL) variants
-        WHERE g.id = ANY (ARRAY(SELECT group_id FROM products WHERE sku = ANY($1)))
+        WHERE g.id = ANY (ARRAY(SELECT p.group_id FROM unnest($1::text[]) AS wanted,
+                LATERAL (SELECT group_id FROM products WHERE sku = wanted AND deleted_at IS NULL OFFSET 0) p))
             AND g.version = 1 AND variants.is_unedited";
     /// Locks the top-level categories that have one of these names with its description.
     LOCK_UNEDITED_CATEGORIES = "SELECT id FROM categories

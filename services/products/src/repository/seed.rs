@@ -11,8 +11,9 @@ use super::{product, product_columns};
 database::statements! {
     /// Serialises seed runs.
     LOCK = "SELECT pg_advisory_xact_lock(hashtext(current_schema() || '.seed'))";
-    /// Which of these SKUs exist, including those of deleted products.
-    KNOWN_SKUS = "SELECT sku FROM products WHERE sku = ANY($1)";
+    /// Which of these SKUs exist, including those of deleted products, which only the index of similar SKUs has.
+    KNOWN_SKUS = r#"SELECT p.sku FROM unnest($1::text[]) AS wanted, LATERAL (SELECT sku FROM products
+        WHERE ltrim(lower(sku COLLATE "C"), '0') = ltrim(lower(wanted COLLATE "C"), '0') AND sku = wanted OFFSET 0) p"#;
     /// Which of these slugs are in use.
     KNOWN_SLUGS = "SELECT slug FROM product_groups WHERE slug = ANY($1) AND deleted_at IS NULL";
     /// Which of these image files exist.
