@@ -195,7 +195,7 @@ pub trait LabelsApi: Send + Sync {
     /// Download labels as one PDF ({access}).
     #[post("/labels/pdf", staff(OrdersRead), ignores_key, idempotent, respond = pdf, send = fetch_pdf,
         request_body(content = PrintLabels), responses((status = 200, body = String, content_type = "application/pdf")),
-        errors(409 = "`label_not_printable`, `labels_too_large`"))]
+        errors(404 = "`label_not_found`", 409 = "`label_not_printable`, `labels_too_large`"))]
     async fn print_labels(&self, caller: &Caller, input: PrintLabels) -> Result<LabelFile, Error>;
 
     /// Make the shop read a parcel's status from its app. Unknown ids are ignored.
