@@ -281,7 +281,8 @@ async fn a_chosen_rate_that_rises_or_disappears_is_refused_and_no_longer_quoted(
         json!({"options": [{"id": "bike", "name": "Bike", "price": {"amount": "9", "currencyCode": "EUR"}}]}),
     );
     let input = CheckoutCart { shipping_method_id: bike, expected_total, ..checkout() };
-    assert_eq!(refusal(it.shop.carts.checkout(&it.without_key(), it.cart.id, input).await), "cart_changed");
+    // No refusal is stored under the idempotency key, which all these checkouts share.
+    assert_eq!(refusal(it.shop.carts.checkout(&it.ada, it.cart.id, input).await), "cart_changed");
     assert_eq!(it.quote(&estimate).await.unwrap().total, eur("31"));
     for reply in [json!({"options": []}), Value::Null] {
         it.reply(RATES, reply);

@@ -114,6 +114,6 @@ struct Unstored(Error);
 
 /// Hides a refusal that depends on an app from the idempotency records. [`AppCalls::resolve`] restores it.
 pub fn unstored(error: Error, replies: &Replies) -> Error {
-    let is_lost_rate = error.code == "shipping_method_unavailable" && !replies.0.is_empty();
-    if is_lost_rate || is_from_app(&error) { Error::unavailable(Unstored(error)) } else { error }
+    let follows_reply = !replies.0.is_empty() && matches!(&*error.code, "shipping_method_unavailable" | "cart_changed");
+    if follows_reply || is_from_app(&error) { Error::unavailable(Unstored(error)) } else { error }
 }
