@@ -308,6 +308,7 @@ CREATE TABLE imported_orders (
     -- an import's id, like changed_by, so that a repeated batch has the same outcomes
     created_by uuid NOT NULL,
     changed_by uuid NOT NULL,
+    kept_country text,
     CONSTRAINT imported_orders_pkey PRIMARY KEY (id),
     CONSTRAINT imported_orders_key_key UNIQUE (key),
     CONSTRAINT imported_orders_erased_check CHECK (erased = ANY (ARRAY['addresses'::text, 'buyer'::text]))
@@ -1378,6 +1379,13 @@ CREATE FUNCTION has_payment_page(method text)
 AS $function$
     SELECT method IN ('hosted', 'paypal') OR starts_with(method, 'app_') AND method ~ '^app_[0-9a-f]{32}$'
 $function$;
+
+-- Last defined in migration 0073_imported_countries
+CREATE FUNCTION imported_country(record jsonb)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+RETURN CASE WHEN (((record #>> '{shipping_address,country_code}'::text[]) = 'GB'::text) AND ((record #>> '{shipping_address,postal_code}'::text[]) ~~* 'BT%'::text)) THEN 'GB-NIR'::text ELSE COALESCE(NULLIF((record #>> '{shipping_address,country_code}'::text[]), ''::text), (record #>> '{billing_address,country_code}'::text[])) END;
 
 -- Last defined in migration 0061_search_words
 CREATE FUNCTION imported_words(entry jsonb)

@@ -7,10 +7,13 @@ use events::{
 };
 use orders::OrdersConfig;
 use orders::accounting::distance_sales::DistanceSales;
+use orders::customers::imported::Importer;
+use orders_client::imported::OrderImportApi;
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
 use orders_client::{CorrectAddress, Order, OrdersApi, ShipOrder};
 use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
 use serde_json::json;
+use uuid::Uuid;
 
 use crate::support::{Checkout, Shop, eur, refusal};
 
@@ -283,6 +286,42 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
         assert_eq!(problems().await, [false, is_passed]);
         shop.owner.batch_execute("UPDATE orders.sales SET sold_at = sold_at - interval '1 year'").await.unwrap();
     }
+
+    // Of a former shop's orders, the first three count: each 4,000 without VAT, of which a quarter is refunded.
+    let imported = [
+        ("FR", "760", "PARTIALLY_REFUNDED", 0),
+        ("GB", "760", "PARTIALLY_REFUNDED", 0),
+        ("", "760", "PARTIALLY_REFUNDED", 0),
+        ("DE", "760", "PARTIALLY_REFUNDED", 0),
+        ("CH", "760", "PARTIALLY_REFUNDED", 0),
+        ("NL", "0", "PARTIALLY_REFUNDED", 0),
+        ("AT", "760", "VOIDED", 0),
+        ("BE", "760", "PARTIALLY_REFUNDED", 366),
+    ];
+    let address = |country: &str| Address {
+        country_code: country.to_owned(),
+        postal_code: "BT1 5GS".to_owned(),
+        ..Checkout::new().0.shipping_address
+    };
+    let records = imported.map(|(country, tax, payment, days_ago)| {
+        json!({
+            "key": format!("1{country}"), "number": "1", "placed_at": Utc::now() - Days::new(days_ago), "payment": payment,
+            "fulfillment": "FULFILLED", "is_cancelled": false, "items": [], "discount": eur("0"), "shipping": eur("0"),
+            "tax": eur(tax), "tax_included": true, "total": eur("4760"), "refunded": eur("1190"),
+            "shipping_address": address(country), "billing_address": address("IT"),
+        })
+    });
+    let batch = json!({"import_id": Uuid::now_v7(), "source": "shopify", "dry_run": false});
+    let input = serde_json::from_value(json!({"batch": batch, "records": records})).unwrap();
+    let importer = Importer::new(shop.database.clone(), crate::returns::users().await);
+    importer.import_orders(&shop.admin, input).await.unwrap();
+    let warning = async || DistanceSales::new(shop.orders.clone()).near().await.unwrap().unwrap();
+    assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR");
+
+    let (_, forget) = orders::statements().into_iter().find(|(name, _)| *name == "FORGET_IMPORTED").unwrap();
+    shop.owner.batch_execute("SET search_path = orders").await.unwrap();
+    assert_eq!(shop.owner.query_one(forget, &[&Uuid::nil(), &0]).await.unwrap().get::<_, i64>("done"), 8);
+    assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR", "without the addresses");
 }
 
 #[tokio::test]

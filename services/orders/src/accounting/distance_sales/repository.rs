@@ -41,6 +41,13 @@ database::statements! {
                OR coalesce(rate #>> '{owed_to,country_code}' = ANY ($2), is_abroad)
                   AND (rates @? '$[*] ? (exists(@.reverse_charge) || @.category == \"export\")') IS NOT TRUE)
         GROUP BY 1, 2");
+    /// The same for a former shop, whose orders have no VAT ID. One without tax counts as an export or a sale to a business.
+    IMPORTED_DISTANCE_SALES = "SELECT placed_at < $3 AS is_last_year, currency::text,
+               round(sum(greatest(total - refunded, 0) * (total - tax) / total), 2) AS net
+        FROM imported_orders, LATERAL (SELECT (record #>> '{tax,amount}')::numeric AS tax) AS charged
+        WHERE placed_at >= $1 AND is_sold AND tax > 0 AND total > tax
+          AND coalesce(kept_country, imported_country(record)) = ANY ($2)
+        GROUP BY 1, 2";
 }
 
 /// Sums this and the last calendar year without VAT, by year and currency. Sales with an exchange rate are converted.
@@ -53,5 +60,7 @@ pub async fn sums(db: &Connection, shop: &Shop) -> Result<Vec<(i32, Currency, De
         let currency = row.get::<_, &str>("currency").parse::<Currency>().map_err(Error::internal)?;
         Ok((year - i32::from(row.get::<_, bool>("is_last_year")), currency, row.get("net")))
     };
-    db.query(DISTANCE_SALES, &[&start(year - 1), &abroad, &shop.live, &start(year)]).await?.iter().map(sum).collect()
+    let own = db.query(DISTANCE_SALES, &[&start(year - 1), &abroad, &shop.live, &start(year)]).await?;
+    let imported = db.query(IMPORTED_DISTANCE_SALES, &[&start(year - 1), &abroad, &start(year)]).await?;
+    own.iter().chain(&imported).map(sum).collect()
 }
