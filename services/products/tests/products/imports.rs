@@ -452,10 +452,11 @@ async fn an_import_resumes_after_its_connection_is_lost() {
         .await
         .unwrap();
     imports.start_import(&shop.admin, id).await.unwrap();
-    let end_blocked = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-                       WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    // The first batch can also wait for a lock, but not for this one.
+    let end_blocked = "SELECT pg_terminate_backend(pid) FROM pg_locks
+                       WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
     eventually(SOON, || async {
-        shop.owner.query(end_blocked, &[]).await.unwrap().pop().ok_or("not blocked yet".to_owned())
+        locker.query(end_blocked, &[]).await.unwrap().pop().ok_or("not blocked yet".to_owned())
     })
     .await;
     assert_eq!(importer.count("products").await, 501);
