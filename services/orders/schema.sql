@@ -318,6 +318,10 @@ CREATE INDEX imported_orders_all_words ON imported_orders USING gin ((words || i
 CREATE INDEX imported_orders_number ON imported_orders (number_key);
 CREATE INDEX imported_orders_user ON imported_orders (user_id, placed_at) WHERE user_id IS NOT NULL;
 CREATE INDEX imported_orders_words ON imported_orders USING gin (words);
+-- Last defined in migration 0073_imported_countries
+CREATE TRIGGER keep_imported_country BEFORE UPDATE OF erased ON imported_orders
+    FOR EACH ROW WHEN (old.erased IS NULL AND new.erased IS NOT NULL)
+    EXECUTE FUNCTION keep_imported_country();
 -- Last defined in migration 0047_imported
 CREATE TRIGGER sum_deleted AFTER DELETE ON imported_orders REFERENCING OLD TABLE AS changed
     FOR EACH STATEMENT
@@ -1452,6 +1456,17 @@ BEGIN
     DELETE FROM events_default
     WHERE recorded_at < (today - days_kept)::timestamp AT TIME ZONE 'UTC'
       AND NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = events_default.event_id);
+END $function$;
+
+-- Last defined in migration 0073_imported_countries
+CREATE FUNCTION keep_imported_country()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+BEGIN
+    NEW.kept_country := imported_country(OLD.record);
+    RETURN NEW;
 END $function$;
 
 -- Last defined in migration 0038_daily_work

@@ -249,7 +249,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     let shop = Shop::open().await;
     let mut settings = shop_settings::Shop { home_vat: true, ..Default::default() };
     settings.seller.country_code = Some("DE".to_owned());
-    shop.load_settings(settings);
+    shop.load_settings(settings.clone());
     // Each sale is about 4,500 without VAT.
     let sell = async |country: &str, rate: &AppliedRate| {
         let mut checkout = discounted_at(&shop, "10", "5300", [rate.clone(), rate.clone()]).0;
@@ -322,6 +322,11 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     shop.owner.batch_execute("SET search_path = orders").await.unwrap();
     assert_eq!(shop.owner.query_one(forget, &[&Uuid::nil(), &0]).await.unwrap().get::<_, i64>("done"), 8);
     assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR", "without the addresses");
+
+    // The sale to Northern Ireland is domestic for a seller there, and the one to Germany is not.
+    (settings.seller.country_code, settings.seller.postal_code) = (Some("GB".to_owned()), Some("BT2 7ES".to_owned()));
+    shop.load_settings(settings);
+    assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR", "in Belfast");
 }
 
 #[tokio::test]

@@ -23,7 +23,7 @@ const IMPORT: &str = r#"WITH buyer AS (INSERT INTO orders.imported_buyers (user_
         VALUES (gen_random_uuid(), false, '{"name": "Ines"}') RETURNING user_id)
     INSERT INTO orders.imported_orders (id, key, source, placed_at, user_id, is_sold, currency, total, refunded, record, created_by, changed_by)
     SELECT gen_random_uuid(), key, 'shopify', now(), CASE key WHEN 'buyer' THEN user_id END, true, 'EUR', 1, 0,
-        '{"number": "1", "email": "ines@example.com", "note": "Ring twice"}', user_id, user_id
+        '{"number": "1", "email": "ines@example.com", "note": "Ring twice", "billing_address": {"country_code": "FR"}}', user_id, user_id
     FROM buyer, unnest('{buyer,addresses,untouched}'::text[]) AS key"#;
 const ERASE_IMPORTED: &str = "UPDATE orders.imported_buyers SET is_erased = true, record = NULL WHERE created_by IS NULL;
     UPDATE orders.imported_orders SET erased = key, record = orders.without_erased(record, key), user_id = NULL WHERE key <> 'untouched'";
@@ -190,6 +190,7 @@ impl Revoked {
         assert_eq!(identities.get::<_, &str>(0), "later reduced");
         assert_eq!(webhook_secrets(shop).await, self.webhook_secrets);
         assert_eq!(imported(shop).await, self.imported);
+        assert_eq!(self.imported.matches(",FR)").count(), 2, "the erased orders keep their country");
         let erased = format!("SELECT count(*) FROM orders.orders WHERE id = '{order}' AND shipping_address IS NULL");
         assert_eq!(oracle::count(&shop.database.owner().await, &erased).await, 1);
     }

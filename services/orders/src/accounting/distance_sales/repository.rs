@@ -1,6 +1,6 @@
 //! SQL of the sales to consumers in other EU states.
 
-use addresses::EU_STATES;
+use addresses::{EU_STATES, NORTHERN_IRELAND};
 use chrono::{Datelike, TimeZone, Utc};
 use database::{Connection, Row};
 use events::Currency;
@@ -53,7 +53,8 @@ database::statements! {
 /// Sums this and the last calendar year without VAT, by year and currency. Sales with an exchange rate are converted.
 pub async fn sums(db: &Connection, shop: &Shop) -> Result<Vec<(i32, Currency, Decimal)>, Error> {
     let home = shop.seller.vat_area().state_for_goods();
-    let abroad: Vec<&str> = EU_STATES.into_iter().filter(|state| Some(*state) != home).chain(["GB-NIR"]).collect();
+    let northern_ireland = (home != Some(NORTHERN_IRELAND)).then_some("GB-NIR");
+    let abroad: Vec<_> = EU_STATES.into_iter().filter(|state| Some(*state) != home).chain(northern_ireland).collect();
     let year = Utc::now().with_timezone(&shop.time_zone).year();
     let start = |year| shop.time_zone.with_ymd_and_hms(year, 1, 1, 0, 0, 0).earliest().map(|at| at.to_utc());
     let sum = |row: &Row| {

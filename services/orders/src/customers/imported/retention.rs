@@ -14,8 +14,7 @@ macro_rules! progress {
 
 database::statements! {
     FORGET_IMPORTED = concat!("WITH done AS (
-        UPDATE imported_orders SET erased = 'addresses', record = without_erased(record, 'addresses'), kept_country = imported_country(record)
-        WHERE id = ANY (ARRAY(
+        UPDATE imported_orders SET erased = 'addresses', record = without_erased(record, 'addresses') WHERE id = ANY (ARRAY(
             SELECT id FROM imported_orders WHERE id > $1 AND erased IS NULL AND imported_at < now() - make_interval(days => $2)
             ORDER BY id LIMIT 1000 FOR UPDATE SKIP LOCKED))
         RETURNING id)", progress!());

@@ -93,10 +93,10 @@ database::statements! {
         UPDATE imported_orders SET user_id = owner FROM strays WHERE id = stray RETURNING customer_id";
     OWNERS = "SELECT DISTINCT (SELECT customer_id FROM customer_users WHERE user_id = o.user_id) FROM imported_orders o WHERE key = ANY ($1)";
     SAVE_ORDERS = "INSERT INTO imported_orders AS old
-            (id, key, placed_at, is_sold, source, user_id, account, currency, total, refunded, record, erased, created_by, changed_by)
+            (id, key, placed_at, is_sold, source, user_id, account, currency, total, refunded, record, erased, kept_country, created_by, changed_by)
         SELECT id, key, placed_at, is_sold, $8, CASE WHEN erased IS NULL THEN user_id END, CASE WHEN erased IS NULL THEN account END,
                record #>> '{total,currency}', (record #>> '{total,amount}')::numeric, (record #>> '{refunded,amount}')::numeric,
-               without_erased(record, erased), erased, $9, $9
+               without_erased(record, erased), erased, CASE WHEN erased IS NOT NULL THEN imported_country(record) END, $9, $9
         FROM unnest($1::uuid[], $2::text[], $3::timestamptz[], $4::boolean[], $5::uuid[], $6::text[], $7::jsonb[])
              AS new (id, key, placed_at, is_sold, user_id, account, record)
         LEFT JOIN LATERAL (SELECT 'buyer' AS erased FROM imported_buyers WHERE user_id = new.user_id AND is_erased OFFSET 0) AS buyer ON true
