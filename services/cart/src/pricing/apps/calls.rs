@@ -49,7 +49,7 @@ impl AppCalls {
 
     /// Repeats `attempt` until it has all its replies. They are fresh, unless this is the quote of the cart `quoted`.
     ///
-    /// Errors: those of `attempt`; 409 `cart_changed` if its requests keep changing.
+    /// Errors: those of `attempt`; 409 `cart_changed` if its requests keep changing; 503 if they take too long.
     pub async fn resolve<T, F>(&self, quoted: Option<CartId>, attempt: impl Fn(Replies) -> F) -> Result<T, Error>
     where
         F: Future<Output = Result<T, Error>>,
@@ -64,12 +64,7 @@ impl AppCalls {
                 let inner = std::error::Error::source(&error).and_then(|source| source.downcast_ref::<Unstored>());
                 return Err(inner.map_or(&error, |refusal| &refusal.0).clone());
             };
-            if rounds == MAX_ROUNDS || first_call.get_or_insert_with(Instant::now).elapsed() > LAST_ROUND_AFTER {
-                return Err(Error::conflict(
-                    "cart_changed",
-                    "the cart changed while it was priced; review it and try again",
-                ));
-            }
+            check_limits(rounds, first_call.get_or_insert_with(Instant::now).elapsed())?;
             rounds += 1;
             let calls = Vec::from_iter(pending.0.iter().map(|(key, call)| self.call(quoted, *key, call)));
             replies.0.extend(join_all(calls).await);
@@ -107,6 +102,14 @@ impl AppCalls {
     }
 }
 
+/// Checks that another round of calls may start.
+fn check_limits(rounds: usize, elapsed: Duration) -> Result<(), Error> {
+    if rounds == MAX_ROUNDS {
+        return Err(Error::conflict("cart_changed", "the cart changed while it was priced; review it and try again"));
+    }
+    if elapsed > LAST_ROUND_AFTER { Err(Error::unavailable("the apps or the database were too slow")) } else { Ok(()) }
+}
+
 /// The cause of a 503 error that stands for a refusal.
 #[derive(Debug, thiserror::Error)]
 #[error("a refusal that depends on an app")]
@@ -116,4 +119,17 @@ struct Unstored(Error);
 pub fn unstored(error: Error, replies: &Replies) -> Error {
     let follows_reply = !replies.0.is_empty() && matches!(&*error.code, "shipping_method_unavailable" | "cart_changed");
     if follows_reply || is_from_app(&error) { Error::unavailable(Unstored(error)) } else { error }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_timeout_is_an_outage_and_not_a_changed_cart() {
+        let code = |rounds, elapsed| check_limits(rounds, elapsed).err().map(|error| error.code);
+        assert_eq!(code(MAX_ROUNDS - 1, LAST_ROUND_AFTER), None);
+        assert_eq!(code(1, LAST_ROUND_AFTER * 2).as_deref(), Some("unavailable"));
+        assert_eq!(code(MAX_ROUNDS, Duration::ZERO).as_deref(), Some("cart_changed"));
+    }
 }
