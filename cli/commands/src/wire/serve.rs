@@ -54,14 +54,16 @@ pub async fn serve(
     let listeners = listen(&settings, services).await?;
     let exporter = export_traces(&settings, services)?;
     let mut process = Process::new(&settings, services, shutdown.clone())?;
+    let mut follower = None;
     if process.clients.0.contains_key(&ServiceName::Cart) {
-        shop::follow(&settings, process.clients.of::<SettingsClient>(ServiceName::Cart), &process.tasks, &process.jobs)
-            .await?;
+        let source = process.clients.of::<SettingsClient>(ServiceName::Cart);
+        follower = Some(shop::follow(&settings, source, &process.tasks, &process.jobs).await?);
     }
     let mut servers = tokio::task::JoinSet::new();
     for (service, listener) in listeners {
-        let router = match service {
-            ServiceName::Gateway => process.mount_gateway(web)?,
+        let router = match (service, &follower) {
+            (ServiceName::Gateway, _) => process.mount_gateway(web)?,
+            (ServiceName::Orders, Some(follower)) => follower.clone().guard(process.mount(service).await?),
             _ => process.mount(service).await?,
         };
         process.start_imports()?;

@@ -3,6 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::middleware::map_request_with_state;
 use service::jobs::Jobs;
 use service::{Caller, Found, Shutdown, TokenKeys};
 use shop_settings::{CurrentShop, SettingsApi, SettingsClient, Shop};
@@ -14,7 +17,8 @@ const POLL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Number of failed polls in a row that makes the settings outdated. Fewer are normal while the cart service starts.
 const FAILURES_TO_WARN: u32 = 30;
 
-struct Follower {
+/// Reads the settings from the cart service.
+pub struct Follower {
     source: Arc<dyn SettingsApi>,
     keys: TokenKeys,
     defaults: Shop,
@@ -30,6 +34,17 @@ impl Follower {
         self.current.set(shop);
         Ok(())
     }
+
+    /// Keeps `router` from writing with the default settings: until they are loaded, a write loads them or gets 503.
+    pub fn guard(self: Arc<Self>, router: Router) -> Router {
+        let load = async |State(follower): State<Arc<Follower>>, request: Request| {
+            if !request.method().is_safe() && follower.current.loaded().is_none() {
+                follower.poll().await.map_err(service::Error::unavailable)?;
+            }
+            Ok::<_, service::Error>(request)
+        };
+        router.layer(map_request_with_state(self, load))
+    }
 }
 
 /// Loads the settings once, if it can, and then polls for changes until `tasks` stop.
@@ -38,9 +53,10 @@ pub async fn follow(
     source: Arc<dyn SettingsApi>,
     tasks: &Shutdown,
     jobs: &Jobs,
-) -> Result<(), Error> {
+) -> Result<Arc<Follower>, Error> {
     let (defaults, current) = (settings.tunables.shop_defaults.clone(), settings.tunables.shop.clone());
-    let follower = Follower { source, keys: settings.keys()?, defaults, current };
+    let shared = Arc::new(Follower { source, keys: settings.keys()?, defaults, current });
+    let follower = Arc::clone(&shared);
     let mut job = jobs.every(SettingsClient::POLL_INTERVAL, "read shop settings").interruptible();
     job.attempt(follower.poll()).await;
     tasks.spawn("shop settings", async move {
@@ -54,5 +70,5 @@ pub async fn follow(
             }
         }
     });
-    Ok(())
+    Ok(shared)
 }

@@ -73,8 +73,9 @@ pub async fn ship(admin: &Client, mut input: Value, stockroom: &Stockroom, rando
 /// refuses, as for an order that no test payment paid.
 pub async fn buy_label(admin: &Client, order: Uuid, random: &mut SmallRng) -> Option<Value> {
     let input = json!({"orders": [{"orderId": order}]});
-    let label =
-        mutate(admin, "BuyLabels", "results { label { id } }", input, random).await["results"][0]["label"].take();
+    let mut payload = mutate(admin, "BuyLabels", "results { label { id } }", input, random).await;
+    assert_eq!(payload["userErrors"], json!([]), "only single orders may be refused");
+    let label = payload["results"][0]["label"].take();
     label.is_object().then_some(label)
 }
 
