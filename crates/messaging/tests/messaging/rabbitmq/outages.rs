@@ -69,8 +69,9 @@ async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message(node: &Priv
     node.lift_memory_alarm().await;
     eventually(LIMIT, || async {
         match Operator::at(broker.url()).await.ready(&queue.dead_letter_queue()).await {
-            1 => Ok(()),
-            parked => Err(format!("{parked} parked")),
+            0 => Err("no dead letter".to_owned()),
+            // If the alarm outlasts the wait for a confirm, the dead letter is published again.
+            _ => Ok(()),
         }
     })
     .await;
