@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::cases::{Afterwards, Book, Case, Discount, Shipping};
 use super::purchase::TOTALS;
 use super::store::{Shelf, Store};
-use super::{amounts, get, list, minor, sum, until, with};
+use super::{amounts, get, list, minor, sum, tax, until, with};
 use crate::support::after_sale::one_unit;
 
 pub struct Order<'a> {
@@ -115,6 +115,8 @@ impl Order<'_> {
                     let change = json!({"amount": amount, "currencyCode": self.case.currency.code()});
                     self.edit(json!({"shippingChange": change})).await;
                 }
+                let [before, after] = [&order, &self.settled().await].map(|it| tax(&it["current"]));
+                assert_eq!(after == 0, before == 0, "an edit taxes an exempt order, or exempts a taxed one");
             }
             Afterwards::Exchange => {
                 let before = self.deliver().await;

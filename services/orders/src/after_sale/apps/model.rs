@@ -42,6 +42,8 @@ fn with_current_lines(
     Ok(OrderSummary {
         shipping: ShippingSummary { price, ..placed.shipping },
         user_id: sale.order.user_id,
+        // The stored checkout has no VAT ID, which is personal data.
+        vat_id: sale.order.vat_id_check.as_ref().filter(|check| check.verified).map(|check| check.vat_id.clone()),
         lines,
         total,
         metadata: sale.order.metadata.items().to_vec(),
