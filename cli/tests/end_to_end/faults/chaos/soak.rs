@@ -88,6 +88,10 @@ async fn outbox_and_queue_stay_small_and_fast() {
             idle = Some(leave_a_transaction_open(&test).await);
         } else if number == PERIODS * 3 / 4 {
             drop(idle.take());
+            // Space is free only after autovacuum's next round, which can be several periods away.
+            if events >= LONG {
+                autovacuum_keeps_up(&owner).await;
+            }
         }
         record_many(&products, events / PERIODS).await;
         let done = number * events / PERIODS + (number - 1) * SINGLE_EVENTS;
