@@ -130,7 +130,7 @@ services:
     container_name: prost-postgres
     # Keeps row contents and statement parameters out of the log, because they contain customers' addresses.
     command: [postgres, -c, max_connections=300, -c, shared_buffers=256MB, -c, log_min_duration_statement=1000,
-              -c, log_error_verbosity=terse, -c, log_parameter_max_length=0]
+              -c, log_error_verbosity=terse, -c, log_parameter_max_length=0, -c, autovacuum_naptime=10s]
     environment:
       POSTGRES_USER: prost_admin
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?is missing in deploy/.env, see deploy/.env.example}

@@ -18,6 +18,7 @@ spec:
     synchronous: {method: any, number: 1}
     parameters:
       max_connections: "400"
+      autovacuum_naptime: 10s
       # Keeps row contents and statement parameters out of the log, because they contain customers' addresses.
       log_error_verbosity: terse
       log_parameter_max_length: "0"
