@@ -91,3 +91,17 @@ async fn a_new_address_is_followed_only_for_the_same_person() {
         Importer::new(shop.database.clone(), Arc::new(Users)).imported_emails(&shop.admin, accounts).await.unwrap();
     assert_eq!(Vec::from_iter(emails.iter().map(|email| email.starts_with("ada"))), [false, true, false]);
 }
+
+#[tokio::test]
+async fn an_erased_buyers_order_keeps_only_the_country_of_its_address() {
+    let (shop, phone) = (Shop::open().await, "+12025550100");
+    import(&shop, "shopify", order("1", phone)).await;
+    shop.owner.batch_execute("UPDATE orders.imported_buyers SET is_erased = true, record = NULL").await.unwrap();
+    let mut later = order("2", phone);
+    later["shipping_address"] =
+        json!({"full_name": "Ada", "line1": "Rue 1", "city": "Lyon", "postal_code": "69001", "country_code": "FR"});
+    import(&shop, "shopify", later).await;
+    let sql = "SELECT kept_country, record::text LIKE '%Lyon%' FROM orders.imported_orders WHERE erased = 'buyer'";
+    let row = shop.owner.query_one(sql, &[]).await.unwrap();
+    assert_eq!((row.get(0), row.get(1)), (Some("FR"), false));
+}

@@ -13,13 +13,18 @@ use crate::support::{Client, Shop, oracle};
 
 const EMAIL: &str = "ines@example.com";
 
-#[tokio::test]
-async fn a_draft_is_priced_like_its_customers_cart() {
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("http://{}", listener.local_addr().unwrap());
+/// Starts a mock of VIES that confirms every VAT ID, and returns its URL.
+pub(super) async fn start_vies() -> String {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let url = format!("http://{}", listener.local_addr().expect("an address"));
     let vies = axum::Router::new().fallback(|| async { axum::Json(json!({"valid": true})) });
     tokio::spawn(async { axum::serve(listener, vies).await });
-    let shop = Shop::with_settings(&[("CART_VIES_URL", &url)], None).await;
+    url
+}
+
+#[tokio::test]
+async fn a_draft_is_priced_like_its_customers_cart() {
+    let shop = Shop::with_settings(&[("CART_VIES_URL", &start_vies().await)], None).await;
     let admin = &shop.client().signed_in(Role::Admin);
     let untaxed = admin.draft(EMAIL, json!({})).await;
     for country in ["DE", "AT"] {

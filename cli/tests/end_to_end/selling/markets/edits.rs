@@ -20,7 +20,8 @@ struct Desk {
 
 #[tokio::test]
 async fn edits_are_priced_in_the_context_of_their_order() {
-    let shop = Shop::with_settings(&[("WEBHOOKS_ALLOW_PRIVATE", "true")], None).await;
+    let vies = super::drafts::start_vies().await;
+    let shop = Shop::with_settings(&[("WEBHOOKS_ALLOW_PRIVATE", "true"), ("CART_VIES_URL", &vies)], None).await;
     let desk = Desk { admin: shop.client().signed_in(Role::Admin), shopper: shop.client().signed_in(Role::User) };
     for (country, included) in [("DE", true), ("AT", false)] {
         let zone = json!({"countryCode": country, "shipping": eur("0"), "taxPercent": "19", "taxIncluded": included});

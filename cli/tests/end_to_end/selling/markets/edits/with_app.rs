@@ -10,7 +10,7 @@ use crate::support::Client;
 use crate::support::drafts::{draft_input, eur};
 
 /// Taxes a unit with 10 %, from 100.00 with 20 %, and nothing at the postal code 6691. Ships for 5.00, to 9900 for 9.00,
-/// and with a code for 1.00. Refuses a PO box and more than 3 units.
+/// and with a code for 1.00. Refuses a PO box, more than 3 units, and a depot without a VAT ID.
 async fn app(Json(request): Json<Value>) -> Json<Value> {
     let (data, to) = (&request["data"], &request["data"]["shippingAddress"]);
     let lines = data["lines"].as_array().expect("lines").iter();
@@ -28,7 +28,10 @@ async fn app(Json(request): Json<Value>) -> Json<Value> {
         "tax.rates" => json!({"lines": Vec::from_iter(lines.map(tax)), "shipping": {"rates": []}}),
         "shipping.rates" if data["discountCodes"][0] == "CLUB" && data["customer"]["email"].is_string() => rate("1"),
         "shipping.rates" => rate(if to["postalCode"] == "9900" { "9" } else { "5" }),
-        _ if to["line1"] == "PO box" || count > 3 => {
+        _ if to["line1"] == "PO box"
+            || count > 3
+            || (to["line1"] == "Depot" && data["customer"]["vatId"].is_null()) =>
+        {
             json!({"errors": [{"message": format!("No {}.", text(&data["source"]))}]})
         }
         _ => json!({"errors": []}),
@@ -46,6 +49,7 @@ pub async fn cases(desk: &Desk) {
     a_new_address_keeps_the_rules_the_tax_and_the_rate(desk).await;
     a_draft_is_completed_on_its_saved_terms(desk).await;
     a_quote_needs_exactly_one_country(desk).await;
+    rules_see_the_vat_id_of_an_order(desk).await;
 }
 
 /// Runs without the app, and leaves the zone with only its default method.
@@ -168,4 +172,22 @@ async fn a_draft_is_completed_on_its_saved_terms(desk: &Desk) {
     terms["shippingMethodId"] = draft["prices"]["shippingMethods"][1]["id"].clone();
     let order = admin.complete(&admin.draft(email, terms).await, "paid").await;
     assert_eq!(admin.order_in(&order, &["CONFIRMED"], SOON).await["total"]["amount"], "45.00");
+}
+
+/// Leaves reverse charge turned on.
+async fn rules_see_the_vat_id_of_an_order(desk: &Desk) {
+    let (admin, [product]) = (&desk.admin, desk.variants(["50.00"]).await);
+    let settings = json!({"reverseCharge": true, "seller": {"countryCode": "DE", "vatId": "DE123456789"}});
+    admin.mutate("UpdateShop", "", settings).await;
+    let to_depot = async |vat_id: Option<&str>| {
+        let terms =
+            json!({"items": [units(&product, 1)], "shippingAddress": address("Ring 1", "1010"), "vatId": vat_id});
+        let order = admin.complete(&admin.draft("ines@example.com", terms).await, "paid").await;
+        admin.order_in(&order, &["CONFIRMED"], SOON).await;
+        json!({"id": order, "shippingAddress": address("Depot", "1010")})
+    };
+    assert_refused(admin, "CorrectOrderAddress", to_depot(None).await, "No edit.").await;
+    let business = to_depot(Some("ATU12345675")).await;
+    admin.mutate("CorrectOrderAddress", "", business.clone()).await;
+    assert_eq!(desk.edit(&business, &[], &[units(&product, 1)]).await, "50.00");
 }
