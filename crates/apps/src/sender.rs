@@ -17,8 +17,6 @@ const POLICY: Policy = Policy {
     // Each call has a shorter limit of its own.
     timeout: Duration::from_secs(60),
     connect_timeout: None,
-    // Shorter than the two seconds after which some servers close an idle connection.
-    idle_timeout: Duration::from_millis(1500),
 };
 
 /// A call without a valid reply. The text is for staff, and quotes neither the request nor the reply.

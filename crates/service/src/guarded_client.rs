@@ -17,6 +17,9 @@ pub use self::public_hosts::{PrivateHost, PublicOnly};
 /// The number of redirects that [`GuardedClient::follow`] follows.
 pub const MAX_REDIRECTS: usize = 5;
 
+/// Shorter than the two seconds after which some servers close an idle connection, failing a request that is on its way.
+const IDLE_TIMEOUT: Duration = Duration::from_millis(1500);
+
 /// The addresses that a client may connect to.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Hosts {
@@ -36,8 +39,6 @@ pub struct Policy {
     pub timeout: Duration,
     /// A shorter limit for the connection alone.
     pub connect_timeout: Option<Duration>,
-    /// How long an unused connection is kept.
-    pub idle_timeout: Duration,
 }
 
 /// A failed request.
@@ -139,7 +140,7 @@ impl GuardedClient {
             .no_proxy()
             .redirect(redirect::Policy::none())
             .timeout(self.policy.timeout)
-            .pool_idle_timeout(self.policy.idle_timeout)
+            .pool_idle_timeout(IDLE_TIMEOUT)
             .user_agent(concat!("Prost/", env!("CARGO_PKG_VERSION")));
         if let Some(timeout) = self.policy.connect_timeout {
             builder = builder.connect_timeout(timeout);

@@ -15,13 +15,8 @@ use super::repository::queue::Leased;
 
 /// For the whole request, including the connection and the response body.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
-pub const POLICY: Policy = Policy {
-    allow_private_setting: "WEBHOOKS_ALLOW_PRIVATE=true",
-    timeout: TIMEOUT,
-    connect_timeout: None,
-    // Shorter than the five seconds after which many servers close an idle connection.
-    idle_timeout: Duration::from_secs(4),
-};
+pub const POLICY: Policy =
+    Policy { allow_private_setting: "WEBHOOKS_ALLOW_PRIVATE=true", timeout: TIMEOUT, connect_timeout: None };
 const KEPT_RESPONSE_BYTES: usize = 1000;
 
 /// The result of a request.

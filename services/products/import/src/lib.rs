@@ -49,7 +49,6 @@ const HTTP: Policy = Policy {
     allow_private_setting: "PRODUCTS_IMAGE_HOSTS=any",
     timeout: Duration::from_secs(90),
     connect_timeout: Some(Duration::from_secs(10)),
-    idle_timeout: Duration::from_secs(90),
 };
 
 /// The importer and exporter; as `Arc<dyn ImportsApi>` it is the client inside one process.

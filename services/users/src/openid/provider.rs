@@ -18,7 +18,6 @@ const POLICY: Policy = Policy {
     allow_private_setting: "LOGIN_ALLOW_PRIVATE=true",
     timeout: Duration::from_secs(6),
     connect_timeout: None,
-    idle_timeout: Duration::from_secs(30),
 };
 const MAX_RESPONSE_BYTES: usize = 256 * 1024;
 const DISCOVERY_KEPT: Duration = Duration::from_secs(600);
