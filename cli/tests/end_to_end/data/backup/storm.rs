@@ -75,8 +75,8 @@ async fn storm(transport: &str) {
     kill_shop(&folder);
     postgres(&folder).kill().expect("kill PostgreSQL");
 
-    succeeded(&folder.prost(&["reset", "--yes"]));
-    succeeded(&folder.prost(&["restore", &backups]));
+    let key = fs::read_to_string(folder.file("data/secrets-key")).expect("read the key of stored secrets");
+    restore_afresh(&folder, key.trim(), &[&backups]);
     let owner = connect(&up(&[]).await).await;
     assert_eq!(promises::broken(&owner, &promised).await, [""; 0]);
     oracle::labels::hold(&app, &owner, SOON).await;
@@ -84,8 +84,7 @@ async fn storm(transport: &str) {
     app.agrees_with(&owner, SOON).await;
 
     // A restore over the shop would keep its later counters and gift cards, which the oracle cannot explain.
-    succeeded(&folder.prost(&["reset", "--yes"]));
-    succeeded(&folder.prost(&["restore", &backups, "--at", &middle.to_rfc3339()]));
+    restore_afresh(&folder, key.trim(), &[&backups, "--at", &middle.to_rfc3339()]);
     let database = up(&[]).await;
     let (owner, pages) = (connect(&database).await, Pages::at(String::new(), database));
     // The shoppers at payment pages are gone. All other interrupted orders must end without help.
@@ -105,6 +104,16 @@ async fn storm(transport: &str) {
     println!(
         "Continuous backup over {transport}, {FAULTS} faults: {all} of {all} orders restored, and {half} to the middle"
     );
+}
+
+/// Deletes the shop and restores it. The backup is unencrypted, so it lacks the `key` of the app's secret, without which
+/// interrupted refunds and labels cannot finish.
+fn restore_afresh(folder: &TempFolder, key: &str, arguments: &[&str]) {
+    succeeded(&folder.prost(&["reset", "--yes"]));
+    let output = folder.command(&["restore"]).args(arguments).env("SECRETS_KEY_PREVIOUS", key).output();
+    let output = output.expect("run prost");
+    let report = succeeded(&output) + &String::from_utf8_lossy(&output.stderr);
+    assert!(report.contains("secrets are now encrypted") && !report.contains("cannot be decrypted"), "{report}");
 }
 
 /// Waits until the oracle holds, and checks that there is no dead letter.
