@@ -36,7 +36,7 @@ check_links --root-dir "$PWD" target/named-pages.md
 # The book is read without the sources, so pages name source files instead of linking to them.
 while IFS=: read -r page path; do
     [ -e "$path" ] || fail "$page names $path, which does not exist"
-done < <(git grep -oE '[`](cli|crates|deploy|examples|gateway|proof|services|web)/[a-z][A-Za-z0-9_./-]*[`]' -- 'docs/*.md' ':(glob)*.md' |
+done < <(git grep -oE '[`](cli|crates|deploy|examples|gateway|modules|proof|services|web)/[a-z][A-Za-z0-9_./-]*[`]' -- 'docs/*.md' ':(glob)*.md' |
     tr -d '`' | grep -vE 'NAME|PRODUCER|LANGUAGE|web/dist')
 
 exit "$status"

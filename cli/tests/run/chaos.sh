@@ -196,6 +196,6 @@ run_proof() {
         return
     fi
     local quiet=--quiet
-    if is_outdated "$target/release/examples/prost-sim" Cargo.toml Cargo.lock crates services proof; then quiet=; fi
+    if is_outdated "$target/release/examples/prost-sim" Cargo.toml Cargo.lock crates services modules proof; then quiet=; fi
     cd "$root" && exec cargo run ${quiet:+"$quiet"} --profile release --locked -p proof --example prost-sim -- "$@"
 }

@@ -14,13 +14,14 @@ use super::source;
 const TEMPLATE: &str = include_str!("errors.md");
 
 /// The code that creates API errors.
-const SOURCES: [&str; 7] = [
+const SOURCES: [&str; 8] = [
     "crates/service",
     "crates/operations",
     "crates/mail",
     "crates/apps",
     "crates/shop-settings",
     "gateway",
+    "modules",
     "services",
 ];
 
@@ -223,8 +224,8 @@ pub fn page() -> String {
         .replace("$FIELDS", &field_codes(&sources))
         .replace("$GRAPHQL\n", &described_rows(&["gateway"], GRAPHQL, &[&NOT_GRAPHQL_ERRORS[..], &MCP_VALUES].concat()))
         .replace("$FAILURES\n", &described_rows(&FAILURE_SOURCES, FAILURES, &SAGA_NAMES))
-        .replace("$IMPORT_FILES\n", &variant_rows("services/products/import/files/src/error.rs"))
-        .replace("$IMPORT_LINES\n", &variant_rows("services/products/import/files/src/issue.rs"))
+        .replace("$IMPORT_FILES\n", &variant_rows("modules/import/files/src/error.rs"))
+        .replace("$IMPORT_LINES\n", &variant_rows("modules/import/files/src/issue.rs"))
 }
 
 /// Finds the status, code and message of each API error that a file creates. The message is `None` if it is computed.

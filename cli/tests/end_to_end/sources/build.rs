@@ -34,7 +34,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
 fn debug_assertions_are_only_in_crates_that_enable_them() {
     let search = Command::new("grep")
         .args(["-rlE", "--include=*.rs", "debug_assert(ions|(_eq|_ne)?!)"])
-        .args(["cli", "crates", "gateway", "proof", "services"])
+        .args(["cli", "crates", "gateway", "modules", "proof", "services"])
         .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
         .output()
         .expect("run grep");

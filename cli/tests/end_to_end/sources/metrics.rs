@@ -59,7 +59,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 /// Returns the name and type of each metric in the source code.
 fn measured() -> BTreeMap<String, String> {
     let mut files = Vec::new();
-    for folder in ["crates", "services", "gateway"] {
+    for folder in ["crates", "services", "modules", "gateway"] {
         sources(&root().join(folder), &mut files);
     }
     let mut found = BTreeMap::new();

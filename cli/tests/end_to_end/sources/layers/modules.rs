@@ -109,8 +109,7 @@ fn groups_depend_one_way_and_have_no_cycle() {
 
 #[test]
 fn no_model_uses_a_repository() {
-    let sources =
-        ["services/orders/src", "services/cart/src", "services/cart/content/src"].into_iter().flat_map(sources);
+    let sources = ["services/orders/src", "services/cart/src", "modules/content/src"].into_iter().flat_map(sources);
     let models = sources.filter(|(path, _)| path.iter().any(|part| part == "model"));
     let impure: Vec<_> = models.filter(|(_, code)| code.contains("repository")).map(|(path, _)| path).collect();
     assert!(impure.is_empty(), "{impure:?}");

@@ -10,14 +10,14 @@ const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
   'crates/shop-settings/src': ['cart', 'checkout', 'console', 'sections'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
-  'services/cart/content/src': ['cart', 'checkout', 'console', 'sections'],
+  'modules/content/src': ['cart', 'checkout', 'console', 'sections'],
   'services/orders/src': ['checkout', 'checkout.reminders', 'console', 'orders', 'pages', 'sections'],
   'services/payments/src': ['checkout', 'console', 'orders'],
   'services/products/client/src': ['console', 'consoleImports'],
   'services/products/src': ['console', 'consoleImports'],
-  'services/products/import/src': ['console', 'consoleImports'],
+  'modules/import/src': ['console', 'consoleImports'],
   'services/users/src': ['account', 'checkout', 'console', 'sections'],
-  'services/analytics/webhooks/src': ['console'],
+  'modules/webhooks/src': ['console'],
 }
 
 /** Codes that no page shows: only REST callers get them, or the app does not use the operation. */

@@ -46,7 +46,7 @@ fn is_signed_with((headers, body): &(HeaderMap, String), secret: Option<&str>) -
 
 /// Returns the JSON example under a heading of the manual.
 fn documented(heading: &str) -> Value {
-    let page = include_str!("../../../../../docs/developers/webhooks.md");
+    let page = include_str!("../../../../docs/developers/webhooks.md");
     let (_, rest) = page.split_once(&format!("### {heading}\n\n```json")).unwrap();
     serde_json::from_str(rest.split_once("```").unwrap().0).unwrap()
 }
