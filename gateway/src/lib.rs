@@ -20,6 +20,7 @@ mod websocket;
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::problems::ShopHealth;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
 use axum::middleware::from_fn_with_state;
@@ -36,7 +37,6 @@ use gateway_shop::payment_offer::OfferCache;
 pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
 use gateway_site::PageCache;
 pub use gateway_site::{WebFile, WebFiles};
-use operations::problems::ShopHealth;
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
 pub use storefront_schema::storefront_sdl;

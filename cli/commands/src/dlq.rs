@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
-use events::topology::QUEUES;
-use operations::{
-    Act, ActFilter, DeadLetter, DeadLetterFilter, DiscardDeadLetters, Handled, Operations, OperationsApi, Queue,
-    Selection,
+use admin_api::{
+    Act, ActFilter, Admin, AdminApi, DeadLetter, DeadLetterFilter, DiscardDeadLetters, Handled, Queue, Selection,
 };
+use events::topology::QUEUES;
 use serde_json::json;
 use servers::Progress;
 use service::Caller;
@@ -148,7 +147,7 @@ fn owner_of(queue: Option<&str>, service: Option<ServiceName>) -> Result<Option<
     }
 }
 
-async fn queues(all: &[Arc<Operations>], json: bool) -> Result<()> {
+async fn queues(all: &[Arc<Admin>], json: bool) -> Result<()> {
     let mut queues: Vec<Queue> = Vec::new();
     for operations in all {
         queues.extend(operations.backlogs().await?);
@@ -167,7 +166,7 @@ async fn queues(all: &[Arc<Operations>], json: bool) -> Result<()> {
     terminal::print(&format!("{table}{legend}"))
 }
 
-async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, json: bool) -> Result<()> {
+async fn list(all: &[Arc<Admin>], filter: &DeadLetterFilter, limit: usize, json: bool) -> Result<()> {
     let caller = operator::caller()?;
     let (mut items, mut total) = (Vec::new(), 0);
     for operations in all {
@@ -197,7 +196,7 @@ async fn list(all: &[Arc<Operations>], filter: &DeadLetterFilter, limit: usize, 
 
 /// Returns up to `limit` dead letters of a service, and its total count.
 async fn fetch_dead_letters(
-    operations: &Operations,
+    operations: &Admin,
     caller: &Caller,
     filter: &DeadLetterFilter,
     limit: usize,
@@ -226,7 +225,7 @@ fn table(items: &[DeadLetter]) -> String {
     terminal::headed(["DEAD SINCE (UTC)", "ID", "QUEUE", "EVENT", "ATTEMPTS", "REASON"], items.iter().map(row))
 }
 
-async fn show(all: &[Arc<Operations>], id: Uuid, json: bool) -> Result<()> {
+async fn show(all: &[Arc<Admin>], id: Uuid, json: bool) -> Result<()> {
     let caller = operator::caller()?;
     for operations in all {
         let Some(detail) = operations.find_dead_letter(&caller, id).await? else { continue };
@@ -262,7 +261,7 @@ fn unknown(ids: &[Uuid]) -> Error {
 }
 
 async fn resolve(
-    all: &[Arc<Operations>],
+    all: &[Arc<Admin>],
     which: &DeadLetterSelection,
     resolution: Resolution,
     progress: &Progress,
@@ -297,7 +296,7 @@ async fn resolve(
 
 /// Handles the given ids, looking for each in every service.
 async fn handle_named(
-    all: &[Arc<Operations>],
+    all: &[Arc<Admin>],
     which: &DeadLetterSelection,
     resolution: &Resolution,
 ) -> Result<(Tally, Vec<Uuid>)> {
@@ -316,7 +315,7 @@ async fn handle_named(
 
 /// Handles all dead letters in batches, until none remain or the command is interrupted.
 async fn handle_all(
-    all: &[Arc<Operations>],
+    all: &[Arc<Admin>],
     which: &DeadLetterSelection,
     resolution: &Resolution,
     progress: &Progress,
@@ -363,12 +362,7 @@ fn selection(which: &DeadLetterSelection) -> Selection {
     Selection { queue: which.queue.clone(), dry_run: which.dry_run, ..Selection::default() }
 }
 
-async fn once(
-    operations: &Operations,
-    caller: &Caller,
-    resolution: &Resolution,
-    selection: Selection,
-) -> Result<Handled> {
+async fn once(operations: &Admin, caller: &Caller, resolution: &Resolution, selection: Selection) -> Result<Handled> {
     let handled = match resolution {
         Resolution::Retry => operations.replay(caller, selection).await,
         Resolution::Discard(reason) => {
@@ -380,7 +374,7 @@ async fn once(
     Ok(handled?)
 }
 
-async fn audit(all: &[Arc<Operations>], about: Option<Uuid>, limit: usize, json: bool) -> Result<()> {
+async fn audit(all: &[Arc<Admin>], about: Option<Uuid>, limit: usize, json: bool) -> Result<()> {
     let caller = operator::caller()?;
     let mut acts: Vec<Act> = Vec::new();
     for operations in all {

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use admin_api::{Admin, AdminApi, OutboxFilter, OutboxStatus, UnsentEvent, UnsentStatus};
 use chrono::{TimeDelta, Utc};
 use database::lifecycle::REPLAY_EVENTS;
 use events::EventId;
-use operations::{Operations, OperationsApi, OutboxFilter, OutboxStatus, UnsentEvent, UnsentStatus};
 use serde_json::json;
 use servers::Progress;
 use service::Caller;
@@ -122,7 +122,7 @@ async fn republish(settings: &wire::Settings, only: Option<ServiceName>, minutes
     terminal::print(&format!("Events queued for publishing: {queued}\n"))
 }
 
-async fn status(all: &[Arc<Operations>], json: bool) -> Result<()> {
+async fn status(all: &[Arc<Admin>], json: bool) -> Result<()> {
     let mut services: Vec<OutboxStatus> = Vec::new();
     for operations in all {
         services.push(operations.outbox_status().await?);
@@ -144,12 +144,7 @@ async fn status(all: &[Arc<Operations>], json: bool) -> Result<()> {
 }
 
 /// Up to `limit` unsent events of a service.
-async fn unsent(
-    operations: &Operations,
-    caller: &Caller,
-    filter: OutboxFilter,
-    limit: usize,
-) -> Result<Vec<UnsentEvent>> {
+async fn unsent(operations: &Admin, caller: &Caller, filter: OutboxFilter, limit: usize) -> Result<Vec<UnsentEvent>> {
     operator::up_to(limit, async |page| {
         let found = operations.outbox(caller, filter, page).await?;
         Ok((found.items, found.next_cursor))
@@ -157,7 +152,7 @@ async fn unsent(
     .await
 }
 
-async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json: bool) -> Result<()> {
+async fn list(all: &[Arc<Admin>], filter: OutboxFilter, limit: usize, json: bool) -> Result<()> {
     let caller = operator::caller()?;
     let mut items = Vec::new();
     for operations in all {
@@ -196,7 +191,7 @@ async fn list(all: &[Arc<Operations>], filter: OutboxFilter, limit: usize, json:
 }
 
 async fn resolve(
-    all: &[Arc<Operations>],
+    all: &[Arc<Admin>],
     which: Which,
     resolution: Resolution,
     progress: &Progress,

@@ -4,8 +4,8 @@ mod trace;
 
 use std::sync::Arc;
 
+use admin_api::{AdminApi, Trace};
 use events::{OrderStatus, UserId};
-use operations::{OperationsApi, Trace};
 use orders_client::{Order, OrderFilter, OrderNumber, OrdersApi, Saga, SagaDetail, SagaFilter};
 use serde_json::json;
 use service::{Caller, PageQuery};
@@ -159,10 +159,10 @@ async fn follow(settings: &Settings, caller: &Caller, detail: &SagaDetail) -> Re
             }
         }
     }
-    let services: Vec<(&'static str, &dyn OperationsApi)> =
-        all.iter().map(|operations| (operations.service(), &**operations as &dyn OperationsApi)).collect();
+    let services: Vec<(&'static str, &dyn AdminApi)> =
+        all.iter().map(|operations| (operations.service(), &**operations as &dyn AdminApi)).collect();
     let correlation_id = detail.saga.correlation_id.uuid();
-    let mut trace = operations::trace(&services, caller, correlation_id).await?;
+    let mut trace = admin_api::trace(&services, caller, correlation_id).await?;
     trace.unreachable.extend(away);
     Ok(trace)
 }

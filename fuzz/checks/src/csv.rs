@@ -6,7 +6,7 @@ use std::mem::take;
 use catalogue_files::{Contents, ReadOptions, RecordFile, Severity};
 use chrono::NaiveDate;
 use events::Currency;
-use tables::{ErrorKind, Table};
+use spreadsheets::{ErrorKind, Table};
 
 /// The line on which a row starts, and all its cells.
 type Row = (u32, Vec<String>);
@@ -14,7 +14,7 @@ type Row = (u32, Vec<String>);
 /// Compares the reader with a state machine for each separator, and imports the file.
 pub fn check(input: &[u8]) {
     // Workbooks are read by a library, and a longer file can exceed the limit of columns.
-    if input.starts_with(b"PK") || input.len() >= tables::COLUMNS {
+    if input.starts_with(b"PK") || input.len() >= spreadsheets::COLUMNS {
         return;
     }
     let text = String::from_utf8_lossy(input);

@@ -1,9 +1,9 @@
 //! The clients of the services.
 
+use admin_api::AdminClient;
 use analytics_client::AnalyticsClient;
 use apps::api::AppsClient;
 use cart_client::CartClient;
-use operations::OperationsClient;
 use orders_client::OrdersClient;
 use payments_client::PaymentsClient;
 use products_client::ProductsClient;
@@ -42,5 +42,5 @@ pub struct Operated {
     /// The service's name.
     pub service: &'static str,
     /// The service's admin operations.
-    pub api: OperationsClient,
+    pub api: AdminClient,
 }

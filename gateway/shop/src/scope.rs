@@ -4,13 +4,13 @@ use std::collections::HashMap;
 use std::ops::Deref;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use admin_api::problems::ShopHealth;
 use events::Language;
 use gateway_core::clients::Clients;
 use gateway_core::live::LiveOrders;
 use gateway_core::session::Session;
 use gateway_core::visitors::Visitors;
 use graphql::{Context, QueryPathNode};
-use operations::problems::ShopHealth;
 use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
 use shop_settings::{CurrentShop, Shop};
 

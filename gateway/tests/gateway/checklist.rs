@@ -1,8 +1,8 @@
 //! The warnings of the setup checklist.
 
+use admin_api::Act;
 use gateway_admin::settings::checklist::Facts;
 use gateway_admin::settings::demo_changes::Grants;
-use operations::Act;
 use payments_client::hosted::{PaymentApp, ProviderStatus, StripeStatus};
 use payments_client::paypal::PayPalStatus;
 use products_client::redirects::{Redirect, RedirectId};

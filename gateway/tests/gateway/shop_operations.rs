@@ -1,8 +1,8 @@
 //! Fake admin operations API. It rejects every action, because the tests check only the caller.
 
-use operations::{
-    Act, ActFilter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery, DiscardDeadLetters, DiscardEvent,
-    EventFilter, Handled, OperationsApi, Outbox, OutboxFilter, Queue, RecordedEvent, Selection, UnsentDetail,
+use admin_api::{
+    Act, ActFilter, AdminApi, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery, DiscardDeadLetters,
+    DiscardEvent, EventFilter, Handled, Outbox, OutboxFilter, Queue, RecordedEvent, Selection, UnsentDetail,
     UnsentEvent,
 };
 use service::{Caller, Error, Page, PageQuery, async_methods};
@@ -15,7 +15,7 @@ fn gone<T>() -> Result<T, Error> {
 }
 
 #[async_methods]
-impl OperationsApi for Shop {
+impl AdminApi for Shop {
     async fn outbox(&self, _: &Caller, _: OutboxFilter, _: PageQuery) -> Result<Outbox, Error> {
         outside()
     }

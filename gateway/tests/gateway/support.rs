@@ -62,7 +62,7 @@ impl Running {
             .with::<dyn orders_client::OrdersApi>(shop.clone())
             .with::<dyn payments_client::PaymentsApi>(shop.clone())
             .with::<dyn analytics_client::AnalyticsApi>(shop.clone())
-            .with::<dyn operations::OperationsApi>(shop.clone());
+            .with::<dyn admin_api::AdminApi>(shop.clone());
         let clients = Clients {
             users: fakes.client(),
             products: fakes.client(),

@@ -18,11 +18,11 @@ mod worker;
 
 use std::sync::Arc;
 
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use database::{Database, Transaction};
 use events::Envelope;
 use messaging::{Handler, HandlerError};
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
 use orders_client::batch::OrderBatchApi;
 use products_client::ProductsApi;
 pub use repository::endpoints::vault;

@@ -14,6 +14,7 @@ mod visits;
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::{Host, Started};
 use analytics_client::AnalyticsApi;
 use analytics_client::visits::VisitsApi;
 use consumers::Recorder;
@@ -22,7 +23,6 @@ use database::migrate::{MigrateError, Migrations};
 use events::topology::QUEUES;
 use include_dir::{Dir, include_dir};
 use messaging::{Consumer, Handler};
-use operations::{Host, Started};
 pub use rebuild::{Next, RebuildError, Rebuilt};
 use service::Api;
 use shop_settings::CurrentShop;

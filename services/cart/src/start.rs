@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use content::ShopSettings;
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
 use products_client::ProductsClient;
 use shop_settings::SettingsApi;
 

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use apps::api::AppsClient;
 use cart_client::CartClient;
 use mail::Mailer;
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
 use orders_client::OrderLinksApi;
 use orders_client::breakdown::BreakdownApi;
 use orders_client::customers::CustomersApi;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use apps::api::{AppReplicaClient, AppsApi};
 use apps::panels::AppPanelsApi;
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
 use service::{Error, Token};
 use users_client::UsersClient;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use service::Error;
 use users_client::UsersClient;
 

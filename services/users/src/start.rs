@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use admin_api::problems::{Kind, Source};
+use admin_api::{Host, Started};
 use include_dir::Dir;
 use mail::Mailer;
-use operations::problems::{Kind, Source};
-use operations::{Host, Started};
 use service::Error;
 use users_client::api_keys::ApiKeysApi;
 use users_client::backups::{BackupConnectionApi, BackupsApi};

@@ -16,7 +16,7 @@ const TEMPLATE: &str = include_str!("errors.md");
 /// The code that creates API errors.
 const SOURCES: [&str; 8] = [
     "crates/service",
-    "crates/operations",
+    "crates/admin-api",
     "crates/mail",
     "crates/apps",
     "crates/shop-settings",

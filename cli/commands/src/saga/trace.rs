@@ -1,7 +1,7 @@
 //! Text output of a saga's events and their deliveries.
 
+use admin_api::{Delivery, DeliveryOutcome, Trace, TracedEvent};
 use chrono::{DateTime, Utc};
-use operations::{Delivery, DeliveryOutcome, Trace, TracedEvent};
 
 use crate::operator::shortened;
 use crate::terminal::{self, Paint};
@@ -52,7 +52,7 @@ fn row(delivery: &Delivery, paint: Paint) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use operations::RecordedEvent;
+    use admin_api::RecordedEvent;
     use uuid::Uuid;
 
     use super::*;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::Host;
 use database::Database;
 use mail::{MailConfig, Mailer};
-use operations::Host;
 use payments::{PayPalConfig, StripeConfig};
 use service::{Caller, Found, TokenKeys};
 use users::connections::{Follower, Saved};

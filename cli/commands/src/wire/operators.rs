@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use admin_api::Admin;
 use database::migrate::Migrations;
 use database::{Database, startup};
 use messaging::{Brokers, Wakes};
-use operations::Operations;
 use orders_client::OrdersApi;
 use users_client::UsersApi;
 
@@ -17,13 +17,13 @@ use super::settings::Settings;
 use crate::service_name::ServiceName;
 
 /// Opens the operations API of one service, or of every service that has a database.
-pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Arc<Operations>>, Error> {
+pub async fn operators(settings: &Settings, only: Option<ServiceName>) -> Result<Vec<Arc<Admin>>, Error> {
     let (brokers, wakes) = (Brokers::default(), Wakes::new());
     let mut all = Vec::new();
     for service in Settings::with_database().filter(|service| only.is_none_or(|only| only == *service)) {
         let database = open(settings, service).await?;
         let transport = transport(settings, service, Some(&database), &few(), &brokers, &wakes, database.activity())?;
-        all.push(Operations::new(service.as_str(), database, transport));
+        all.push(Admin::new(service.as_str(), database, transport));
     }
     Ok(all)
 }
@@ -65,6 +65,6 @@ async fn open(settings: &Settings, service: ServiceName) -> Result<Database, Err
     let login = names::login(settings, service).await?;
     let database = Database::connect(&login, &few())?;
     let nothing = Migrations::checked(service.as_str(), &login.schema, Vec::new())?;
-    startup::check(&database, &nothing, operations::TABLES).await.map_err(|error| Error::Startup { service, error })?;
+    startup::check(&database, &nothing, admin_api::TABLES).await.map_err(|error| Error::Startup { service, error })?;
     Ok(database)
 }

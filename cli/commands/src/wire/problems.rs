@@ -5,10 +5,10 @@ mod disk;
 
 use std::sync::Arc;
 
+use admin_api::AdminClient;
+use admin_api::problems::{Alerts, Channel, Kind, Monitor, ShopHealth, Source};
 use database::Database;
 use mail::Mailer;
-use operations::OperationsClient;
-use operations::problems::{Alerts, Channel, Kind, Monitor, ShopHealth, Source};
 use secrets::Vault;
 use service::Shutdown;
 use service::jobs::Jobs;
@@ -65,7 +65,7 @@ pub fn alerts(
 /// Starts a gateway's monitor, and returns the list that it keeps.
 pub fn monitor(
     settings: &Settings,
-    client: impl Fn(ServiceName) -> OperationsClient,
+    client: impl Fn(ServiceName) -> AdminClient,
     jobs: Jobs,
     tasks: &Shutdown,
 ) -> Result<ShopHealth, Error> {

@@ -68,7 +68,7 @@ pub fn tables(service: ServiceName) -> Vec<Table> {
 pub fn declared_tables() -> Vec<(&'static str, Table)> {
     let mut all = Vec::from_iter(messaging::lifecycle::TABLES.iter().map(|table| ("messaging", *table)));
     for service in Settings::with_database() {
-        let tables = [&tables(service), FOUNDATION_TABLES, operations::TABLES].concat();
+        let tables = [&tables(service), FOUNDATION_TABLES, admin_api::TABLES].concat();
         all.extend(tables.into_iter().map(|table| (service.as_str(), table)));
     }
     all
@@ -208,7 +208,7 @@ pub async fn check_schemas(settings: &Settings) -> Result<Vec<SchemaCheck>, Erro
 /// Checks that a service finds its schema as this release needs it.
 pub async fn check(database: &Database, service: ServiceName) -> Result<(), Error> {
     let migrations = migrations(service)?;
-    let tables = [&tables(service), operations::TABLES].concat();
+    let tables = [&tables(service), admin_api::TABLES].concat();
     startup::check(database, &migrations, &tables)
         .await
         .map_err(|error: StartupError| Error::Startup { service, error })

@@ -4,14 +4,14 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::problems::{AlertsApi, Checks, ProblemsApi};
+use admin_api::{Admin, AdminApi, Host, Started};
 use axum::Router;
 use database::maintenance::{self, Retention};
 use database::{Activity, Database, PoolLimits};
 use gateway::WebFiles;
 use mail::Mailer;
 use messaging::{Brokers, Relay, Transport, Wakes};
-use operations::problems::{AlertsApi, Checks, ProblemsApi};
-use operations::{Host, Operations, OperationsApi, Started};
 use orders_client::OrdersClient;
 use products_client::ProductsClient;
 use service::health::{Check, Standard, standard_routes};
@@ -279,10 +279,10 @@ impl<'a> Process<'a> {
         sources.extend(own_sources);
         sources.extend(vault.into_iter().flat_map(problems::of_vault));
         sources.extend([&jobs, &self.jobs].map(problems::of_jobs));
-        let operations = Operations::new(service.as_str(), database.clone(), transport.clone());
-        self.tasks.spawn("sampling", operations::sample(operations.clone(), jobs.clone()));
+        let operations = Admin::new(service.as_str(), database.clone(), transport.clone());
+        self.tasks.spawn("sampling", admin_api::sample(operations.clone(), jobs.clone()));
         let api = api.with::<dyn ProblemsApi>(Checks::new(operations.clone(), sources));
-        let api = api.with::<dyn OperationsApi>(operations);
+        let api = api.with::<dyn AdminApi>(operations);
         self.clients.0.entry(service).or_insert_with(|| api.client());
         for consumer in consumers {
             let name = format!("consumer of {}", consumer.queue.name());

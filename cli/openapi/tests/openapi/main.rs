@@ -5,7 +5,7 @@ mod declarations;
 
 use std::path::Path;
 
-use operations::OperationsClient;
+use admin_api::AdminClient;
 use service::Endpoint;
 // Linking a crate registers its operations.
 use {
@@ -19,7 +19,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Every service has the admin operations, but only users sends alerts.
 fn serves(service: &str, endpoint: &Endpoint) -> bool {
     match endpoint.service {
-        OperationsClient::SERVICE => service == "users" || endpoint.path != OperationsClient::REPORT_PROBLEMS.path,
+        AdminClient::SERVICE => service == "users" || endpoint.path != AdminClient::REPORT_PROBLEMS.path,
         owner => owner == service,
     }
 }

@@ -150,11 +150,11 @@ async fn run(owner: &Client, script: &[&str]) {
 /// Returns each service's statements by schema, including those that all services share.
 fn statements() -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
     let everywhere =
-        [&operations::statements(), database::idempotency::ALL, database::maintenance::ALL, service::idempotency::ALL]
+        [&admin_api::statements(), database::idempotency::ALL, database::maintenance::ALL, service::idempotency::ALL]
             .concat();
     let with_operations = |schema, own: Vec<_>| (schema, [own, everywhere.clone()].concat());
     vec![
-        with_operations(users::SCHEMA, [users::statements(), operations::problems::STATEMENTS.to_vec()].concat()),
+        with_operations(users::SCHEMA, [users::statements(), admin_api::problems::STATEMENTS.to_vec()].concat()),
         with_operations(products::SCHEMA, [products::statements(), shop_import::statements()].concat()),
         with_operations(cart::SCHEMA, [cart::statements(), content::statements()].concat()),
         with_operations(orders::SCHEMA, orders::statements()),

@@ -1,4 +1,4 @@
-//! The list of problems, its alerts and `/health/shop`. Outages and replicas are tested in `crates/operations`.
+//! The list of problems, its alerts and `/health/shop`. Outages and replicas are tested in `crates/admin-api`.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;

@@ -17,7 +17,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "crates/service-macros",
             "crates/erased",
             "crates/openapi",
-            "crates/tables",
+            "crates/spreadsheets",
             "services/cart/client",
             "services/orders/client",
             "services/products/client",

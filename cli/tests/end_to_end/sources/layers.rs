@@ -21,10 +21,10 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
     allow(
-        "addresses erased json events asyncapi cache servers product-images service-macros graphql-macros tables",
+        "addresses erased json events asyncapi cache servers product-images service-macros graphql-macros spreadsheets",
         "",
     );
-    allow("catalogue-files cart orders products gateway-admin fuzz-checks", "tables");
+    allow("catalogue-files cart orders products gateway-admin fuzz-checks", "spreadsheets");
     allow("storage html-limits", "");
     allow("catalogue-values content shop-import", "html-limits");
     allow("users products commands", "storage");
@@ -37,17 +37,17 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("messaging service", "events traces database");
     allow("events messaging service", "service-macros");
     allow("graphql", "graphql-macros");
-    allow(&format!("events service apps operations shop-settings translation {clients} {GATEWAY}"), "graphql");
-    allow("operations testkit", "events database messaging service");
+    allow(&format!("events service apps admin-api shop-settings translation {clients} {GATEWAY}"), "graphql");
+    allow("admin-api testkit", "events database messaging service");
     allow("testkit", "servers");
     allow("openapi", "service service-macros");
-    allow(&format!("apps operations shop-settings translation {clients}"), "openapi");
+    allow(&format!("apps admin-api shop-settings translation {clients}"), "openapi");
     allow("openapi-documents", "");
     allow(&format!("shop-settings {clients}"), "events service");
     allow(&clients, "shop-settings");
     allow("mail", "events database service shop-settings");
 
-    allow(SERVICES, "events traces database messaging service operations shop-settings");
+    allow(SERVICES, "events traces database messaging service admin-api shop-settings");
     for service in SERVICES.split(' ') {
         allow(service, &format!("{service}-client"));
     }
@@ -57,22 +57,22 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("users payments webhooks commands", "secrets");
     allow("apps", "events database service secrets");
     allow("cart orders payments gateway-core gateway-shop gateway-admin commands", "apps");
-    allow("catalogue-values", "events tables");
+    allow("catalogue-values", "events spreadsheets");
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "events database service shop-settings cart-client products-client");
-    allow("shop-import", "products users-client orders-client payments-client tables catalogue-files");
+    allow("shop-import", "products users-client orders-client payments-client spreadsheets catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");
     allow("cart", "orders-client products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 
-    allow(GATEWAY, &format!("events traces messaging service operations shop-settings gateway-core {clients}"));
+    allow(GATEWAY, &format!("events traces messaging service admin-api shop-settings gateway-core {clients}"));
     allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 
-    allow("commands", "events traces asyncapi database messaging service operations mail servers cache pricing");
+    allow("commands", "events traces asyncapi database messaging service admin-api mail servers cache pricing");
     allow("commands", &format!("shop-settings gateway content shop-import {SERVICES} {clients}"));
     allow("cli", "commands gateway");
     allow("proof", "events pricing orders products products-client cart cart-client payments payments-client");

@@ -7,7 +7,7 @@ use prost::declared_tables;
 
 /// Whether every service has the table.
 fn is_shared(table: &Table) -> bool {
-    FOUNDATION_TABLES.iter().chain(operations::TABLES).any(|shared| shared.name == table.name)
+    FOUNDATION_TABLES.iter().chain(admin_api::TABLES).any(|shared| shared.name == table.name)
 }
 
 /// Whether the table's name, with or without a schema, follows one of these SQL keywords.

@@ -2,13 +2,13 @@
 
 use std::collections::{HashMap, HashSet};
 
+use admin_api::{Act, ActFilter, AdminApi};
 use events::{ApiKeyId, Money, OrderId, UserId};
 use gateway_core::errors::found;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
-use operations::{Act, ActFilter, OperationsApi};
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};
 use service::pagination::MAX_LIMIT;

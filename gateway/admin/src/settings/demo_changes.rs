@@ -3,11 +3,11 @@
 //! The demo admin can act through the accounts and keys that it adds. So the warnings name everything that the audit log
 //! does not attribute to the caller's own account.
 
+use admin_api::{Act, ActFilter, AdminApi};
 use apps::api::AppsApi;
 use cart_client::pages::PagesApi;
 use cart_client::storefront::{CATEGORY_PAGES, LayoutQuery, MenuHandle, PRODUCT_PAGES, StorefrontApi, layout_path};
 use gateway_shop::scope::Scope;
-use operations::{Act, ActFilter, OperationsApi};
 use payments_client::PaymentsClient;
 use payments_client::gift_cards::{GiftCardFilter, GiftCardsApi};
 use products_client::ProductsClient;

@@ -1,12 +1,12 @@
 //! Pagination across services. A cursor means the same to every service, so each returns its first rows after the
 //! cursor and the gateway merges them.
 
+use admin_api::{Act, ActFilter, AdminApi, AdminClient, DeadLetterFilter, OutboxFilter};
 use events::topology::QUEUES;
 use futures_util::future::join_all;
 use gateway_core::clients::Operated;
 use gateway_shop::scope::Scope;
 use graphql::ID;
-use operations::{Act, ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter};
 use serde::Serialize;
 use service::{Error, PageQuery, pagination};
 use uuid::Uuid;
@@ -55,7 +55,7 @@ pub async fn list_dead_letters(
     filter: DeadLetterFilter,
     page: PageQuery,
 ) -> Result<DeadLetterList, Error> {
-    OperationsClient::DEAD_LETTERS.authorise(&scope.caller)?;
+    AdminClient::DEAD_LETTERS.authorise(&scope.caller)?;
     let owner = filter.queue.as_deref().map(owner_of);
     let wanted = named(scope, service).filter(|one| owner.is_none_or(|owner| owner == Some(one.service)));
     let answers = join_all(wanted.map(|one| {
@@ -81,7 +81,7 @@ pub async fn list_unsent_events(
     filter: OutboxFilter,
     page: PageQuery,
 ) -> Result<UnsentEventList, Error> {
-    OperationsClient::OUTBOX.authorise(&scope.caller)?;
+    AdminClient::OUTBOX.authorise(&scope.caller)?;
     let answers = join_all(named(scope, service).map(|one| {
         let page = page.clone();
         async move { (one.service, one.api.outbox(&scope.caller, filter, page).await) }

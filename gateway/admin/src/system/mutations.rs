@@ -1,10 +1,10 @@
 //! Admin mutations: replay or discard dead letters, retry or discard outbox events, and retry sagas.
 
+use admin_api::{AdminApi, AdminClient, DiscardDeadLetters, DiscardEvent, Selection};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
-use operations::{DiscardDeadLetters, DiscardEvent, OperationsApi, OperationsClient, Selection};
 use orders_client::{OrdersApi, OrdersClient};
 use service::Error;
 
@@ -103,8 +103,8 @@ pub struct HandledDeadLetters {
     until: DateTime,
 }
 
-impl From<operations::Handled> for HandledDeadLetters {
-    fn from(handled: operations::Handled) -> Self {
+impl From<admin_api::Handled> for HandledDeadLetters {
+    fn from(handled: admin_api::Handled) -> Self {
         HandledDeadLetters {
             items: handled.items.into_iter().map(DeadLetter::from).collect(),
             missing: handled.missing.iter().map(|id| id.to_string().into()).collect(),
@@ -170,7 +170,7 @@ impl OperationMutations {
         let letters = input.letters;
         let scope = Scope::of_mutation(ctx);
         let replay = async {
-            let caller = scope.caller_for(OperationsClient::REPLAY, letters.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(AdminClient::REPLAY, letters.idempotency_key.as_deref())?;
             operated(scope, &letters.service)?.replay(&caller, letters.selection()?).await
         };
         ReplayDeadLettersPayload::new(replay.await.map(HandledDeadLetters::from))
@@ -185,7 +185,7 @@ impl OperationMutations {
         let DiscardDeadLettersInput { letters, reason } = input;
         let scope = Scope::of_mutation(ctx);
         let discard = async {
-            let caller = scope.caller_for(OperationsClient::DISCARD, letters.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(AdminClient::DISCARD, letters.idempotency_key.as_deref())?;
             let Selection { queue, ids, all, until, dry_run } = letters.selection()?;
             let discard = DiscardDeadLetters { queue, ids, all, until, dry_run, reason };
             operated(scope, &letters.service)?.discard(&caller, discard).await
@@ -201,7 +201,7 @@ impl OperationMutations {
     ) -> Result<RetryOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let retry = async {
-            let caller = scope.caller_for(OperationsClient::RETRY_EVENT, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(AdminClient::RETRY_EVENT, input.idempotency_key.as_deref())?;
             operated(scope, &input.service)?.retry_event(&caller, id_of(&input.event_id, "event_id")?).await
         };
         RetryOutboxEventPayload::new(retry.await.map(UnsentEvent::from))
@@ -216,7 +216,7 @@ impl OperationMutations {
     ) -> Result<DiscardOutboxEventPayload> {
         let scope = Scope::of_mutation(ctx);
         let discard = async {
-            let caller = scope.caller_for(OperationsClient::DISCARD_EVENT, input.idempotency_key.as_deref())?;
+            let caller = scope.caller_for(AdminClient::DISCARD_EVENT, input.idempotency_key.as_deref())?;
             let event_id = id_of(&input.event_id, "event_id")?;
             let why = DiscardEvent { reason: input.reason };
             operated(scope, &input.service)?.discard_event(&caller, event_id, why).await

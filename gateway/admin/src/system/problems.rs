@@ -1,8 +1,8 @@
 //! The GraphQL type of the shop's problems.
 
+use admin_api::problems::{self, Wording};
 use events::Language;
 use graphql::SimpleObject;
-use operations::problems::{self, Wording};
 
 /// Something that needs the merchant's attention.
 #[derive(SimpleObject)]

@@ -5,12 +5,12 @@
 
 use std::future::Future;
 
+use admin_api::{ActFilter, AdminApi, AdminClient, DeadLetterFilter, OutboxFilter, Queue, UnsentStatus};
 use futures_util::future::join_all;
 use gateway_core::connections::cost;
 use gateway_core::errors::{fault, found};
 use gateway_shop::scope::{Scope, parse_language};
 use graphql::{Context, ID, Object, Result};
-use operations::{ActFilter, DeadLetterFilter, OperationsApi, OperationsClient, OutboxFilter, Queue, UnsentStatus};
 use orders_client::{OrdersApi, OrdersClient, SagaFilter};
 use service::{Error, PageQuery};
 
@@ -35,7 +35,7 @@ impl OperationQueries {
         #[graphql(desc = "Language of title and advice: de for German, otherwise English.")] language: Option<String>,
     ) -> Result<Vec<ShopProblem>> {
         let scope = Scope::of(ctx);
-        OperationsClient::PROBLEMS.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::PROBLEMS.authorise(&scope.caller).map_err(fault)?;
         let language = parse_language(language).map_err(fault)?.unwrap_or_default();
         Ok(scope.health.problems().into_iter().map(|problem| ShopProblem::new(problem, language)).collect())
     }
@@ -68,7 +68,7 @@ impl OperationQueries {
         #[graphql(desc = "The dead letter's id.")] id: ID,
     ) -> Result<Option<DeadLetter>> {
         let scope = Scope::of(ctx);
-        OperationsClient::DEAD_LETTER.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::DEAD_LETTER.authorise(&scope.caller).map_err(fault)?;
         let Ok(id) = id.parse() else { return Ok(None) };
         let Ok(api) = operated(scope, &service) else { return Ok(None) };
         let detail = found(ctx, api.dead_letter(&scope.caller, &queue, id).await);
@@ -79,12 +79,12 @@ impl OperationQueries {
     #[graphql(complexity = "6 + 6 * child_complexity")]
     async fn outboxes(&self, ctx: &Context<'_>) -> Result<Vec<Outbox>> {
         let scope = Scope::of(ctx);
-        OperationsClient::OUTBOX.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::OUTBOX.authorise(&scope.caller).map_err(fault)?;
         let answers = call_all(scope, |api| async move {
             api.outbox(&scope.caller, OutboxFilter::default(), PageQuery::first(1)).await
         });
-        let outbox = |(service, answer): (&'static str, Result<operations::Outbox, Error>)| match answer {
-            Ok(operations::Outbox { status, .. }) => Outbox {
+        let outbox = |(service, answer): (&'static str, Result<admin_api::Outbox, Error>)| match answer {
+            Ok(admin_api::Outbox { status, .. }) => Outbox {
                 service,
                 pending: Some(status.pending),
                 oldest_age_s: status.oldest_age_s,
@@ -123,7 +123,7 @@ impl OperationQueries {
         #[graphql(desc = "The event's id.")] event_id: ID,
     ) -> Result<Option<UnsentEvent>> {
         let scope = Scope::of(ctx);
-        OperationsClient::UNSENT_EVENT.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::UNSENT_EVENT.authorise(&scope.caller).map_err(fault)?;
         let Ok(event_id) = event_id.parse() else { return Ok(None) };
         let Ok(api) = operated(scope, &service) else { return Ok(None) };
         Ok(found(ctx, api.unsent_event(&scope.caller, event_id).await).map(UnsentEvent::from))
@@ -162,7 +162,7 @@ impl OperationQueries {
     #[graphql(complexity = "6 + 11 * child_complexity")]
     async fn queues(&self, ctx: &Context<'_>) -> Result<Vec<Queue>> {
         let scope = Scope::of(ctx);
-        OperationsClient::QUEUES.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::QUEUES.authorise(&scope.caller).map_err(fault)?;
         let answers = call_all(scope, |api| async move { api.queues(&scope.caller).await }).await;
         let (queues, _) = partition_unavailable(answers).map_err(fault)?;
         Ok(queues.into_iter().flatten().collect())
@@ -181,7 +181,7 @@ impl OperationQueries {
         about: Option<ID>,
     ) -> Result<Vec<OperatorAct>> {
         let scope = Scope::of(ctx);
-        OperationsClient::ACTS.authorise(&scope.caller).map_err(fault)?;
+        AdminClient::ACTS.authorise(&scope.caller).map_err(fault)?;
         let about = match about.map(|id| id.parse()).transpose() {
             Ok(about) => about,
             Err(_) => return Ok(Vec::new()),
@@ -212,7 +212,7 @@ impl OperationQueries {
 /// Calls all services concurrently.
 pub async fn call_all<'a, T, F>(
     scope: &'a Scope,
-    ask: impl Fn(&'a OperationsClient) -> F,
+    ask: impl Fn(&'a AdminClient) -> F,
 ) -> Vec<(&'static str, Result<T, Error>)>
 where
     F: Future<Output = Result<T, Error>>,
@@ -244,7 +244,7 @@ pub fn partition_unavailable<T>(
     Ok((found, away))
 }
 
-pub(super) fn operated<'a>(scope: &'a Scope, service: &str) -> Result<&'a OperationsClient, Error> {
+pub(super) fn operated<'a>(scope: &'a Scope, service: &str) -> Result<&'a AdminClient, Error> {
     let found = scope.clients.operations.iter().find(|operated| operated.service == service);
     found.map(|operated| &operated.api).ok_or_else(|| Error::not_found("service_not_found", "service not found"))
 }

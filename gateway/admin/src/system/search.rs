@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use admin_api::{ActFilter, AdminApi, DeadLetterFilter, EventFilter, OutboxFilter};
 use events::UserId;
 use futures_util::future::try_join_all;
 use gateway_core::errors::add_field_error;
@@ -9,7 +10,6 @@ use gateway_shop::accounts::user::User;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
 use graphql::{Context, SimpleObject};
-use operations::{ActFilter, DeadLetterFilter, EventFilter, OperationsApi, OutboxFilter};
 use orders_client::{OrderFilter, OrdersApi};
 use service::{Error, Found, Page, PageQuery, Permission};
 use users_client::{UserFilter, UsersApi};

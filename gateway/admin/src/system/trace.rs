@@ -1,10 +1,10 @@
 //! GraphQL types that trace an order across services: its saga, the saga's events, and their deliveries.
 
+use admin_api::{ActFilter, AdminApi, Delivery, TracedEvent};
 use gateway_core::errors::{fault, or_null};
 use gateway_shop::accounts::permissions::is_own_or;
 use gateway_shop::scope::Scope;
 use graphql::{ComplexObject, Context, DateTime, Result, SimpleObject};
-use operations::{ActFilter, Delivery, OperationsApi, TracedEvent};
 use orders_client::{Compensation, TimelineEntry};
 use service::{Error, Permission};
 
@@ -36,9 +36,8 @@ impl Saga {
         }
         let scope = Scope::of(ctx);
         let services: Vec<_> =
-            scope.clients.operations.iter().map(|one| (one.service, &one.api as &dyn OperationsApi)).collect();
-        let trace =
-            operations::trace(&services, &scope.caller, self.saga.correlation_id.uuid()).await.map_err(fault)?;
+            scope.clients.operations.iter().map(|one| (one.service, &one.api as &dyn AdminApi)).collect();
+        let trace = admin_api::trace(&services, &scope.caller, self.saga.correlation_id.uuid()).await.map_err(fault)?;
         let events: Result<Vec<SagaEvent>, Error> = trace.events.into_iter().map(SagaEvent::new).collect();
         Ok(Some(events.map_err(fault)?))
     }
@@ -88,7 +87,7 @@ pub struct SagaList {
 #[derive(Debug, SimpleObject)]
 pub struct SagaEvent {
     #[graphql(flatten)]
-    event: operations::RecordedEvent,
+    event: admin_api::RecordedEvent,
     /// When the first consumer had the event, which is the latest time it can have been published; null until then.
     published_at: Option<DateTime>,
     /// The event's payload as JSON.

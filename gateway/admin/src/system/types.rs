@@ -1,7 +1,7 @@
 //! GraphQL types for dead letters, outboxes and audit entries.
 
+use admin_api::UnsentStatus;
 use graphql::{ComplexObject, Context, SimpleObject};
-use operations::UnsentStatus;
 use users_client::api_keys::ApiKey;
 
 use crate::accounts::api_keys::key_of_actor;
@@ -10,13 +10,13 @@ use crate::accounts::api_keys::key_of_actor;
 #[derive(Debug, Clone, SimpleObject)]
 pub struct DeadLetter {
     #[graphql(flatten)]
-    pub(super) letter: operations::DeadLetter,
+    pub(super) letter: admin_api::DeadLetter,
     /// The message body as published; null in lists.
     pub body: Option<String>,
 }
 
-impl From<operations::DeadLetter> for DeadLetter {
-    fn from(letter: operations::DeadLetter) -> Self {
+impl From<admin_api::DeadLetter> for DeadLetter {
+    fn from(letter: admin_api::DeadLetter) -> Self {
         DeadLetter { letter, body: None }
     }
 }
@@ -38,21 +38,21 @@ pub struct DeadLetterList {
 #[derive(Debug, Clone, SimpleObject)]
 pub struct UnsentEvent {
     #[graphql(flatten)]
-    event: operations::UnsentEvent,
+    event: admin_api::UnsentEvent,
     /// Whether publishing has failed and stopped until an admin retries the event.
     pub failed: bool,
     /// The message body as it will be published; null in lists.
     pub body: Option<String>,
 }
 
-impl From<operations::UnsentDetail> for UnsentEvent {
-    fn from(detail: operations::UnsentDetail) -> Self {
+impl From<admin_api::UnsentDetail> for UnsentEvent {
+    fn from(detail: admin_api::UnsentDetail) -> Self {
         UnsentEvent { body: Some(detail.body), ..detail.event.into() }
     }
 }
 
-impl From<operations::UnsentEvent> for UnsentEvent {
-    fn from(event: operations::UnsentEvent) -> Self {
+impl From<admin_api::UnsentEvent> for UnsentEvent {
+    fn from(event: admin_api::UnsentEvent) -> Self {
         UnsentEvent { failed: event.status == UnsentStatus::Failed, event, body: None }
     }
 }
@@ -86,7 +86,7 @@ pub struct Outbox {
 /// An entry in the audit log of admin actions.
 #[derive(Debug, SimpleObject)]
 #[graphql(complex)]
-pub struct OperatorAct(#[graphql(flatten)] pub operations::Act);
+pub struct OperatorAct(#[graphql(flatten)] pub admin_api::Act);
 
 #[ComplexObject]
 impl OperatorAct {

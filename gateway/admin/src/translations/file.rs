@@ -1,7 +1,7 @@
 //! The CSV file of translations, with one row for each text.
 
 use service::{Error, FieldError};
-use tables::{CsvWriter, Table, quoted};
+use spreadsheets::{CsvWriter, Table, quoted};
 use translation::{MAX_CHANGES, TextChange, Translation, TranslationStatus, fingerprint};
 
 /// The columns of an export. An import does not read Status and Original.

@@ -1,12 +1,12 @@
 //! Mutations for registration, login, profiles and passwords.
 
+use admin_api::problems::CheckoutStep;
 use cart_client::CartApi;
 use events::CartId;
 use gateway_core::errors::{UserError, add_field_error, at_field, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
-use operations::problems::CheckoutStep;
 use service::{Caller, Error};
 use users_client::totp::TotpApi;
 use users_client::{

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use admin_api::problems::CheckoutStep;
 use cart_client::markets::{CountryMarket, MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::{BelowMinimum, CartPrice, CodeStatus};
@@ -11,7 +12,6 @@ use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
-use operations::problems::CheckoutStep;
 use service::{Error, Found};
 
 use super::markets;

@@ -1,11 +1,11 @@
 //! Mutations for checkout, cancellation and address corrections.
 
+use admin_api::problems::CheckoutStep;
 use cart_client::quotes::QuotesApi;
 use events::{Address, OrderId};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use graphql::{Context, ID, InputObject, Object, Result};
-use operations::problems::CheckoutStep;
 use orders_client::downloads::{DownloadsApi, SetDownloadConsent};
 use orders_client::{CancelOrder, CorrectAddress, OrdersApi, PlaceOrder};
 use service::{Error, Permission};

@@ -8,7 +8,7 @@ mod translations;
 
 use std::collections::{HashMap, HashSet};
 
-use tables::{Record, Table};
+use spreadsheets::{Record, Table};
 use unicode_normalization::UnicodeNormalization;
 
 pub(crate) use self::layout::Layout;

@@ -1,7 +1,7 @@
 //! Errors that make a whole file unreadable.
 
 use serde::{Deserialize, Serialize};
-use tables::ErrorKind;
+use spreadsheets::ErrorKind;
 
 /// Why nothing in a file can be imported.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
@@ -35,8 +35,8 @@ impl ReadError {
     }
 }
 
-impl From<tables::Error> for ReadError {
-    fn from(error: tables::Error) -> Self {
+impl From<spreadsheets::Error> for ReadError {
+    fn from(error: spreadsheets::Error) -> Self {
         let code = match error.kind {
             ErrorKind::FileTooLarge => ErrorCode::FileTooLarge,
             ErrorKind::TooManyRows => ErrorCode::TooManyRows,

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
-use tables::NoticeKind;
-pub(crate) use tables::quoted;
+use spreadsheets::NoticeKind;
+pub(crate) use spreadsheets::quoted;
 
 /// A notice about a line, or the reason why its row is left out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use std::collections::{BTreeSet, HashMap};
 use catalogue_values::number::{self, DecimalSeparator};
 use catalogue_values::{limits, slug};
 use events::FieldType;
-use tables::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
+use spreadsheets::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 
 use crate::columns::{Column, Layout, Vocabulary};
 use crate::issue::{Rejection, Report};
@@ -62,7 +62,7 @@ impl Sheet {
         let heading_row = vocabulary.heading_row(&table).ok_or_else(ReadError::empty)?;
         let mut records: Vec<Record<'_>> = table.records().skip(heading_row.index() + 1).collect();
         if records.len() > limits::ROWS as usize {
-            return Err(tables::Error::too_many_rows().into());
+            return Err(spreadsheets::Error::too_many_rows().into());
         }
         let layout = Layout::new(heading_row, &records, vocabulary, options)?;
         if heading_row.index() > 0 {

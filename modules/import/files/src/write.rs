@@ -4,7 +4,7 @@ use catalogue_values::number::{DecimalSeparator, escape_code};
 use events::{FieldType, MetadataChange, Money};
 use rust_decimal::Decimal;
 use shop_settings::FieldDefinition;
-use tables::{BYTE_ORDER_MARK, CsvWriter};
+use spreadsheets::{BYTE_ORDER_MARK, CsvWriter};
 
 use crate::columns::fields::heading;
 use crate::values::selling::UNLISTED_DRAFT;

@@ -199,7 +199,7 @@ fn shown((percent, name, taxes_shipping): &Charge) -> String {
 }
 
 fn file<'a>(rules: impl Iterator<Item = &'a TaxRule>) -> String {
-    let mut writer = tables::CsvWriter::quoting_all();
+    let mut writer = spreadsheets::CsvWriter::quoting_all();
     writer.texts(HEADINGS).end_row();
     for TaxRule { rate, is_compound } in rules {
         let [country, region, name, class] = [&rate.country_code, &rate.region_code, &rate.name, &rate.tax_class]

@@ -6,7 +6,7 @@ use chrono::{DateTime, NaiveDateTime, Utc};
 use events::{Currency, Money};
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde_json::Value;
-use tables::quoted;
+use spreadsheets::quoted;
 
 /// A string or a number as written; empty for any other value.
 pub fn raw(value: &Value) -> String {

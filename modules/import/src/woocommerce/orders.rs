@@ -6,7 +6,7 @@ use events::{Currency, Money};
 use orders_client::imported::{ImportedFulfillment, ImportedItem, ImportedPayment, OrderRecord};
 use rust_decimal::Decimal;
 use serde_json::Value;
-use tables::quoted;
+use spreadsheets::quoted;
 
 use super::customers::{address, is_anonymised};
 use super::json::{self, LeftOut, list, missing, text};

@@ -36,7 +36,7 @@ pub fn read(file: File, options: &ReadOptions, notices: &mut Vec<String>) -> Res
         if let Some(url) = category.image.take_if(|url| !is_usable(url.as_str()) || url.len() > limits::IMAGE_CHARS) {
             notices.push(format!(
                 "The image {} of the category {} is left out: it has no https URL.",
-                tables::quoted(&url),
+                spreadsheets::quoted(&url),
                 category.slug
             ));
         }
@@ -163,7 +163,7 @@ fn read_settings(file: &File, notices: &mut Vec<String>) -> String {
 
 fn export(file: File, categories: &Categories, weight_heading: &str, currency: Currency) -> (String, Vec<Origin>) {
     let prices = Prices::of(&file);
-    let (mut writer, mut origins) = (tables::CsvWriter::new(b','), Vec::new());
+    let (mut writer, mut origins) = (spreadsheets::CsvWriter::new(b','), Vec::new());
     let variation_ids: HashSet<u64> = file.variations.values().flat_map(|index| index.keys().copied()).collect();
     let mut write = |record: &Value, parent: Option<&Value>| {
         // WooCommerce keeps the ids of deleted products in these lists.

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use events::{Currency, Money, ProductId};
 use products_client::price_lists::{Number, PriceChange};
 use service::{Error, FieldError};
-use tables::{CsvWriter, Record, Table, quoted};
+use spreadsheets::{CsvWriter, Record, Table, quoted};
 
 use super::terms::check_amount;
 

@@ -53,7 +53,11 @@ fn can_reach_all_currencies(terms: &PriceListTerms, shop: Currency) -> bool {
 
 fn country(code: &str) -> Result<String, Error> {
     let country = addresses::country(&code.to_ascii_uppercase()).ok_or_else(|| {
-        Error::invalid("country_codes", "invalid", format!("{} is not a country code such as CH", tables::quoted(code)))
+        Error::invalid(
+            "country_codes",
+            "invalid",
+            format!("{} is not a country code such as CH", spreadsheets::quoted(code)),
+        )
     })?;
     Ok(country.code.to_owned())
 }

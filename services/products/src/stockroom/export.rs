@@ -6,7 +6,7 @@ use events::ProductId;
 use products_client::stockroom::StockExport;
 use rust_decimal::Decimal;
 use service::{Error, pagination};
-use tables::CsvWriter;
+use spreadsheets::CsvWriter;
 use uuid::Uuid;
 
 use super::repository;

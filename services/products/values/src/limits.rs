@@ -1,6 +1,6 @@
 //! Limits of a file and of the values in it. Lengths count characters.
 
-pub use tables::{COLUMNS, FILE_BYTES, ROWS};
+pub use spreadsheets::{COLUMNS, FILE_BYTES, ROWS};
 
 /// Length of a name, slug, SKU, brand, tag, barcode, supplier id, option name or option value.
 pub const TEXT_CHARS: usize = 255;

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use events::Currency;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
-use tables::{Cell, CellKind};
+use spreadsheets::{Cell, CellKind};
 use unicode_normalization::UnicodeNormalization;
 
 use self::DecimalSeparator::{Comma, Point};

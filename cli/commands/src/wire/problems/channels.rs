@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::problems::{Alert, Channel};
 use mail::Mailer;
-use operations::problems::{Alert, Channel};
 use reqwest::Url;
 use serde_json::json;
 use service::{ConfigError, async_methods};

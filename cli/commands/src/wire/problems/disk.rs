@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use operations::problems::{Kind, Source};
+use admin_api::problems::{Kind, Source};
 use service::{ConfigError, Error};
 
 use crate::wire::settings::ProblemsConfig;

@@ -6,7 +6,7 @@ use catalogue_values::html::has_markup;
 use events::{FieldLimits, FieldType};
 use serde_json::{from_value, json};
 use shop_settings::{FieldDefinition, FieldOwner};
-use tables::Record;
+use spreadsheets::Record;
 
 use crate::values::is_any;
 

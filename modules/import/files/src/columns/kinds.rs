@@ -3,7 +3,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use tables::Record;
+use spreadsheets::Record;
 
 use super::Column::{self, *};
 use super::{Key, Part, Side, Vocabulary};

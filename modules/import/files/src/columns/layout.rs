@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
-use tables::Record;
+use spreadsheets::Record;
 use unicode_normalization::UnicodeNormalization;
 
 use super::fields::{self, FieldColumn};

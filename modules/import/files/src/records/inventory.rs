@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use catalogue_values::limits;
 use products_client::locations::MAX_LOCATIONS;
-use tables::Record;
+use spreadsheets::Record;
 
 use super::{Fault, StockLevel, at, repeated};
 use crate::columns::Column;

@@ -1,6 +1,6 @@
 //! WordPress's `wp_users`. No message quotes a cell, because in a damaged row any cell can be the hash.
 
-use tables::Record;
+use spreadsheets::Record;
 use users_client::Secret;
 use users_client::imports::ImportedPassword;
 

@@ -101,7 +101,7 @@ fn terms(file: &File, method: &Value, name: &str, currency: Currency) -> Result<
     let cost = |name: &str| -> Result<(Money, Option<Money>), String> {
         let written = json::raw(&settings[name]);
         let (base, per_item) = formula::parse(&written).ok_or_else(|| {
-            format!("Its cost {} is not an amount plus an amount per item.", tables::quoted(&written))
+            format!("Its cost {} is not an amount plus an amount per item.", spreadsheets::quoted(&written))
         })?;
         Ok((json::money(base, currency)?, Some(json::money(per_item, currency)?).filter(|price| !price.is_zero())))
     };

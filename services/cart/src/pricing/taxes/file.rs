@@ -10,7 +10,7 @@ use events::Percent;
 use layout::{Column, Layout};
 use rust_decimal::Decimal;
 use service::{Error, FieldError};
-use tables::{Record, Table};
+use spreadsheets::{Record, Table};
 use unicode_normalization::UnicodeNormalization;
 
 use super::model;

@@ -10,7 +10,7 @@ use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};
 use service::Error;
 use shop_settings::{CurrentShop, Shop};
-use tables::{BYTE_ORDER_MARK, CsvWriter};
+use spreadsheets::{BYTE_ORDER_MARK, CsvWriter};
 
 use crate::accounting::tax_report::model::instants;
 

@@ -8,7 +8,7 @@ use orders_client::books::DecimalSeparator;
 use orders_client::breakdown::{SalesBreakdown, SalesDimension, SalesRow};
 use products_client::headings::VariantHeadings;
 use rust_decimal::{Decimal, RoundingStrategy};
-use tables::BYTE_ORDER_MARK;
+use spreadsheets::BYTE_ORDER_MARK;
 
 use crate::accounting::books::model::csv_writer;
 

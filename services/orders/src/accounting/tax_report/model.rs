@@ -5,7 +5,7 @@ use std::ops::Range;
 use chrono::{DateTime, Days, TimeZone, Utc};
 use orders_client::tax_report::{TaxPeriod, TaxReportRow};
 use service::Error;
-use tables::CsvWriter;
+use spreadsheets::CsvWriter;
 
 use crate::record::model::start_of;
 

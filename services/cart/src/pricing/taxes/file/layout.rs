@@ -1,6 +1,6 @@
 //! The rows and columns of a tax rate file: by its English or German headings, or else by WooCommerce's order.
 
-use tables::{Cell, Record, Table};
+use spreadsheets::{Cell, Record, Table};
 
 use super::{Messages, number, shortened};
 

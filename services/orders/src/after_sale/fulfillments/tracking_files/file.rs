@@ -4,7 +4,7 @@ use events::Tracking;
 use orders_client::OrderNumber;
 use orders_client::tracking_files::{TrackingRow, TrackingRowStatus};
 use service::{Error, validate};
-use tables::{CellKind, Record, Table};
+use spreadsheets::{CellKind, Record, Table};
 
 const MAX_ROWS: usize = 1000;
 /// A spreadsheet keeps this many digits of a number.

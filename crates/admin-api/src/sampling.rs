@@ -6,17 +6,17 @@ use std::time::Duration;
 use service::Error;
 use service::jobs::Jobs;
 
-use crate::Operations;
+use crate::Admin;
 
 /// Sampling interval; matches the usual scrape interval.
 const INTERVAL: Duration = Duration::from_secs(15);
 
 /// Samples this service's outbox and queues until shutdown.
-pub async fn sample(operations: Arc<Operations>, jobs: Jobs) {
+pub async fn sample(operations: Arc<Admin>, jobs: Jobs) {
     jobs.every(INTERVAL, "measure queues").slower_when_idle().run(|| operations.sample_once()).await;
 }
 
-impl Operations {
+impl Admin {
     async fn sample_once(&self) -> Result<(), Error> {
         let outbox = self.outbox_status().await?;
         let service = self.service;

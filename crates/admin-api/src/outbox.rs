@@ -9,8 +9,7 @@ use uuid::Uuid;
 
 use crate::handlers::operator;
 use crate::{
-    Act, ActFilter, Operations, OperationsClient, Outbox, OutboxFilter, OutboxStatus, UnsentDetail, UnsentEvent,
-    UnsentStatus,
+    Act, ActFilter, Admin, AdminClient, Outbox, OutboxFilter, OutboxStatus, UnsentDetail, UnsentEvent, UnsentStatus,
 };
 
 database::statements! {
@@ -31,7 +30,7 @@ pub(crate) enum Settle {
     Discard,
 }
 
-impl Operations {
+impl Admin {
     /// Returns the outbox status.
     pub async fn outbox_status(&self) -> Result<OutboxStatus, Error> {
         let db = self.database.read().await?;
@@ -59,7 +58,7 @@ impl Operations {
 
     /// Retries publishing those of `events` that have failed, and returns their ids.
     pub async fn retry_unsent(&self, caller: &Caller, events: Vec<EventId>) -> Result<Vec<EventId>, Error> {
-        OperationsClient::RETRY_EVENT.authorise(caller)?;
+        AdminClient::RETRY_EVENT.authorise(caller)?;
         let operator = operator(caller, None)?;
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::retry(tx, &operator, &events).await?) })).await
     }
@@ -71,7 +70,7 @@ impl Operations {
         events: Vec<EventId>,
         reason: &str,
     ) -> Result<Vec<EventId>, Error> {
-        OperationsClient::DISCARD_EVENT.authorise(caller)?;
+        AdminClient::DISCARD_EVENT.authorise(caller)?;
         let operator = operator(caller, Some(reason))?;
         self.database.write(move |tx| Box::pin(async move { Ok(outbox::discard(tx, &operator, &events).await?) })).await
     }

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::{Act, ActFilter, Admin, AdminApi, AdminClient, DeadLetter, DeadLetterFilter};
 use database::{Database, Transaction};
 use events::topology::{QUEUES, Queue};
 use events::{CorrelationId, Draft, Envelope, EventId, OrderId, StockReleased, UserId};
 use messaging::{Consumer, Handler, HandlerError, Transport};
-use operations::{Act, ActFilter, DeadLetter, DeadLetterFilter, Operations, OperationsApi, OperationsClient};
 use service::server::{self, AppConfig};
 use service::{Caller, Claims, PageQuery, Role, TokenKeys, async_methods};
 use testkit::{TestBroker, TestDatabase, eventually, foundation_with};
@@ -30,7 +30,7 @@ pub struct Shop {
     pub transport: Transport,
     pub broker: Option<TestBroker>,
     /// HTTP client for the admin endpoints.
-    pub http: OperationsClient,
+    pub http: AdminClient,
     /// Base URL of the admin endpoints.
     pub url: String,
     keys: TokenKeys,
@@ -71,14 +71,14 @@ impl Shop {
         eventually(LIMIT, || async { transport.depths().await.map(drop).map_err(|error| error.to_string()) }).await;
 
         let keys = TokenKeys::new(SECRET, None).expect("long enough");
-        let operations = Operations::new("orders", database.clone(), transport.clone());
-        let router = service::Api::default().with::<dyn OperationsApi>(operations).into_router();
+        let operations = Admin::new("orders", database.clone(), transport.clone());
+        let router = service::Api::default().with::<dyn AdminApi>(operations).into_router();
         let app = server::app(router, AppConfig::new("orders", keys.clone()));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("bound"));
         let end = CancellationToken::new();
         tokio::spawn(server::serve(listener, app, end.clone(), Duration::from_secs(1)));
-        let http = OperationsClient::http(&url).expect("a URL");
+        let http = AdminClient::http(&url).expect("a URL");
         Shop { db, database, transport, broker, http, url, keys, _server: end.drop_guard() }
     }
 

@@ -12,7 +12,7 @@ use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use super::{Alerts, AlertsApi, Kind, ProblemReport, ProblemsApi, ShopHealth, ShopProblem, checks};
-use crate::OperationsClient;
+use crate::AdminClient;
 
 /// Timeout of a call to a service.
 const TIMEOUT: Duration = checks::TIMEOUT.saturating_add(Duration::from_secs(2));
@@ -20,9 +20,9 @@ const TIMEOUT: Duration = checks::TIMEOUT.saturating_add(Duration::from_secs(2))
 /// Polls the services for problems.
 pub struct Monitor {
     /// Each service with its name.
-    pub services: Vec<(&'static str, OperationsClient)>,
+    pub services: Vec<(&'static str, AdminClient)>,
     /// The users service, which sends the alerts.
-    pub users: OperationsClient,
+    pub users: AdminClient,
     /// Announces an outage of the users service.
     pub fallback: Arc<Alerts>,
     /// The jobs of this process, which may have no service to report them.
@@ -70,7 +70,7 @@ impl Monitor {
     }
 }
 
-async fn problems_of(service: &str, client: &OperationsClient, caller: &Caller) -> Vec<ShopProblem> {
+async fn problems_of(service: &str, client: &AdminClient, caller: &Caller) -> Vec<ShopProblem> {
     call(client.problems(caller)).await.unwrap_or_else(|error| {
         tracing::debug!(service, ?error, "cannot read a service's problems");
         vec![ShopProblem::new(Kind::ServiceDown, &format!("The {service} service does not respond ({})", error.code))]

@@ -1,9 +1,9 @@
 //! Tests of listing, retrying and discarding unsent events.
 
+use admin_api::{AdminApi, DiscardEvent, OutboxFilter, UnsentStatus};
 use database::outbox::{self, MAX_ATTEMPTS};
 use events::{Draft, EventId};
 use messaging::Relay;
-use operations::{DiscardEvent, OperationsApi, OutboxFilter, UnsentStatus};
 use service::{PageQuery, Role};
 use testkit::{eventually, prepare_all};
 use tokio_util::sync::CancellationToken;
@@ -39,7 +39,7 @@ async fn until_failed(shop: &Shop, count: i64) {
 #[tokio::test]
 async fn every_statement_fits_the_schema() {
     let shop = Shop::new(Kind::Postgres).await;
-    prepare_all(&shop.database, &operations::statements()).await;
+    prepare_all(&shop.database, &admin_api::statements()).await;
 }
 
 async fn a_failed_event_can_be_retried_or_discarded(kind: Kind) {

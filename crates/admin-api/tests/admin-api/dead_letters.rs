@@ -1,6 +1,6 @@
 //! Tests of listing, showing, replaying and discarding dead letters, and of the resulting audit entries.
 
-use operations::{DeadLetterFilter, DiscardDeadLetters, OperationsApi, Selection};
+use admin_api::{AdminApi, DeadLetterFilter, DiscardDeadLetters, Selection};
 use serde_json::{Value, json};
 use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;

@@ -9,7 +9,7 @@ use service::{Caller, Error, PageQuery};
 use uuid::Uuid;
 
 use crate::history::MAX_DELIVERIES;
-use crate::{Delivery, DeliveryOutcome, EventFilter, OperationsApi, RecordedEvent, Trace, TracedEvent};
+use crate::{AdminApi, Delivery, DeliveryOutcome, EventFilter, RecordedEvent, Trace, TracedEvent};
 
 /// Maximum number of events read per service; a saga has a few dozen.
 const MAX_EVENTS: usize = 1_000;
@@ -18,7 +18,7 @@ const MAX_EVENTS: usize = 1_000;
 ///
 /// Errors: any error other than a 5xx from a service, e.g. 403 if the caller lacks SYSTEM_READ.
 pub async fn trace(
-    services: &[(&'static str, &dyn OperationsApi)],
+    services: &[(&'static str, &dyn AdminApi)],
     caller: &Caller,
     correlation_id: Uuid,
 ) -> Result<Trace, Error> {
@@ -79,11 +79,7 @@ fn followed(
     TracedEvent { published_at, deliveries, event }
 }
 
-async fn events_of(
-    api: &dyn OperationsApi,
-    caller: &Caller,
-    correlation_id: Uuid,
-) -> Result<Vec<RecordedEvent>, Error> {
+async fn events_of(api: &dyn AdminApi, caller: &Caller, correlation_id: Uuid) -> Result<Vec<RecordedEvent>, Error> {
     let filter = EventFilter { correlation_id: Some(correlation_id), event_id: None };
     let (mut events, mut page) = (Vec::new(), PageQuery::first(100));
     loop {
@@ -96,7 +92,7 @@ async fn events_of(
     }
 }
 
-async fn deliveries_of(api: &dyn OperationsApi, caller: &Caller, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
+async fn deliveries_of(api: &dyn AdminApi, caller: &Caller, ids: &[Uuid]) -> Result<Vec<Delivery>, Error> {
     let mut deliveries = Vec::new();
     for ids in ids.chunks(MAX_DELIVERIES) {
         deliveries.extend(api.deliveries(caller, ids).await?);

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use admin_api::problems::{Alert, Alerts, AlertsApi, Channel, Checks, Kind, Monitor, ProblemsApi, ShopHealth, Source};
+use admin_api::{Admin, AdminClient};
 use database::Database;
-use operations::problems::{Alert, Alerts, AlertsApi, Channel, Checks, Kind, Monitor, ProblemsApi, ShopHealth, Source};
-use operations::{Operations, OperationsClient};
 use service::jobs::Jobs;
 use service::{Api, Error, Shutdown, TokenKeys, async_methods};
 use testkit::{TestDatabase, foundation_with};
@@ -55,7 +55,7 @@ impl Fixture {
         alerts
     }
 
-    fn monitor(&self, users: OperationsClient, tasks: &Shutdown) {
+    fn monitor(&self, users: AdminClient, tasks: &Shutdown) {
         let monitor = Monitor {
             services: vec![("users", users.clone())],
             users,
@@ -73,7 +73,7 @@ impl Fixture {
         let tasks = Shutdown::new();
         for _ in 0..count {
             let database = self.db.database("users", "users");
-            let operations = Operations::new("users", database.clone(), self.db.transport(&database));
+            let operations = Admin::new("users", database.clone(), self.db.transport(&database));
             let checks = Checks::new(operations, vec![Source::new(Kind::DiskLow, database.clone(), finding)]);
             let api = Api::default()
                 .with::<dyn ProblemsApi>(checks)

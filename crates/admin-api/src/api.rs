@@ -7,12 +7,12 @@ use crate::types::*;
 
 service::client! {
     /// Calls the admin operations of one service.
-    OperationsClient, "operations"
+    AdminClient, "operations"
 }
 
 /// Admin operations on one service.
-#[service::api(client = OperationsClient)]
-pub trait OperationsApi: Send + Sync {
+#[service::api(client = AdminClient)]
+pub trait AdminApi: Send + Sync {
     /// Get the outbox status and list unsent events ({access}).
     #[get("/admin/outbox", staff(SystemRead))]
     async fn outbox(&self, caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error>;

@@ -1,5 +1,5 @@
 //! Admin operations common to all services: inspect, replay, retry or discard dead letters and unsent events, trace
-//! sagas and read the audit log. Each service with a database mounts them under `/admin`; the CLI uses [`Operations`]
+//! sagas and read the audit log. Each service with a database mounts them under `/admin`; the CLI uses [`Admin`]
 //! directly.
 //!
 //! Events are immutable, so a message cannot be edited. Fix the code or the data, then replay it.
@@ -17,7 +17,7 @@ mod types;
 
 use std::sync::Arc;
 
-pub use api::{OperationsApi, OperationsClient};
+pub use api::{AdminApi, AdminClient};
 use database::Database;
 use database::lifecycle::{Expires, Impersonal, Omitted, Personal, Reverted, Table, Unaffected, table};
 use events::topology::{self, QUEUES};
@@ -41,18 +41,18 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     [database::attempts::ALL, database::audit::ALL, database::outbox::ALL, history::ALL, outbox::ALL].concat()
 }
 
-/// In-process implementation of [`OperationsApi`] for one service.
-pub struct Operations {
+/// In-process implementation of [`AdminApi`] for one service.
+pub struct Admin {
     service: &'static str,
     database: Database,
     transport: Transport,
 }
 
-impl Operations {
+impl Admin {
     /// Creates the operations on a service's database and transport.
-    pub fn new(service: &'static str, database: Database, transport: Transport) -> Arc<Operations> {
+    pub fn new(service: &'static str, database: Database, transport: Transport) -> Arc<Admin> {
         let transport = transport.locking_in(&database);
-        Arc::new(Operations { service, database, transport })
+        Arc::new(Admin { service, database, transport })
     }
 
     /// The service's name.

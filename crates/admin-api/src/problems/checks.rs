@@ -8,7 +8,7 @@ use service::{Caller, Error, async_methods};
 use tokio::time::{Instant, timeout_at};
 
 use super::{Kind, ProblemsApi, ShopProblem};
-use crate::Operations;
+use crate::Admin;
 
 /// Timeout of all checks of a service together.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(5);
@@ -43,7 +43,7 @@ pub struct Checks {
 
 impl Checks {
     /// Adds the checks that every service has to its own `sources`.
-    pub fn new(operations: Arc<Operations>, mut sources: Vec<Source>) -> Arc<Checks> {
+    pub fn new(operations: Arc<Admin>, mut sources: Vec<Source>) -> Arc<Checks> {
         let service = operations.service;
         sources.push(Source::new(Kind::EventsUnsent, operations.clone(), unsent_events));
         sources.push(Source::new(Kind::DeadLetters, operations, dead_letters));
@@ -73,14 +73,14 @@ impl ProblemsApi for Checks {
     }
 }
 
-async fn unsent_events(operations: Arc<Operations>) -> Finding {
+async fn unsent_events(operations: Arc<Admin>) -> Finding {
     let outbox = operations.outbox_status().await?;
     let is_late = outbox.oldest_age_s.is_some_and(|age_s| age_s > LATE_EVENT_S);
     Ok((is_late || outbox.failed > 0)
         .then(|| format!("Outbox of {}: {} failed, {} pending", outbox.service, outbox.failed, outbox.pending)))
 }
 
-async fn dead_letters(operations: Arc<Operations>) -> Finding {
+async fn dead_letters(operations: Arc<Admin>) -> Finding {
     let count = operations.dead(None).await?;
     Ok((count > 0).then(|| format!("Dead letters of {}: {count}", operations.service)))
 }

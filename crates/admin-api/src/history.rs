@@ -9,7 +9,7 @@ use tokio::try_join;
 use uuid::Uuid;
 
 use crate::dead_letters::failed;
-use crate::{Delivery, DeliveryOutcome, EventFilter, Operations, RecordedEvent};
+use crate::{Admin, Delivery, DeliveryOutcome, EventFilter, RecordedEvent};
 
 macro_rules! recorded {
     ($column:literal) => {
@@ -39,7 +39,7 @@ database::statements! {
 /// Maximum number of event ids in one request for deliveries.
 pub const MAX_DELIVERIES: usize = 100;
 
-impl Operations {
+impl Admin {
     pub(crate) async fn recorded(&self, filter: &EventFilter, page: &PageQuery) -> Result<Page<RecordedEvent>, Error> {
         let (statement, about) = match (filter.correlation_id, filter.event_id) {
             (Some(saga), None) => (RECORDED_OF_SAGA, saga),

@@ -8,7 +8,7 @@ use messaging::TransportError;
 use service::{Caller, Error, PageQuery, Permission, pagination};
 use uuid::Uuid;
 
-use crate::{DeadLetter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Handled, Operations, Queue, Selection};
+use crate::{Admin, DeadLetter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Handled, Queue, Selection};
 
 /// Maximum number of dead letters that one request with `all` handles.
 const ROUND: usize = 200;
@@ -24,7 +24,7 @@ pub(crate) enum Dispose {
     Discard,
 }
 
-impl Operations {
+impl Admin {
     /// Returns a page of dead letters across the selected queues, oldest first.
     pub(crate) async fn list_dead_letters(
         &self,

@@ -1,11 +1,11 @@
 //! Tests of an event's delivery status: waiting, dead-lettered, replayed, applied or discarded.
 
+use admin_api::{
+    AdminApi, DeadLetterFilter, Delivery, DeliveryOutcome, DiscardDeadLetters, EventFilter, Selection, TracedEvent,
+    trace,
+};
 use database::outbox;
 use events::Draft;
-use operations::{
-    DeadLetterFilter, Delivery, DeliveryOutcome, DiscardDeadLetters, EventFilter, OperationsApi, Selection,
-    TracedEvent, trace,
-};
 use service::{Error, PageQuery, Role};
 use testkit::eventually;
 use uuid::Uuid;
@@ -22,7 +22,7 @@ impl Shop {
 
     /// Returns the saga's only event, and its delivery to this test's queue.
     async fn followed(&self, correlation_id: Uuid) -> (TracedEvent, Delivery) {
-        let services: [(&'static str, &dyn OperationsApi); 1] = [("orders", &self.http)];
+        let services: [(&'static str, &dyn AdminApi); 1] = [("orders", &self.http)];
         let mut trace = trace(&services, &self.caller(Role::Admin), correlation_id).await.expect("a trace");
         assert_eq!((trace.events.len(), trace.unreachable.as_slice()), (1, &[][..]));
         let event = trace.events.remove(0);

@@ -1,9 +1,9 @@
 //! Pagination tests of every admin list, while rows are inserted and updated.
 
+use admin_api::{ActFilter, AdminApi, DeadLetterFilter, EventFilter, OutboxFilter, UnsentStatus};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::outbox;
 use events::{CorrelationId, Draft};
-use operations::{ActFilter, DeadLetterFilter, EventFilter, OperationsApi, OutboxFilter, UnsentStatus};
 use serde_json::json;
 use service::{PageQuery, Role};
 use testkit::{NewIds, copy_row, pages_survive_writes, park_in_rabbit};

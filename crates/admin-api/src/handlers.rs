@@ -1,4 +1,4 @@
-//! Implementation of [`OperationsApi`]: input validation and idempotency.
+//! Implementation of [`AdminApi`]: input validation and idempotency.
 
 use database::audit::Operator;
 use serde::Serialize;
@@ -9,16 +9,16 @@ use uuid::Uuid;
 use crate::dead_letters::Dispose;
 use crate::outbox::{Settle, settle};
 use crate::{
-    Act, ActFilter, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery, DiscardDeadLetters, DiscardEvent,
-    EventFilter, Handled, Operations, OperationsApi, OperationsClient, Outbox, OutboxFilter, Queue, RecordedEvent,
-    Selection, UnsentDetail, UnsentEvent,
+    Act, ActFilter, Admin, AdminApi, AdminClient, DeadLetterDetail, DeadLetterFilter, DeadLetters, Delivery,
+    DiscardDeadLetters, DiscardEvent, EventFilter, Handled, Outbox, OutboxFilter, Queue, RecordedEvent, Selection,
+    UnsentDetail, UnsentEvent,
 };
 
 /// Maximum length of a reason, in characters.
 const LONGEST_REASON: usize = 500;
 
 #[async_methods]
-impl OperationsApi for Operations {
+impl AdminApi for Admin {
     async fn outbox(&self, _caller: &Caller, filter: OutboxFilter, page: PageQuery) -> Result<Outbox, Error> {
         self.unsent(&filter, &page).await
     }
@@ -29,12 +29,12 @@ impl OperationsApi for Operations {
 
     async fn retry_event(&self, caller: &Caller, event_id: Uuid) -> Result<UnsentEvent, Error> {
         let operator = operator(caller, None)?;
-        self.settle_event(caller, OperationsClient::RETRY_EVENT, event_id, operator, Settle::Retry).await
+        self.settle_event(caller, AdminClient::RETRY_EVENT, event_id, operator, Settle::Retry).await
     }
 
     async fn discard_event(&self, caller: &Caller, event_id: Uuid, input: DiscardEvent) -> Result<UnsentEvent, Error> {
         let operator = operator(caller, Some(&input.reason))?;
-        self.settle_event(caller, OperationsClient::DISCARD_EVENT, event_id, operator, Settle::Discard).await
+        self.settle_event(caller, AdminClient::DISCARD_EVENT, event_id, operator, Settle::Discard).await
     }
 
     async fn dead_letters(
@@ -53,12 +53,12 @@ impl OperationsApi for Operations {
 
     async fn replay(&self, caller: &Caller, selection: Selection) -> Result<Handled, Error> {
         let operator = operator(caller, None)?;
-        self.dispose_once(caller, OperationsClient::REPLAY, operator, Dispose::Replay, selection).await
+        self.dispose_once(caller, AdminClient::REPLAY, operator, Dispose::Replay, selection).await
     }
 
     async fn discard(&self, caller: &Caller, input: DiscardDeadLetters) -> Result<Handled, Error> {
         let operator = operator(caller, Some(&input.reason))?;
-        self.dispose_once(caller, OperationsClient::DISCARD, operator, Dispose::Discard, input.into_selection()).await
+        self.dispose_once(caller, AdminClient::DISCARD, operator, Dispose::Discard, input.into_selection()).await
     }
 
     async fn acts(&self, _caller: &Caller, filter: ActFilter, page: PageQuery) -> Result<Page<Act>, Error> {
@@ -83,7 +83,7 @@ impl OperationsApi for Operations {
     }
 }
 
-impl Operations {
+impl Admin {
     /// Returns an endpoint as one of this service, which owns its idempotency records.
     fn own(&self, endpoint: &Endpoint) -> Endpoint {
         Endpoint { service: self.service, ..endpoint.clone() }
@@ -123,7 +123,7 @@ impl Operations {
             &Keyed { selection: &selection, reason: operator.reason.as_deref() },
         )?;
         let operations =
-            Operations { service: self.service, database: self.database.clone(), transport: self.transport.clone() };
+            Admin { service: self.service, database: self.database.clone(), transport: self.transport.clone() };
         let act = async move { operations.dispose(&operator, how, &selection).await };
         if caller.idempotency_key.is_some() {
             return idempotency::write(&self.database, operation, move |_| Box::pin(act)).await;

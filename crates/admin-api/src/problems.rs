@@ -22,7 +22,7 @@ use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
 
-use crate::OperationsClient;
+use crate::AdminClient;
 
 /// Number of checks that an outage must last before it is listed, and that a problem must be gone before it is
 /// announced as resolved.
@@ -62,7 +62,7 @@ pub struct ProblemReport {
 }
 
 /// Reads the problems of one service.
-#[service::api(client = OperationsClient)]
+#[service::api(client = AdminClient)]
 pub trait ProblemsApi: Send + Sync {
     /// List this service's problems, such as dead letters or emails that cannot be sent ({access}).
     #[get("/admin/problems", staff(SystemRead))]
@@ -70,7 +70,7 @@ pub trait ProblemsApi: Send + Sync {
 }
 
 /// Alerts the merchant. Only the users service has this operation.
-#[service::api(client = OperationsClient)]
+#[service::api(client = AdminClient)]
 pub trait AlertsApi: Send + Sync {
     /// Report the shop's problems, so that new and resolved ones are announced. Gateways call this after each check.
     #[post("/admin/problem-reports", admin, ignores_key)]
