@@ -18,6 +18,7 @@ WORKDIR /src
 COPY Cargo.toml Cargo.lock clippy.toml ./
 COPY crates crates
 COPY services services
+COPY modules modules
 COPY gateway gateway
 COPY cli cli
 COPY proof proof
