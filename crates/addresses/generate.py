@@ -4,7 +4,7 @@
     python3 crates/addresses/generate.py google_i18n_address-3.1.1-py2.py3-none-any.whl
 
 The country names come from CLDR, through Node.js. Without an argument, only src/names.tsv is written, with a column for
-each language in crates/events/languages.
+each language in crates/domain/languages.
 """
 
 import json

@@ -6,8 +6,9 @@ mod invariants;
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
-use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, HOSTED};
-use events::{EventId, ItemRefundRequested, MoneyError, PaymentId, RefundDestination, RefundId};
+use domain::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, HOSTED};
+use domain::{EventId, MoneyError, PaymentId, RefundDestination, RefundId};
+use events::ItemRefundRequested;
 use payments::accounts::model::{Account, Effect, Stage};
 use payments::model::{Payment, RefundRequest, settle_refund};
 use payments::{ChargeOutcome, ReversalOutcome};
@@ -116,7 +117,7 @@ impl Hash for State {
         (account.stage, account.billed.minor(), account.offset.minor(), account.replied_to).hash(hasher);
         for it in &account.payments {
             let amounts =
-                it.bill.as_ref().map(|it| [it.amount, it.captured, it.promised, it.refunded].map(events::Money::minor));
+                it.bill.as_ref().map(|it| [it.amount, it.captured, it.promised, it.refunded].map(domain::Money::minor));
             let request = it.refund_request.as_ref().map(|request| request.requested_by);
             let wait = (!it.is_settled()).then_some((it.is_overdue && !it.processing, it.processing));
             (it.status, it.method(), amounts, request, wait).hash(hasher);

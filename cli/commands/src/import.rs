@@ -7,7 +7,7 @@ mod woocommerce;
 
 use std::path::PathBuf;
 
-use events::Currency;
+use domain::Currency;
 use products_client::imports::{DecimalSeparator, HeadingMapping, ImportOptions, ImportSummary, ImportsApi, LineKind};
 use products_client::woocommerce::FetchShop;
 use servers::Progress;
@@ -96,7 +96,7 @@ impl From<Separator> for DecimalSeparator {
     }
 }
 
-fn currency(code: &str) -> Result<Currency, events::MoneyError> {
+fn currency(code: &str) -> Result<Currency, domain::MoneyError> {
     code.to_uppercase().parse()
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use admin_api::{Admin, AdminApi, OutboxFilter, OutboxStatus, UnsentEvent, UnsentStatus};
 use chrono::{TimeDelta, Utc};
 use database::lifecycle::REPLAY_EVENTS;
-use events::EventId;
+use domain::EventId;
 use serde_json::json;
 use servers::Progress;
 use service::Caller;

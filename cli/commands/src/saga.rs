@@ -5,7 +5,7 @@ mod trace;
 use std::sync::Arc;
 
 use admin_api::{AdminApi, Trace};
-use events::{OrderStatus, UserId};
+use domain::{OrderStatus, UserId};
 use orders_client::{Order, OrderFilter, OrderNumber, OrdersApi, Saga, SagaDetail, SagaFilter};
 use serde_json::json;
 use service::{Caller, PageQuery};

@@ -120,8 +120,8 @@ Progress goes to stderr and the result to stdout. SHOP_LOG=warn shows the servic
 TEXT
 }
 
-# Release 0.4.0.
-last_release=ef9469e
+# Release 0.5.0.
+last_release=6e88d3eb
 
 # Builds the last release, without its web pages, unless an earlier run did. Keeps only the binary.
 build_last_release() {

@@ -135,7 +135,7 @@ fn own_queue(service: &str, event_type: &str) -> Option<String> {
 fn recorded(service: &str, row: &Row) -> Result<RecordedEvent, Error> {
     let envelope: serde_json::Value = json::from_str(row.get("envelope")).map_err(Error::internal)?;
     let text = |name: &str| envelope.get(name).and_then(serde_json::Value::as_str);
-    let trace: Option<events::TraceParent> =
+    let trace: Option<traces::TraceParent> =
         row.get::<_, Option<&str>>("traceparent").and_then(|text| text.parse().ok());
     Ok(RecordedEvent {
         event_id: row.get("event_id"),

@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use database::audit::{self, Operator};
 use database::{Connection, Row, Transaction, outbox};
-use events::EventId;
+use domain::EventId;
 use service::{Caller, Error, Page, PageQuery};
 use uuid::Uuid;
 

@@ -1,7 +1,7 @@
 //! A stored app, and its secrets.
 
 use chrono::{DateTime, SubsecRound, TimeDelta, Utc};
-use events::{AppId, payment_method};
+use domain::{AppId, payment_method};
 use secrets::{Column, Format, Keyring, Replaced};
 use serde::{Deserialize, Serialize};
 use service::{Error, Token, signature};

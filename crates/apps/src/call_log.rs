@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use database::{Connection, Database, Error};
-use events::AppId;
+use domain::AppId;
 use serde_json::{Value, json};
 
 use crate::api::{AppActivity, AppCall};

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use chrono::Utc;
 use database::Database;
-use events::AppId;
+use domain::AppId;
 use secrets::Keyring;
 use service::guarded_client::Hosts;
 

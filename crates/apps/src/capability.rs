@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
     Deserialize,
     ToSchema,
     graphql::Enum,
-    events::Named,
+    domain::Named,
 )]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 #[graphql(name = "AppCapability")]

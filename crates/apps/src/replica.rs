@@ -1,7 +1,7 @@
 //! The cart service's read model of the registry.
 
 use database::{BoxFuture, Database, Transaction};
-use events::AppId;
+use domain::AppId;
 use secrets::{Column, Keyring};
 use service::{Caller, Error, async_methods};
 

@@ -1,7 +1,7 @@
 //! SQL for the table `apps`.
 
 use database::{Command, Connection, Error, Row, Transaction};
-use events::AppId;
+use domain::AppId;
 
 use crate::app::App;
 use crate::capability::Capability;

@@ -1,7 +1,7 @@
 //! Failed delivery attempts: a count and the last error for each event and queue. Nothing is written for an event that
 //! succeeds on its first attempt.
 
-use events::EventId;
+use domain::EventId;
 
 use crate::{Error, Transaction};
 

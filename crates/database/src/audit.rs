@@ -5,7 +5,7 @@
 //! effect.
 
 use chrono::{DateTime, Utc};
-use events::CorrelationId;
+use domain::CorrelationId;
 use uuid::Uuid;
 
 use crate::{BoxFuture, Connection, Error, Transaction};
@@ -30,7 +30,7 @@ impl Action {
 }
 
 /// Outcome of an audited action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, domain::Named)]
 pub enum Outcome {
     /// In progress, or interrupted.
     Begun,

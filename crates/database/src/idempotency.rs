@@ -4,7 +4,7 @@
 
 use std::collections::HashSet;
 
-use events::EventId;
+use domain::EventId;
 use uuid::Uuid;
 
 use crate::{Error, Row, Transaction};

@@ -9,8 +9,9 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use domain::{CorrelationId, EventId};
+use events::Draft;
 use events::topology::{QUEUES, Queue};
-use events::{CorrelationId, Draft, EventId};
 use uuid::Uuid;
 
 use crate::audit::{self, Action, Operator, Outcome, Subject};

@@ -10,12 +10,12 @@ use deadpool_postgres::{
     WeakPool,
 };
 use erased::{Erased, restore};
-use events::TraceParent;
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio_postgres::Client;
 use tokio_postgres::error::SqlState;
 use tokio_postgres_rustls::MakeRustlsConnect;
+use traces::TraceParent;
 use tracing::Instrument;
 
 use crate::connection::STATEMENT_TIMEOUT;

@@ -6,11 +6,12 @@ use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 
-use events::{Draft, EventId, TraceParent};
+use domain::EventId;
+use events::Draft;
 use tokio::sync::Notify;
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
-use traces::{KeyValue, Span, SpanKind};
+use traces::{KeyValue, Span, SpanKind, TraceParent};
 use uuid::Uuid;
 
 use crate::BoxFuture;

@@ -1,6 +1,7 @@
 //! Event envelope: the metadata that wraps every event's payload.
 
 use chrono::{DateTime, Utc};
+use domain::{CorrelationId, EventId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -8,7 +9,7 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::topology::{Exchange, versions_of};
-use crate::{CorrelationId, EventId, versions};
+use crate::versions;
 
 /// An event payload: an immutable, self-contained fact that a service publishes, named in the past tense.
 pub trait Event: Serialize + DeserializeOwned + ToSchema + Send + Sync {
@@ -191,8 +192,8 @@ mod tests {
     use serde_json::Value;
 
     use super::*;
-    use crate::CartId;
     use crate::cart::CartCleared;
+    use domain::CartId;
 
     fn draft() -> Draft {
         Draft::new(&CartCleared { cart_id: CartId::new() }, 7, CorrelationId::new(), "cart")

@@ -4,15 +4,15 @@
 //! live view show every status, including transient ones.
 
 use chrono::{DateTime, Utc};
+use domain::{
+    Address, CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId,
+    OrderLine, OrderStatus, OrderUnits, RefundDestination, RefundId, RefundedGiftCards, RefundedLine, StockLine,
+    Tracking, UserId,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
-use crate::rules::filled;
-use crate::{
-    Address, CartId, DiscountSaving, GiftCardLine, GiftCardUse, Language, Market, Money, OrderEditId, OrderId,
-    OrderLine, OrderStatus, OrderUnits, ProductId, RefundId, RefundedGiftCards, StockLine, UserId,
-};
 
 /// An order was validated and placed. Asks the products service to reserve its stock.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -254,16 +254,6 @@ pub struct ItemRefundRequested {
 }
 event!(ItemRefundRequested, Orders, "order.item_refund_requested", "order", order_id);
 
-/// Destination of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
-#[serde(rename_all = "snake_case")]
-pub enum RefundDestination {
-    /// Back to the order's payments, beginning with its gift cards.
-    GiftCardsFirst,
-    /// To a new gift card for the customer.
-    StoreCredit,
-}
-
 /// Staff edited a confirmed order. Removed units are reported as a refund.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OrderEdited {
@@ -292,23 +282,6 @@ pub struct ReservationExtensionRequested {
     pub due_at: DateTime<Utc>,
 }
 event!(ReservationExtensionRequested, Orders, "order.reservation_extension_requested", "order", order_id);
-
-/// The refunded units of one line item.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct RefundedLine {
-    /// Id of the product.
-    pub product_id: ProductId,
-    /// Position of the line among the order's lines of this product, from 0; absent for the first.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(examples(1))]
-    pub nth: Option<u32>,
-    /// Number of units.
-    pub quantity: u32,
-    /// Amount refunded for them, including tax.
-    pub gross: Money,
-    /// The tax in `gross`.
-    pub tax: Money,
-}
 
 /// A refund of some of an order's units succeeded, or was reversed afterwards.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -353,46 +326,6 @@ pub struct OrderUpdated {
     pub order_id: OrderId,
 }
 event!(OrderUpdated, Orders, "order.updated", "order", order_id);
-
-/// The tracking details of a shipment.
-#[derive(
-    Debug,
-    Clone,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    ToSchema,
-    garde::Validate,
-    graphql::SimpleObject,
-    graphql::InputObject,
-)]
-#[graphql(input_name = "TrackingInput")]
-pub struct Tracking {
-    /// The carrier's name, e.g. DHL.
-    #[garde(custom(filled), length(chars, max = 100))]
-    #[schema(examples("DHL"), min_length = 1, max_length = 100)]
-    pub carrier: String,
-    /// The carrier's tracking number.
-    #[garde(custom(filled), length(chars, max = 100))]
-    #[schema(examples("00340434161094042557"), min_length = 1, max_length = 100)]
-    pub number: String,
-    /// The https URL of the carrier's tracking page. If staff gave none, GraphQL and emails show a known carrier's
-    /// usual page.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(custom(https_url), length(chars, max = 500)))]
-    #[schema(examples("https://www.dhl.de/en/privatkunden.html?piececode=00340434161094042557"), max_length = 500)]
-    pub url: Option<String>,
-}
-
-/// Allows only HTTPS, because the URL is shown as a link in web pages.
-fn https_url(url: &str, _: &()) -> garde::Result {
-    let rest = url.strip_prefix("https://").unwrap_or_default();
-    if rest.is_empty() || rest.contains(|c: char| c.is_whitespace() || c.is_control()) {
-        return Err(garde::Error::new("must be an https URL"));
-    }
-    Ok(())
-}
 
 /// An order was shipped: no unit is left to ship.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -451,13 +384,5 @@ impl OrderDeleted {
     /// duplicate.
     pub fn may_have_happened(order_id: OrderId) -> bool {
         order_id.placed_at().is_some_and(|at| (Utc::now() - at).num_days() >= (Self::EARLIEST_DAYS - 1).into())
-    }
-}
-
-impl OrderId {
-    /// Returns the checkout time encoded in the id, or `None` if the id has no timestamp.
-    pub fn placed_at(self) -> Option<DateTime<Utc>> {
-        let (seconds, nanos) = self.uuid().get_timestamp()?.to_unix();
-        DateTime::from_timestamp(seconds.cast_signed(), nanos)
     }
 }

@@ -1,11 +1,11 @@
 //! Events published by the payments service.
 
 use chrono::{DateTime, Utc};
+use domain::{GiftCardId, Money, OrderId, PaymentId, ProductId, RefundId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
-use crate::{Money, OrderId, PaymentId};
 
 /// The payment for an order was captured, or the order may ship with a balance due.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -101,3 +101,21 @@ pub struct BalanceChanged {
     pub offset: Money,
 }
 event!(BalanceChanged, Payments, "payment.balance_changed", "order", order_id);
+
+/// A gift card was issued for an order: it was bought, or given as store credit.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct GiftCardIssued {
+    /// Id of the order.
+    pub order_id: OrderId,
+    /// Id of the gift card.
+    pub gift_card_id: GiftCardId,
+    /// Value of the card.
+    pub amount: Money,
+    /// The refund that it pays as store credit; absent if it was bought.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub refund_id: Option<RefundId>,
+    /// Key of the line that bought it; absent for store credit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line_key: Option<ProductId>,
+}
+event!(GiftCardIssued, Payments, "payment.gift_card_issued", "order", order_id);

@@ -3,12 +3,13 @@
 //! An event's plain name always means its newest version. [`Envelope::decode`](crate::Envelope::decode) upgrades older
 //! payloads with the conversions in this file, so no consumer looks at a version.
 
+use domain::{CategoryId, Money, ProductGroupId, ProductId, PurchaseRules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::envelope::event;
 use crate::topology::{EventKind, EventVisitor, kind};
-use crate::{CategoryId, Event, Money, ProductCreated, ProductGroupId, ProductId, PurchaseRules};
+use crate::{Event, ProductCreated};
 
 /// Registers older versions as `Old => Newest`, where `Newest: From<Old>`.
 macro_rules! upgrades {
@@ -131,7 +132,8 @@ impl From<ProductCreated> for ProductCreatedV1 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{CorrelationId, Currency, Draft, Envelope};
+    use crate::{Draft, Envelope};
+    use domain::{CorrelationId, Currency};
 
     fn created() -> ProductCreated {
         ProductCreated {

@@ -1,6 +1,6 @@
 //! The shop settings as templates see them: name, logo, colours and the footer.
 
-use events::Language;
+use domain::Language;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use shop_settings::{Color, MIN_CONTRAST, Palette, Shop, VatId};

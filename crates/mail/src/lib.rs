@@ -25,7 +25,7 @@ mod templates;
 mod typed;
 mod wording;
 
-use events::UserId;
+use domain::UserId;
 use lettre::message::SinglePart;
 use lettre::message::header::ContentType;
 use serde_json::Value;
@@ -34,9 +34,9 @@ use uuid::Uuid;
 
 pub use config::{MailConfig, backend_url, shop_url};
 pub use delivery::deliver;
+pub use domain::Language;
 pub use enabled::Enabled;
 pub use enclosures::{Dispatch, ENCLOSED, MUST_MENTION};
-pub use events::Language;
 pub use mailer::Mailer;
 pub use operators::{Email, EmailFilter, EmailStatus, list, retry};
 pub use table::{is_used, record, recording};

@@ -5,7 +5,7 @@
 
 use chrono::{DateTime, Datelike, Utc};
 use chrono_tz::Tz;
-use events::{Language, Money};
+use domain::{Language, Money};
 
 /// No-break space, which keeps an amount on one line.
 const SPACE: &str = "\u{a0}";

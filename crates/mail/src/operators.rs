@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::{Connection, Error, Row, Transaction};
-use events::UserId;
+use domain::UserId;
 use serde::Serialize;
 use uuid::Uuid;
 
@@ -19,7 +19,7 @@ pub struct EmailFilter {
 }
 
 /// Delivery status of an email.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum EmailStatus {
     /// Waiting for its next attempt.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Row, Transaction};
-use events::Language;
+use domain::Language;
 use serde_json::Value;
 use uuid::Uuid;
 

@@ -1,6 +1,6 @@
 //! The greeting of an email, and the merchant's own subject and opening text, which are never run as a template.
 
-use events::Language;
+use domain::Language;
 use serde_json::Value;
 use shop_settings::EmailText;
 

@@ -5,8 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Transaction, idempotency};
+use domain::EventId;
+use events::Envelope;
 use events::topology::Queue;
-use events::{Envelope, EventId, TraceParent};
+use traces::TraceParent;
 
 use crate::consumer::{Handler, HandlerError};
 use crate::delivery::Delivery;

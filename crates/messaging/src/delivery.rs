@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use events::{EventId, TraceParent};
+use domain::EventId;
+use traces::TraceParent;
 
 /// Delay before each retry. A message that fails after the last one is dead-lettered.
 pub(crate) const RETRY_DELAYS: [Duration; 3] =

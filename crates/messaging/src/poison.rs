@@ -3,8 +3,9 @@
 //! These are the only messages that are published without an outbox. Nothing depends on their delivery.
 
 use database::outbox::Recorded;
+use domain::{CorrelationId, EventId};
+use events::Event;
 use events::topology::{Exchange, QUEUES};
-use events::{CorrelationId, Event, EventId};
 use serde_json::json;
 use uuid::Uuid;
 

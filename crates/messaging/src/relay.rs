@@ -6,7 +6,7 @@ use chrono::{DateTime, Utc};
 use database::BoxFuture;
 use database::outbox::{self, Cause, Recorded};
 use database::{Database, Error, HandoverReceiver};
-use events::EventId;
+use domain::EventId;
 use futures_util::FutureExt;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;

@@ -6,9 +6,9 @@
 
 use database::Transaction;
 use database::outbox::Recorded;
+use events::Envelope;
 use events::topology::Queue;
-use events::{Envelope, TraceParent};
-use traces::{KeyValue, Span, SpanKind};
+use traces::{KeyValue, Span, SpanKind, TraceParent};
 
 use crate::consumer::HandlerError;
 use crate::delivery::PublishError;

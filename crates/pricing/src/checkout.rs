@@ -1,9 +1,10 @@
 //! The breakdown in a checkout's snapshot: storing it, reading it, and lowering it if a price has fallen.
 
-use events::{
-    AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, DiscountValue, Money, MoneyError, OrderLine, Percent,
-    PriceBreakdown, PricedLine, ProductPrice, TaxRate,
+use domain::{
+    AppliedDiscount, AppliedRate, Charges, DiscountValue, Money, MoneyError, OrderLine, Percent, PriceBreakdown,
+    PricedLine, ProductPrice, TaxRate,
 };
+use events::CartCheckoutInitiated;
 
 use crate::arithmetic::share;
 use crate::gross_prices::{consumer_lines, restate};

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::{AppliedDiscount, DiscountValue, PercentDiscount, PricingContext};
+use domain::{AppliedDiscount, DiscountValue, PercentDiscount, PricingContext};
 
 use crate::{Discount, Selection};
 

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use events::{
+use domain::{
     AppDiscount, CategoryId, Currency, DiscountId, DiscountTarget, DiscountValue, ExchangeRates, Money, ProductGroupId,
     ProductId,
 };

@@ -1,6 +1,7 @@
 //! Unit prices that differ from the catalogue's, because its included tax is removed or replaced.
 
-use events::{CartCheckoutInitiated, GrossPrice, Money, OrderLine, Percent, with_local_tax};
+use domain::{GrossPrice, Money, OrderLine, Percent, with_local_tax};
+use events::CartCheckoutInitiated;
 
 use crate::reverse_charge::net_price;
 

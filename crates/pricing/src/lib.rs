@@ -18,7 +18,7 @@ mod variants;
 
 use std::borrow::Cow;
 
-use events::{
+use domain::{
     AppliedRate, CategoryId, Currency, DiscountId, GIFT_CARD_TAX_CLASS, Money, MoneyError, PriceBreakdown,
     ProductGroupId, ProductId,
 };

@@ -1,6 +1,6 @@
 //! Taking discounts off a cart, and allocating them to its lines. All amounts are in minor units.
 
-use events::{AppliedDiscount, Currency, DiscountId, DiscountTarget, DiscountValue, Money, MoneyError};
+use domain::{AppliedDiscount, Currency, DiscountId, DiscountTarget, DiscountValue, Money, MoneyError};
 
 use crate::arithmetic::{HUNDRED_PERCENT, allocate, share};
 use crate::buy_x_get_y::{Matched, Units};

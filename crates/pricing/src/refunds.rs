@@ -2,7 +2,7 @@
 //!
 //! Each refund takes from what is left of a part, so refunding everything returns exactly the part's amount and tax.
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 
 use crate::arithmetic::{allocate, share};
 

@@ -1,6 +1,6 @@
 //! Reverse charge: the price for a business that accounts for the VAT itself.
 
-use events::{
+use domain::{
     AppliedRate, Money, MoneyError, OrderLine, Percent, PriceBreakdown, ReverseCharge, ShippingPart, TaxCategory,
 };
 

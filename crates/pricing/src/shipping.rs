@@ -1,6 +1,6 @@
 //! Shipping methods: their price, their limits and their tax rate.
 
-use events::{AppliedRate, ChosenShipping, Money, Percent};
+use domain::{AppliedRate, ChosenShipping, Money, Percent};
 
 use crate::{Line, Lines, goods, tax};
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use events::{
+use domain::{
     AppliedRate, Charges, DiscountTarget, Money, MoneyError, Percent, PriceBreakdown, PricedLine, ReverseCharge,
     ShippingPart, TaxCategory, TaxComponent, TaxLine, TaxRegion,
 };

@@ -4,6 +4,7 @@ mod buy_x_get_y;
 mod examples;
 mod properties;
 
+use domain::*;
 use events::*;
 
 use crate::*;

@@ -1,7 +1,7 @@
 //! The view of a cart that discounts have. It depends neither on the order of the lines, nor on how a variant's units
 //! are split over them.
 
-use events::AppliedDiscount;
+use domain::AppliedDiscount;
 
 use crate::Line;
 

@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use events::UserId;
+use domain::UserId;
 use hmac::Hmac;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, Validation, decode, encode};
@@ -36,7 +36,7 @@ const MIN_SECRET_BYTES: usize = 32;
 const MAX_TOKEN_BYTES: usize = 4096;
 
 /// A user's role. Staff have the role of a user, and get their permissions from a staff role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
     /// A customer, with access to their own carts, orders and profile.

@@ -8,7 +8,7 @@ use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
 use database::audit::Operator;
-use events::{CorrelationId, Language, Market, NetworkId, UserId};
+use domain::{CorrelationId, Language, Market, NetworkId, UserId};
 
 use crate::auth::{API_KEY_PREFIX, Claims, Role, Token, TokenKeys};
 use crate::error::Error;

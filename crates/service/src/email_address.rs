@@ -1,6 +1,6 @@
 //! Normal form of email addresses, in which they are stored, compared and sent.
 
-use events::rules::is_invisible;
+use domain::rules::is_invisible;
 
 use crate::{Error, FieldError};
 

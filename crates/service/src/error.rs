@@ -20,7 +20,7 @@ use std::time::Duration;
 use axum::http::header::{CONTENT_TYPE, HeaderValue, RETRY_AFTER, WWW_AUTHENTICATE};
 use axum::http::{Response, StatusCode};
 use axum::response::IntoResponse;
-use events::CorrelationId;
+use domain::CorrelationId;
 use serde::{Deserialize, Serialize};
 use tokio_postgres::error::SqlState;
 use utoipa::ToSchema;
@@ -387,8 +387,8 @@ impl From<garde::Report> for Error {
     }
 }
 
-impl From<events::MetadataError> for Error {
-    fn from(error: events::MetadataError) -> Self {
+impl From<domain::MetadataError> for Error {
+    fn from(error: domain::MetadataError) -> Self {
         Self::invalid(error.field, "invalid", error.message)
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The owner returns one [`Outcome`] per record, in order. An invalid record is refused, and never fails its batch.
 
-use events::Money;
+use domain::Money;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -16,7 +16,7 @@ pub const MAX_RECORDS: usize = 500;
 pub const MAX_BYTES: usize = 768 * 1024;
 
 /// The shop software that records come from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = ImportSource)]
 #[graphql(name = "ShopSoftware")]

@@ -18,9 +18,10 @@ use axum::http::header::{
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use events::{CorrelationId, TraceParent};
+use domain::CorrelationId;
 use futures_util::FutureExt;
 use http_body_util::{BodyExt, Limited};
+use traces::TraceParent;
 use tracing::Instrument;
 
 use crate::auth::TokenKeys;

@@ -1,7 +1,7 @@
 //! The request headers that select prices and translations.
 
 use axum::http::{HeaderMap, HeaderName};
-use events::{Language, Market};
+use domain::{Language, Market};
 
 use crate::Error;
 

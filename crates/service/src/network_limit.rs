@@ -9,7 +9,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use database::{BoxFuture, Database, Lookup, ReadSql, Row};
-use events::NetworkId;
+use domain::NetworkId;
 
 use crate::error::Error;
 

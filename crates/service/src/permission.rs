@@ -22,7 +22,7 @@ use crate::error::Error;
     Deserialize,
     ToSchema,
     graphql::Enum,
-    events::Named,
+    domain::Named,
 )]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Permission {

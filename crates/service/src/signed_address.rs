@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderName};
 use chrono::Utc;
-use events::{CorrelationId, NetworkId};
+use domain::{CorrelationId, NetworkId};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 

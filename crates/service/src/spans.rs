@@ -3,8 +3,8 @@
 //! Spans record the route, never the path: the id of a guest cart is a credential.
 
 use axum::http::{Method, StatusCode};
-use events::{CorrelationId, TraceParent};
-use traces::{CORRELATION_ID, KeyValue, Span, SpanKind};
+use domain::CorrelationId;
+use traces::{CORRELATION_ID, KeyValue, Span, SpanKind, TraceParent};
 
 use crate::error::Error;
 

@@ -1,7 +1,7 @@
 //! Changes to the shop settings.
 
-use events::rules::{filled, line, lines};
-use events::{CategoryId, Currency, Money, ProductId};
+use domain::rules::{filled, line, lines};
+use domain::{CategoryId, Currency, Money, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

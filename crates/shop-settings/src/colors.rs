@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use events::rules::filled;
+use domain::rules::filled;
 use garde::Validate;
 use graphql::{InputObject, SimpleObject};
 use openapi::{Bounds, ToSchema};

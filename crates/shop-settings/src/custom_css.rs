@@ -3,7 +3,7 @@
 //! The content security policy blocks style sheets and fonts of other origins, but not their images. A string can become
 //! an image's URL through `var()`, which a CSS parser does not resolve, so every string is checked.
 
-use events::rules::require;
+use domain::rules::require;
 
 /// Rejects CSS that could load anything from another origin.
 pub(crate) fn same_origin(css: &str, (): &()) -> garde::Result {

@@ -1,6 +1,6 @@
 //! The merchant's own subjects and opening texts of customer emails.
 
-use events::rules::{line, lines, require};
+use domain::rules::{line, lines, require};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

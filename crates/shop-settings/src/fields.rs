@@ -1,7 +1,7 @@
 //! Custom fields: definitions that give metadata keys a type and a label. See ADR 75 in `docs/adr`.
 
 use chrono::{DateTime, Datelike, Days, NaiveDate, Utc};
-use events::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
+use domain::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::Error;

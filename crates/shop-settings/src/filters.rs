@@ -1,6 +1,6 @@
 //! Settings of the storefront's product filters.
 
-use events::rules::{filled, line, require};
+use domain::rules::{filled, line, require};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! Validation rules for the texts of the settings. An empty text clears a setting, so most rules accept it.
 
 use chrono_tz::Tz;
-use events::Language;
-use events::rules::require;
+use domain::Language;
+use domain::rules::require;
 
 /// Accepts a group of search synonyms.
 pub fn synonyms(text: &str, (): &()) -> garde::Result {

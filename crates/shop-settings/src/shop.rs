@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono_tz::Tz;
-use events::{AppliedRate, CategoryId, Currency, Language, Money, ProductId};
+use domain::{AppliedRate, CategoryId, Currency, Language, Money, ProductId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 

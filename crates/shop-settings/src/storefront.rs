@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use events::rules::{line, lines};
+use domain::rules::{line, lines};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

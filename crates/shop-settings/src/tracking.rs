@@ -1,6 +1,6 @@
 //! Settings of analytics and advertising tags. The ids become part of HTML and URLs, so their alphabets are strict.
 
-use events::rules::require;
+use domain::rules::require;
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

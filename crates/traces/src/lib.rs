@@ -8,13 +8,13 @@
 //! never a path, query, body, address or error message. Log output of libraries is not included.
 
 mod exporter;
+mod parent;
 mod span;
-
-use events::TraceParent;
 
 pub use exporter::{Exporter, StartError};
 pub use opentelemetry::KeyValue;
 pub use opentelemetry::trace::SpanKind;
+pub use parent::{NoTraceParent, TraceParent};
 pub use span::Span;
 
 /// Span attribute for the correlation id, which identifies a request or saga in both traces and logs.

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::TraceParent;
+use crate::TraceParent;
 use opentelemetry::trace::{
     Span as _, SpanBuilder, SpanContext, SpanKind, Status, TraceContextExt, TraceState, Tracer,
 };

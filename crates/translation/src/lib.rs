@@ -6,7 +6,7 @@ pub mod repository;
 mod types;
 
 use database::{Connection, Transaction};
-use events::Language;
+use domain::Language;
 pub use model::{Entry, Markup, Render, Texts, fingerprint, target_language, wording_key};
 use service::Error;
 pub use types::{

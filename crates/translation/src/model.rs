@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use events::Language;
+use domain::Language;
 use serde::{Deserialize, Serialize};
 use service::{Error, FieldError};
 use sha2::{Digest, Sha256};
@@ -204,7 +204,7 @@ fn apply_one(
     if text.is_empty() {
         return Ok(texts.0.remove(&field.key).is_some());
     }
-    if events::rules::length(&text) > field.max_length {
+    if domain::rules::length(&text) > field.max_length {
         return Err(("text", format!("must have at most {} characters", field.max_length)));
     }
     if field.format == TextFormat::Line && text.contains(char::is_control) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use database::{Connection, Row, Transaction};
-use events::Language;
+use domain::Language;
 use service::Error;
 
 use crate::Texts;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use events::Language;
+use domain::Language;
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

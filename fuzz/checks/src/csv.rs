@@ -5,7 +5,7 @@ use std::mem::take;
 
 use catalogue_files::{Contents, ReadOptions, RecordFile, Severity};
 use chrono::NaiveDate;
-use events::Currency;
+use domain::Currency;
 use spreadsheets::{ErrorKind, Table};
 
 /// The line on which a row starts, and all its cells.

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use chrono::{DateTime, Utc};
-use events::Money;
+use domain::Money;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use service::pagination::{decode, encode};

@@ -5,8 +5,8 @@ use catalogue_files::ReadOptions;
 use catalogue_values::limits;
 use catalogue_values::number::DecimalSeparator;
 use chrono::NaiveDate;
-use events::Percent;
-use events::{Currency, Money};
+use domain::Percent;
+use domain::{Currency, Money};
 use serde_json::json;
 
 /// Currencies with their numbers of decimal places. The characters `0` to `3` select them in this order.

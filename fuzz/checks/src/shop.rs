@@ -4,7 +4,7 @@ use std::net::TcpListener;
 use std::sync::{Arc, LazyLock};
 
 use axum::Router;
-use events::UserId;
+use domain::UserId;
 use futures_util::{StreamExt, stream};
 use gateway::{Clients, Gateway, GatewayConfig};
 use service::server::{AppConfig, app};

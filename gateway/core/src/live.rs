@@ -9,8 +9,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use domain::{OrderId, OrderStatus};
 use events::topology::Exchange;
-use events::{Envelope, OrderFailed, OrderId, OrderStatus};
+use events::{Envelope, OrderFailed};
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, stream};
 use messaging::{Tapped, Transport};
@@ -252,7 +253,8 @@ impl Drop for Watcher {
 
 #[cfg(test)]
 mod tests {
-    use events::{CartId, CorrelationId, Draft, ReleaseRequested, UserId};
+    use domain::{CartId, CorrelationId, UserId};
+    use events::{Draft, ReleaseRequested};
     use futures_util::FutureExt;
 
     use super::*;

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use cart_client::markets::{IncludedTax, MarketsApi, TaxedProduct};
 use chrono::{Days, NaiveDate, Utc};
-use events::{Money, Percent, with_local_tax};
+use domain::{Money, Percent, with_local_tax};
 use products_client::{Availability, Product};
 use service::{Caller, Error, Found};
 use shop_settings::Shop;

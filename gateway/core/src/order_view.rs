@@ -2,7 +2,8 @@
 
 use std::collections::VecDeque;
 
-use events::{Event, OrderPlaced, OrderStatus, PaymentRequested};
+use domain::OrderStatus;
+use events::{Event, OrderPlaced, PaymentRequested};
 use orders_client::current::is_void;
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{PaymentMethodKind, TimelineEntry, is_cancellable};
@@ -140,8 +141,8 @@ impl View {
 #[cfg(test)]
 mod tests {
     use chrono::Utc;
-    use events::OrderStatus::*;
-    use events::{CartId, CorrelationId, Currency, Money, OrderId, UserId};
+    use domain::OrderStatus::*;
+    use domain::{CartId, CorrelationId, Currency, Money, OrderId, UserId};
     use orders_client::Order;
 
     use super::*;
@@ -230,7 +231,7 @@ mod tests {
     fn the_confirmation_makes_every_unit_shippable() {
         let mut paying = order(3, InventoryReserved);
         let item = serde_json::json!({
-            "product_id": events::ProductId::new(), "name": "Mug", "quantity": 3,
+            "product_id": domain::ProductId::new(), "name": "Mug", "quantity": 3,
             "unit_price": paying.total, "line_total": paying.total,
         });
         paying.items.push(serde_json::from_value(item).unwrap());

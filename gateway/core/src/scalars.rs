@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use events::Currency;
+use domain::Currency;
 use graphql::{Decimal, ID, InputObject};
 use service::Error;
 
@@ -17,11 +17,11 @@ pub struct MoneyInput {
 
 impl MoneyInput {
     /// Parses the amount. An error names the invalid part of the input `field`.
-    pub fn money(&self, field: &str) -> Result<events::Money, Error> {
-        let currency: Currency = self.currency_code.parse().map_err(|error: events::MoneyError| {
+    pub fn money(&self, field: &str) -> Result<domain::Money, Error> {
+        let currency: Currency = self.currency_code.parse().map_err(|error: domain::MoneyError| {
             Error::invalid(format!("{field}.currency_code"), "invalid", error.to_string())
         })?;
-        events::Money::parse(&self.amount.0, currency)
+        domain::Money::parse(&self.amount.0, currency)
             .map_err(|error| Error::invalid(format!("{field}.amount"), "invalid", error.to_string()))
     }
 }

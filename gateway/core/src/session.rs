@@ -14,7 +14,7 @@ use std::sync::{Mutex, PoisonError};
 use axum::http::HeaderMap;
 use axum::http::header::{ACCEPT_LANGUAGE, COOKIE, HOST, HeaderValue, ORIGIN, USER_AGENT};
 use chrono::{DateTime, Utc};
-use events::Language;
+use domain::Language;
 use service::FORWARDED_HOST;
 use users_client::Secret;
 

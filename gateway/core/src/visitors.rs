@@ -12,7 +12,7 @@ use analytics_client::visits::{
     CountedPath, CountedVisits, MAX_ENTRIES, MAX_ORDERS, MAX_PATH_CHARS, VisitBatch, VisitSource, VisitsApi,
 };
 use cache::{Bounds, MemoryCache};
-use events::OrderId;
+use domain::OrderId;
 use service::jobs::Jobs;
 use service::{Caller, Error, Shutdown, TokenKeys};
 

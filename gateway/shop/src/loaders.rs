@@ -19,7 +19,7 @@ use cart_client::markets::TaxedProduct;
 use cart_client::metadata::CartMetadataApi;
 use cart_client::quotes::{CartPrice, QuotesApi, ShippingOption};
 use cart_client::{CartApi, Quote, SendTo};
-use events::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, Percent, ProductGroupId, ProductId, UserId};
+use domain::{ApiKeyId, CartId, CategoryId, MetadataWithLines, OrderId, Percent, ProductGroupId, ProductId, UserId};
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared, try_join_all};
 use gateway_core::clients::Clients;
@@ -176,8 +176,8 @@ struct Batches {
     products: Batch<ProductId, Product>,
     groups: Batch<ProductGroupId, ProductGroup>,
     variants: Batch<ProductGroupId, Vec<Product>>,
-    private_product_metadata: Batch<ProductId, events::Metadata>,
-    costs: Batch<ProductId, events::Money>,
+    private_product_metadata: Batch<ProductId, domain::Metadata>,
+    costs: Batch<ProductId, domain::Money>,
     past_prices: Batch<ProductId, Vec<PastPrice>>,
     included_taxes: Batch<TaxedProduct, Percent>,
     attribute_facets: Batch<ProductFilter, Arc<AttributeFacets>>,
@@ -267,7 +267,7 @@ impl Loaders {
     }
 
     /// Loads the private metadata of a product.
-    pub async fn private_product_metadata(&self, caller: &Caller, id: ProductId) -> Result<events::Metadata, Error> {
+    pub async fn private_product_metadata(&self, caller: &Caller, id: ProductId) -> Result<domain::Metadata, Error> {
         let (client, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
             let found = client.private_metadata(&caller, &ids).await?;
@@ -304,7 +304,7 @@ impl Loaders {
     }
 
     /// Loads the present cost of a product.
-    pub async fn cost(&self, caller: &Caller, id: ProductId) -> Result<Option<events::Money>, Error> {
+    pub async fn cost(&self, caller: &Caller, id: ProductId) -> Result<Option<domain::Money>, Error> {
         let (products, caller) = (self.clients.products.clone(), caller.clone());
         let fetch = async move |ids: Vec<ProductId>| {
             let items = ids.into_iter().map(|product_id| CostKey { product_id, at: None }).collect();

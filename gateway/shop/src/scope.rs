@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use admin_api::problems::ShopHealth;
-use events::Language;
+use domain::Language;
 use gateway_core::clients::Clients;
 use gateway_core::live::LiveOrders;
 use gateway_core::session::Session;

@@ -3,7 +3,7 @@
 use axum::extract::Query;
 use axum::http::header::HOST;
 use axum::http::{HeaderMap, Uri};
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use gateway_core::paths::decoded;
 
 /// Maximum length of a host name with its port, in bytes.

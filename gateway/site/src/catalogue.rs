@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use events::CorrelationId;
+use domain::CorrelationId;
 use gateway_core::clients::Clients;
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use products_client::{GroupsApi, MAX_IDS, Product, ProductFilter, ProductGroup, ProductsApi};

@@ -1,7 +1,7 @@
 //! Page content for clients without JavaScript: reads what a route shows, and describes it.
 
 use cart_client::pages::PagesApi;
-use events::{Language, Money, ProductId};
+use domain::{Language, Money, ProductId};
 use gateway_core::clients::Clients;
 use gateway_core::offers::backorder_date;
 use gateway_core::paths::{blog_path, category_path, page_path, post_path, product_path, variant_path};

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use axum::http::{HeaderMap, Uri};
 use cart_client::translations::ContentTranslationsApi;
-use events::{Language, Market};
+use domain::{Language, Market};
 use gateway_core::clients::Clients;
 use products_client::translations::TranslationsApi;
 use service::{Caller, Error, Found};
@@ -104,7 +104,7 @@ pub fn market_of(uri: &Uri) -> Result<Market, Error> {
     {
         return Err(Error::invalid("country", "invalid", "must be a two-letter country code, such as CH"));
     }
-    let currency = currency.map(|code| code.parse::<events::Currency>()).transpose();
+    let currency = currency.map(|code| code.parse::<domain::Currency>()).transpose();
     let currency =
         currency.map_err(|_| Error::invalid("currency", "invalid", "must be a currency code, such as CHF"))?;
     Ok(Market { country_code, currency })

@@ -11,7 +11,7 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::{HeaderMap, Uri};
 use axum::response::{IntoResponse, Response};
 use cart_client::markets::MarketsApi;
-use events::{Market, Money};
+use domain::{Market, Money};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use gateway_core::clients::Clients;
 use gateway_core::paths::variant_path;

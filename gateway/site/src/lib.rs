@@ -39,7 +39,7 @@ use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::get;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use events::Language;
+use domain::Language;
 use futures_util::future::BoxFuture;
 use gateway_core::clients::Clients;
 use gateway_core::gate::Gate;

@@ -1,7 +1,7 @@
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode};
-use events::{CategoryId, Currency, Language, Money, ProductId};
+use domain::{CategoryId, Currency, Language, Money, ProductId};
 use gateway_core::offers::backorder_date;
 use products_client::{ContentUnit, NetContent, Product, ProductGroup, ProductOption, StockPolicy};
 use scraper::{Html, Selector};
@@ -107,7 +107,7 @@ fn page_markup_and_feed_agree_on_availability_contents_and_dates() {
     let describer = Describer { shop: &shop, edition: &edition, translated: &[] };
     let (group, variants) = shirt();
     let (group, [small, medium]) = (Arc::new(group), <[Product; 2]>::try_from(variants).unwrap());
-    let part = |name: &str, quantity| events::BundleComponent {
+    let part = |name: &str, quantity| domain::BundleComponent {
         product_id: ProductId::new(),
         name: name.to_owned(),
         sku: name.to_owned(),

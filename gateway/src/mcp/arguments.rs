@@ -1,7 +1,7 @@
 //! The arguments of tools: their JSON Schema, and their conversion to GraphQL variables.
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta, TimeZone};
-use events::OrderId;
+use domain::OrderId;
 use serde_json::{Map, Value, json};
 use shop_settings::Shop;
 

@@ -225,7 +225,7 @@ mod tests {
     fn sample(argument: &Argument, index: usize) -> (String, Value) {
         let value = match argument.kind {
             Text | Cursor => json!("tea"),
-            Id => json!(events::OrderId::new()),
+            Id => json!(domain::OrderId::new()),
             Flag => json!(true),
             Count(max) => json!(max),
             Choice(values) => json!(values[index % values.len()]),

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::State;
-use events::FileUploadId;
+use domain::FileUploadId;
 use futures_util::StreamExt;
 use gateway_admin::catalogue::files::apply_to_carts;
 use products_client::files::{FileUpload, FilesApi, PART_BYTES};

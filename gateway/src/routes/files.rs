@@ -14,7 +14,7 @@ use axum::http::header::{
 };
 use axum::http::{HeaderMap, HeaderName, StatusCode};
 use axum::response::{Html, IntoResponse, Response};
-use events::{FileUploadId, OrderId, ProductFileId};
+use domain::{FileUploadId, OrderId, ProductFileId};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use orders_client::downloads::{CheckDownload, DownloadsApi};
 use products_client::ProductsClient;

@@ -18,7 +18,7 @@ pub async fn download(
 ) -> Result<InvoiceFile, Error> {
     let not_found = || Error::not_found("invoice_not_found", "invoice not found");
     let (id, extension) = file.split_once('.').ok_or_else(not_found)?;
-    let id: events::InvoiceId = id.parse().map_err(|_| not_found())?;
+    let id: domain::InvoiceId = id.parse().map_err(|_| not_found())?;
     let format = [InvoiceFormat::Pdf, InvoiceFormat::Xml].into_iter().find(|format| format.extension() == extension);
     gateway.clients.orders.invoice_file(&caller, id, format.ok_or_else(not_found)?, order_token(&headers)).await
 }

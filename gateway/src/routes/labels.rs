@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
-use events::LabelId;
+use domain::LabelId;
 use orders_client::labels::{LabelFile, LabelsApi, PrintLabels};
 use service::{Binary, Caller, Error, Json, Path};
 

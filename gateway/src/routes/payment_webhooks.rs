@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
-use events::PaymentId;
+use domain::PaymentId;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::{PayPalApi, signature};
 use payments_client::{PaymentsApi, STRIPE_SIGNATURE};

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_SECURITY_POLICY;
 use axum::response::{Html, IntoResponse, Response};
-use events::Language;
+use domain::Language;
 use shop_settings::Shop;
 
 /// The only inline content is this module's stylesheet. A `form-action` would block the storefront's redirects.

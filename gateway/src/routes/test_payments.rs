@@ -8,7 +8,7 @@ use axum::extract::State;
 use axum::extract::rejection::FormRejection;
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Redirect, Response};
-use events::Language;
+use domain::Language;
 use payments_client::hosted::{HostedPaymentsApi, TestPage, TestPageStatus, back_path, return_path, test_page_path};
 use serde::Deserialize;
 use service::{Caller, Error, Path};
@@ -130,7 +130,7 @@ fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) 
 
 #[cfg(test)]
 mod tests {
-    use events::{Currency, Money, OrderId};
+    use domain::{Currency, Money, OrderId};
 
     use super::*;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::http::{Method, StatusCode, Uri};
 use axum::response::Response;
-use events::Language;
+use domain::Language;
 use orders_client::reminders::{ReminderLink, RemindersApi};
 use service::{Caller, Path};
 

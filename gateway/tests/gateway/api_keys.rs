@@ -8,7 +8,7 @@ use axum::body::Body;
 use axum::http::header::AUTHORIZATION;
 use axum::http::{Request, StatusCode};
 use chrono::{DateTime, Utc};
-use events::{ApiKeyId, UserId};
+use domain::{ApiKeyId, UserId};
 use products_client::CatalogueVersion;
 use serde_json::{Value, json};
 use service::{Caller, Claims, Error, Page, PageQuery, Permission, Revocation, Revocations, Role, async_methods};

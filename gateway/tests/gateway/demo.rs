@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use events::EventId;
+use domain::EventId;
 use events::topology::Exchange;
 use futures_util::FutureExt;
 use gateway::{Demo, DemoLogin};

@@ -1,6 +1,6 @@
 //! Tests of orders for admins and shoppers: payments, customers, search and mutations.
 
-use events::RefundId;
+use domain::RefundId;
 use serde_json::{Value, json};
 use service::{Claims, Error, Permission, Role};
 
@@ -168,7 +168,7 @@ async fn a_customer_corrects_the_shipping_address_of_their_order() {
 #[tokio::test]
 async fn the_search_reads_only_the_sources_that_the_caller_may_read() {
     let running = Running::new();
-    let id = events::UserId::new();
+    let id = domain::UserId::new();
     let query =
         format!("{{ search(text: \"{id}\") {{ orders {{ customer {{ id }} }} users {{ id }} acts {{ id }} }} }}");
     for (permission, calls) in [

@@ -1,7 +1,7 @@
 //! Tests of resolvers: their results, their service calls, and the caller that they forward.
 
 use axum::http::StatusCode;
-use events::Language;
+use domain::Language;
 use serde_json::{Value, json};
 use service::{Error, Role};
 

@@ -9,6 +9,7 @@ use cart_client::{
     UpdateItem,
 };
 use chrono::{DateTime, TimeDelta, Utc};
+use domain::*;
 use events::*;
 use messaging::Tapped;
 use orders_client::{

@@ -1,6 +1,6 @@
 //! Fake products service.
 
-use events::*;
+use domain::*;
 use products_client::{
     CatalogueVersion, Category, CategoryCount, CategoryCover, CategoryFacets, CategoryList, CategoryProducts,
     CreateCategory, CreateProduct, NewPicture, Picture, Precondition, Product, ProductFacets, ProductFilter,

@@ -1,7 +1,7 @@
 //! Fake payments service.
 
 use axum::body::Bytes;
-use events::*;
+use domain::*;
 use payments_client::{CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
 use service::{Caller, Error, Page, async_methods};
 

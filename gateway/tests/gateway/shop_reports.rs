@@ -4,7 +4,7 @@ use analytics_client::{
     AbandonedDay, AnalyticsApi, FunnelDay, Outcome, OutcomeDay, ProductSales, Rebuild, Report, ReportInfo, ReportName,
     ReportQuery, Rows, SalesDay,
 };
-use events::*;
+use domain::*;
 use products_client::Product;
 use service::{Caller, Error, Page, PageQuery, async_methods};
 

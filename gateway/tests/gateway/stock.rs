@@ -1,6 +1,6 @@
 //! Tests of the stock and bundle fields. The effects of their operations are tested in the products service.
 
-use events::{IncomingStockId, OrderId, ProductId};
+use domain::{IncomingStockId, OrderId, ProductId};
 use products_client::stockroom::*;
 use serde_json::{Value, json};
 use service::{Caller, Error, Page, PageQuery, Role, async_methods};

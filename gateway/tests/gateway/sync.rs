@@ -1,7 +1,7 @@
 //! Calls with 1,000 SKUs fit the default limits. Their effects are tested in the products service.
 
 use axum::http::StatusCode;
-use events::ProductId;
+use domain::ProductId;
 use products_client::Product;
 use products_client::sync::{
     MAX_SKUS, ProductChangePage, ProductPrivateMetadata, ProductSyncApi, SkuLookup, SkuResult, SkuUpdates,

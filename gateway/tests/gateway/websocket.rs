@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::OrderStatus::{self, *};
+use domain::OrderStatus::{self, *};
 use futures_util::{SinkExt, StreamExt};
 use messaging::Tapped;
 use serde_json::{Value, json};

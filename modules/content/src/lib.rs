@@ -29,7 +29,7 @@ pub struct Content {
 
 impl Content {
     /// Returns the caller's language, unless it is that of the originals.
-    fn language(&self, caller: &service::Caller) -> Option<events::Language> {
+    fn language(&self, caller: &service::Caller) -> Option<domain::Language> {
         self.shop.get().foreign_language(caller.language)
     }
 }

@@ -11,7 +11,7 @@ use cart_client::storefront::MenuHandle;
 use cart_client::translations::{ContentTranslationsApi, ShopTexts};
 use database::audit::{Action, Subject};
 use database::{BoxFuture, Connection, Transaction};
-use events::Language;
+use domain::Language;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use shop_settings::Shop;

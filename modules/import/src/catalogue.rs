@@ -6,7 +6,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use catalogue_files::{self as file, Catalogue};
 use database::{Transaction, outbox};
-use events::{CorrelationId, Draft, Metadata, ProductId};
+use domain::{CorrelationId, Metadata, ProductId};
+use events::Draft;
 use products::importing::{self, Change, stockroom};
 use products::model::entry;
 use products_client::bundles::NewComponent;

@@ -7,7 +7,7 @@ use cart_client::pages::PagesApi;
 use cart_client::posts::{PostFilter, PostsApi};
 use catalogue_files::{write_headings, write_product};
 use database::Transaction;
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products::importing::{self, writing_actor};
 use products_client::ProductsClient;
 use products_client::imports::{

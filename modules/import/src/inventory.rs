@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use catalogue_files::StockLevel;
 use database::Transaction;
-use events::CorrelationId;
+use domain::CorrelationId;
 use products::importing::stockroom;
 use products_client::imports::ImportLine;
 use products_client::locations::Location;

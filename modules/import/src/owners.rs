@@ -7,7 +7,7 @@ use cart_client::CartClient;
 use cart_client::discounts::DiscountTerms;
 use cart_client::imports::{CodeUse, DiscountImportsApi, ImportCodeUses, ImportDiscounts, ImportedDiscount};
 use catalogue_files::Record;
-use events::{DiscountTarget, Percent, UserId};
+use domain::{DiscountTarget, Percent, UserId};
 use orders_client::OrdersClient;
 use orders_client::imported::{
     ImportCustomers, ImportOrders, ImportedAccounts, ImportedFulfillment, ImportedPayment, OrderImportApi,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use events::{OrderId, ProductId, UserId};
+use domain::{OrderId, ProductId, UserId};
 use service::{Caller, Error};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;

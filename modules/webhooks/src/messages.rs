@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
+use domain::OrderStatus;
 use events::{
     DecodeError, Envelope, Event, OrderCancelled, OrderConfirmed, OrderDelivered, OrderEdited, OrderFailed,
-    OrderShipped, OrderStatus, OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested,
-    StockChanged, StockReleased, StockReserved, StockRestocked,
+    OrderShipped, OrderUpdated, PaymentRefunded, ProductCreated, ProductUpdated, RefundRequested, StockChanged,
+    StockReleased, StockReserved, StockRestocked,
 };
 use uuid::Uuid;
 
@@ -180,7 +181,8 @@ pub fn fan_out(
 
 #[cfg(test)]
 mod tests {
-    use events::{CorrelationId, Draft, OrderId, ProductId, StockLine, UserId};
+    use domain::{CorrelationId, OrderId, ProductId, StockLine, UserId};
+    use events::Draft;
     use serde_json::{Value, json};
 
     use super::*;
@@ -239,21 +241,21 @@ mod tests {
 
     #[test]
     fn an_edit_is_announced_once_and_its_refund_once_per_payment() {
-        let (order_id, total) = (OrderId::new(), events::Money::parse("5.00", events::Currency::EUR).unwrap());
-        let edit_id = events::OrderEditId::new();
+        let (order_id, total) = (OrderId::new(), domain::Money::parse("5.00", domain::Currency::EUR).unwrap());
+        let edit_id = domain::OrderEditId::new();
         let edited = OrderEdited { order_id, edit_id, lines: Vec::new(), added: total, total, refund_id: None };
         assert_eq!(
             sent(&[envelope(&edited)], DateTime::UNIX_EPOCH),
             ["order.edited", "order.updated"],
             "only shipping"
         );
-        let repeated = OrderEdited { added: events::Money::zero(total.currency()), ..edited.clone() };
+        let repeated = OrderEdited { added: domain::Money::zero(total.currency()), ..edited.clone() };
         assert!(sent(&[envelope(&repeated)], DateTime::UNIX_EPOCH).is_empty());
         let line = json!({"product_id": ProductId::new(), "name": "Tea", "quantity": 1, "unit_price": total});
         let edited = OrderEdited { lines: vec![serde_json::from_value(line).unwrap()], ..edited };
         let part = || PaymentRefunded {
             order_id,
-            payment_id: Some(events::PaymentId::new()),
+            payment_id: Some(domain::PaymentId::new()),
             amount: Some(total),
             complete: false,
         };

@@ -14,7 +14,7 @@ const RETRY_DELAYS_S: [u32; 24] = [
 const MAX_RETRY_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// The service that a message's data is loaded from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, domain::Named)]
 pub enum Source {
     Orders,
     Products,

@@ -5,7 +5,7 @@
 mod drafts;
 
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     AppId, CategoryId, CustomerId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductGroupId,
     ProductId, ShippingMethodId, UserId,
 };
@@ -325,7 +325,7 @@ impl<'a> CustomerRecord<'a> {
     }
 }
 
-fn shipping_method(method: &events::ChosenShipping) -> ShippingMethod<'_> {
+fn shipping_method(method: &domain::ChosenShipping) -> ShippingMethod<'_> {
     ShippingMethod {
         id: method.id,
         name: method.name.as_deref(),
@@ -334,7 +334,7 @@ fn shipping_method(method: &events::ChosenShipping) -> ShippingMethod<'_> {
     }
 }
 
-fn address(address: &events::Address) -> Address<'_> {
+fn address(address: &domain::Address) -> Address<'_> {
     Address {
         full_name: &address.full_name,
         company: address.company.as_deref(),

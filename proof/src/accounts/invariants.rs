@@ -1,7 +1,7 @@
 //! Invariants of an account: of its steps, of every state, and of the states in which no work is pending.
 
-use events::payment_method::GIFT_CARD;
-use events::{Money, RefundDestination};
+use domain::payment_method::GIFT_CARD;
+use domain::{Money, RefundDestination};
 use payments::accounts::model::{Effect, Split};
 use payments::model::{Bill, Payment, Refund};
 use payments_client::RefundStatus;

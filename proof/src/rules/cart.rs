@@ -2,7 +2,7 @@
 
 use cart::carts::model::{CartState, Checkout, StoredCart};
 use cart_client::{CartItem, CartStatus};
-use events::{CartId, CartItemId, Money, OrderId, ProductId, UserId};
+use domain::{CartId, CartItemId, Money, OrderId, ProductId, UserId};
 
 use super::{EUR, discounts, id};
 use crate::message::{Kind, Message};
@@ -70,7 +70,7 @@ fn stored(number: u8, row: CartRow) -> StoredCart {
         quantity: 1,
         unit_price: Money::zero(EUR),
         line_total: Money::zero(EUR),
-        metadata: events::Metadata::default(),
+        metadata: domain::Metadata::default(),
         inputs: Vec::new(),
     });
     stored

@@ -7,7 +7,7 @@ pub(crate) mod orders;
 pub(crate) mod payments;
 pub(crate) mod products;
 
-use ::events::Currency;
+use ::domain::Currency;
 use uuid::Uuid;
 
 use crate::message::{Kind, Message, Service};

@@ -1,7 +1,7 @@
 //! Adapter for the payments service's logic (`Payment`, `settle` and `settle_refund`), and a model of the provider.
 
-use events::payment_method::{BANK_TRANSFER, HOSTED};
-use events::{CorrelationId, EventId, Money, OrderId, PaymentId, RefundId, UserId};
+use domain::payment_method::{BANK_TRANSFER, HOSTED};
+use domain::{CorrelationId, EventId, Money, OrderId, PaymentId, RefundId, UserId};
 use payments::model::{
     Bill, Payment, Refund, RefundPlan, RefundRequest, RefundVerdict, SagaReply, Verdict, settle_refund,
 };

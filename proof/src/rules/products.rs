@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
-use events::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
+use domain::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
 use products::model::stock::{
     Ledger, OnShelf, OrderStock, Placement, Request, Reservation, ReservationState, Shelf, StockReply,
 };

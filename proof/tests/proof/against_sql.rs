@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use database::{Database, Error, Transaction, idempotency, outbox};
-use events::{CorrelationId, Draft, EventId, OrderId, StockReleased};
+use domain::{CorrelationId, EventId, OrderId};
+use events::{Draft, StockReleased};
 use proof::action::{Action, Fault, Scope};
 use proof::message::{Message, Service};
 use proof::setup::{Method, OrderPlan, Setup};

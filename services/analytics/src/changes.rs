@@ -1,5 +1,6 @@
 //! Event decoding: turns events into changes to order and cart facts.
 
+use domain::*;
 use events::*;
 use uuid::Uuid;
 

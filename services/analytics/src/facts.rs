@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use analytics_client::{Outcome, ReportName};
 use chrono::{DateTime, NaiveDate, Utc};
 use chrono_tz::Tz;
-use events::{GiftCardLine, Money, OrderLine, ProductId};
+use domain::{GiftCardLine, Money, OrderLine, ProductId};
 use rust_decimal::Decimal;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -458,7 +458,7 @@ impl OrderFacts {
 }
 
 /// Funnel stage: the dimension of [`ReportName::CheckoutFunnel`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, domain::Named)]
 pub(crate) enum Stage {
     CartsFilled,
     Checkouts,

@@ -9,7 +9,8 @@ use analytics_client::Rebuild;
 use chrono_tz::Tz;
 use database::audit::{Action, Operator, Subject};
 use database::{Database, Transaction};
-use events::{DecodeError, Envelope, EventId};
+use domain::EventId;
+use events::{DecodeError, Envelope};
 use uuid::Uuid;
 
 use crate::Analytics;

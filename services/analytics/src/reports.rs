@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use analytics_client::{AbandonedDay, FunnelDay, MAX_DAYS, OutcomeDay, ProductSales, ReportQuery, SalesDay};
 use chrono::{Days, NaiveDate};
-use events::{Currency, Money, MoneyError};
+use domain::{Currency, Money, MoneyError};
 use rust_decimal::Decimal;
 use service::Error;
 

@@ -13,7 +13,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::{Database, Lookup, OldRows};
-use events::CartId;
+use domain::CartId;
 use products_client::ProductsClient;
 use service::TokenKeys;
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use cache::{Bounds, SyncCache};
 use database::{Connection, Database, Lookup};
-use events::{CorrelationId, Language, Market, ProductId};
+use domain::{CorrelationId, Language, Market, ProductId};
 use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
 use uuid::Uuid;

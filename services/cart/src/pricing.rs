@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use cart_client::markets::MarketChoice;
 use database::Database;
-use events::Market;
+use domain::Market;
 use products_client::ProductsClient;
 use products_client::locations::LocationsApi;
 use service::{Error, TokenKeys};

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use database::{BoxFuture, Connection, Database};
-use events::UserId;
+use domain::UserId;
 use payments_client::erasure::PaymentErasureApi;
 use products_client::reviews::ReviewsApi;
 use service::changes::ChangeQuery;

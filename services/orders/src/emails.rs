@@ -10,7 +10,7 @@ use std::sync::Arc;
 use cart_client::pages::PagesApi;
 use chrono::{NaiveDate, Utc};
 use database::{Batcher, Lookup};
-use events::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
+use domain::{FieldType, GIFT_RECIPIENT_EMAIL, Money, OrderId, UserId, payment_method};
 use mail::{Attachment, Dispatch, Due, Mailer, REMINDER, Recipient, Recipients, UNSUBSCRIBE_URL};
 use orders_client::{Order, PaymentMethodKind, carriers};
 use payments_client::PaymentsApi;

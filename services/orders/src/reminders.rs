@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{BoxFuture, Database};
-use events::{CorrelationId, Language, Market, ProductId};
+use domain::{CorrelationId, Language, Market, ProductId};
 use products_client::{MAX_IDS, Product, ProductsApi};
 use service::jobs::{HOUR, Jobs, Next};
 use service::{Caller, Error, TokenKeys};

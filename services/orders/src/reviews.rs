@@ -4,7 +4,7 @@ mod model;
 
 use std::sync::Arc;
 
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use orders_client::Order;
 use orders_client::customers::Customer;
 use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi, ReviewableProduct};

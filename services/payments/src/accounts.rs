@@ -10,8 +10,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use database::{Transaction, outbox};
-use events::payment_method::{self, GIFT_CARD, HOSTED};
-use events::{GiftCardUse, ItemRefundRequested, Money, MoneyError, OrderId, PaymentId, RefundDestination};
+use domain::payment_method::{self, GIFT_CARD, HOSTED};
+use domain::{GiftCardUse, Money, MoneyError, OrderId, PaymentId, RefundDestination};
+use events::ItemRefundRequested;
 pub(crate) use handlers::record_money;
 use messaging::HandlerError;
 use model::{Effect, Split, Stage};

@@ -1,6 +1,7 @@
 //! Payment and refund events for the order's saga.
 
-use events::{Draft, EventId, PaymentFailed, PaymentProcessed, PaymentRefunded, RefundReturned};
+use domain::EventId;
+use events::{Draft, PaymentFailed, PaymentProcessed, PaymentRefunded, RefundReturned};
 
 use crate::SERVICE;
 use crate::model::{Payment, Refund, SagaReply};

@@ -12,7 +12,7 @@ use apps::protocol::{ActionResult, GetPanel, ListPanels, PanelContent, PanelList
 use apps::{App, Apps, AppsConfig, CallError, Capability};
 use database::Database;
 use database::audit::{self, Action, Outcome, Subject};
-use events::{AppId, Language};
+use domain::{AppId, Language};
 use service::{Caller, Error, TokenKeys, async_methods};
 use uuid::Uuid;
 

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use apps::protocol::Request;
 use apps::{App, Apps, AppsConfig, Capability};
 use database::{Connection, Database};
-use events::{Currency, PaymentId};
+use domain::{Currency, PaymentId};
 use payments_client::hosted::{PaymentApp, ProviderStatus};
 use repository::Entry;
 pub(crate) use repository::{ALL, has_unfinished, make_refunds_due};

@@ -11,7 +11,7 @@ use std::time::Duration;
 use apps::Apps;
 use apps::api::{AppReplicaApi, SealedApp};
 use database::BoxFuture;
-use events::AppId;
+use domain::AppId;
 pub(crate) use repository::ALL;
 use secrets::Keyring;
 use service::jobs::{HOUR, Jobs};

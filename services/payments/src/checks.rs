@@ -14,7 +14,7 @@ mod repository;
 use std::sync::Arc;
 
 use database::{Transaction, outbox};
-use events::{Currency, PaymentId, payment_method};
+use domain::{Currency, PaymentId, payment_method};
 use service::jobs::Jobs;
 
 pub(crate) use disputes::{note_change, poll_disputes};

@@ -6,12 +6,10 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use database::{Transaction, outbox};
-use events::payment_method;
+use domain::payment_method;
+use domain::{EventId, OrderId, PaymentId};
 use events::topology::{Exchange, QUEUES};
-use events::{
-    DecodeError, Envelope, Event, EventId, ItemRefundRequested, OrderEdited, OrderId, PaymentId, PaymentRequested,
-    RefundRequested,
-};
+use events::{DecodeError, Envelope, Event, ItemRefundRequested, OrderEdited, PaymentRequested, RefundRequested};
 use messaging::{Consumer, Handler, HandlerError};
 use payments_client::hosted::MANUAL_PROVIDER;
 use service::async_methods;

@@ -15,7 +15,8 @@ mod repository;
 use std::collections::HashMap;
 
 use database::Transaction;
-use events::{GiftCardId, GiftCardIssued, GiftCardLine, GiftCardUse, Money, OrderId, PaymentId, RefundId, UserId};
+use domain::{GiftCardId, GiftCardLine, GiftCardUse, Money, OrderId, PaymentId, RefundId, UserId};
+use events::GiftCardIssued;
 use model::{Card, Entry, NewCard};
 use payments_client::gift_cards::{GiftCardSource, GiftCardTransactionKind};
 pub(crate) use provider::GiftCardProvider;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use database::audit::{Action, Operator, Subject};
 use database::{Transaction, outbox};
-use events::{OrderId, PaymentId, RefundId, UserId};
+use domain::{OrderId, PaymentId, RefundId, UserId};
 use payments_client::hosted::MANUAL_PROVIDER;
 use payments_client::{
     CreateRefund, MAX_ORDERS, Payment, PaymentsApi, PaymentsClient, Refund, RefundStatus, TakeBackRefund,
@@ -139,7 +139,7 @@ pub(crate) fn not_found() -> Error {
 }
 
 pub(crate) fn provider_missing(name: &str) -> Error {
-    let message = match events::payment_method::app_of(name) {
+    let message = match domain::payment_method::app_of(name) {
         Some(_) => "this payment's app was deleted; refund it at the provider, and record that here".to_owned(),
         None => format!("this payment was made with the provider `{name}`, which is not configured"),
     };

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Transaction, outbox};
-use events::{OrderId, PaymentId, payment_method};
+use domain::{OrderId, PaymentId, payment_method};
 pub(crate) use handlers::not_manual;
 use payments_client::PaymentStatus;
 pub(crate) use repository::{ALL, delay, note_method, store_details, wait};

@@ -43,7 +43,7 @@ use std::sync::Arc;
 use connections::Connections;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
-use events::OrderId;
+use domain::OrderId;
 use include_dir::{Dir, include_dir};
 use payments_client::accounts::AccountsApi;
 use payments_client::connections::ProviderConnectionsApi;

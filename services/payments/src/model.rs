@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use events::payment_method;
-use events::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
+use domain::payment_method;
+use domain::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
 use payments_client::{PaymentStatus, RefundOrigin, RefundStatus};
 
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};

@@ -1,7 +1,7 @@
 //! The title, links and failures that the payment pages of all providers share.
 
 use chrono::{TimeDelta, Utc};
-use events::{Language, OrderId};
+use domain::{Language, OrderId};
 use payments_client::hosted::{back_path, return_path};
 use reqwest::Url;
 

@@ -18,7 +18,7 @@ mod webhook;
 use api::Api;
 use chrono::{DateTime, Utc};
 use database::Database;
-use events::{Currency, Money, PaymentId};
+use domain::{Currency, Money, PaymentId};
 use payments_client::Dispute;
 use payments_client::hosted::ProviderStatus;
 use payments_client::paypal::PayPalStatus;
@@ -36,7 +36,7 @@ use crate::provider::{
 };
 
 /// Name stored in the `provider` column.
-pub(crate) const NAME: &str = events::payment_method::PAYPAL;
+pub(crate) const NAME: &str = domain::payment_method::PAYPAL;
 
 /// Maximum concurrent verifications of webhooks. Anyone can cause one, and each is a request to PayPal.
 const MAX_VERIFICATIONS: usize = 8;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::{Database, Error};
-use events::payment_method::{GIFT_CARD, app_of};
+use domain::payment_method::{GIFT_CARD, app_of};
 use service::jobs::Jobs;
 use tokio::time::Instant;
 

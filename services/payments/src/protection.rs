@@ -1,7 +1,7 @@
 //! Implementation of [`ProtectionApi`].
 
 use database::Transaction;
-use events::{Address, OrderId, PaymentId, payment_method};
+use domain::{Address, OrderId, PaymentId, payment_method};
 use json::Json;
 use payments_client::protection::{DeliveryReport, MAX_PARCELS, ProtectionApi};
 use payments_client::{Payment, PaymentStatus};

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::payment_method;
-use events::{Address, Currency, Money, OrderId, PaymentId, RefundId};
+use domain::payment_method;
+use domain::{Address, Currency, Money, OrderId, PaymentId, RefundId};
 use payments_client::hosted::{MANUAL_PROVIDER, ProviderStatus};
 use payments_client::protection::DeliveryReport;
 use payments_client::{Dispute, RefundStatus};

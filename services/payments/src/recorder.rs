@@ -5,7 +5,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use database::{Transaction, outbox};
-use events::{Draft, PaymentDelayed, PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
+use events::{Draft, PaymentDelayed};
 use payments_client::{PaymentStatus, RefundStatus};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;

@@ -5,13 +5,14 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
-use events::{
+use domain::{
     Address, CorrelationId, Currency, EventId, GiftCardLine, GiftCardUse, Language, Money, MoneyError, OrderId,
-    PaymentId, RefundId, TraceParent, UserId,
+    PaymentId, RefundId, UserId,
 };
 use messaging::HandlerError;
 use payments_client::{PaymentStatus, RefundStatus};
 use rust_decimal::Decimal;
+use traces::TraceParent;
 use uuid::Uuid;
 
 use crate::model::{Bill, Failure, Payment, Refund, RefundRequest, ask_again_after};
@@ -224,7 +225,7 @@ impl NewPayment {
     pub fn needs_account(&self) -> bool {
         !self.gift_cards.is_empty()
             || !self.gift_cards_sold.is_empty()
-            || events::payment_method::is_pay_later(&self.method)
+            || domain::payment_method::is_pay_later(&self.method)
     }
 }
 

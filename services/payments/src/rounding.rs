@@ -4,7 +4,7 @@
 //! holding the exact remainder, rounded down. So the difference stays below one step, and ends at zero with a full refund.
 
 use database::{Database, Transaction};
-use events::{Currency, Money, MoneyError};
+use domain::{Currency, Money, MoneyError};
 use rust_decimal::Decimal;
 
 use crate::provider::{Charge, PaymentProvider, Reversal, UnknownOutcome};

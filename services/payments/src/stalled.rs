@@ -3,7 +3,7 @@
 use std::slice;
 
 use database::audit::{Action, Subject};
-use events::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 use payments_client::{PaymentsClient, Refund, RefundResolution, ResolveRefund, StalledRefundsApi};
 use service::{Caller, Error, async_methods, idempotency};
 

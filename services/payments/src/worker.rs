@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 
 use apps::AppsConfig;
 use database::Database;
-use events::payment_method::{self, HOSTED};
-use events::{PaymentId, RefundId};
+use domain::payment_method::{self, HOSTED};
+use domain::{PaymentId, RefundId};
 use service::Token;
 use service::jobs::Jobs;
 use shop_settings::CurrentShop;

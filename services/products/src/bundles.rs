@@ -6,7 +6,7 @@ pub mod repository;
 
 use cache::Backend;
 use database::{Transaction, outbox};
-use events::{CorrelationId, GIFT_CARD_TAX_CLASS, ProductId, StockLine};
+use domain::{CorrelationId, GIFT_CARD_TAX_CLASS, ProductId, StockLine};
 use products_client::bundles::{BundlesApi, NewComponent, SetBundle};
 use products_client::{Product, ProductsClient};
 use repository::Use;

@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
 use cache::{Backend, Bounds, Cache, Limits, MemoryCache, Tag};
-use events::{CategoryId, Money, ProductGroupId, ProductId};
+use domain::{CategoryId, Money, ProductGroupId, ProductId};
 use products_client::reviews::Rating;
 use products_client::{
     AttributeFacets, Category, CategoryCover, Picture, Product, ProductFacets, ProductFilter, ProductGroup,

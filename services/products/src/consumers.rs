@@ -11,10 +11,11 @@ use std::time::Duration;
 use cache::{Backend, Tag};
 use chrono::{DateTime, TimeDelta, Utc};
 use database::{Transaction, outbox};
+use domain::{OrderId, ProductId, PurchaseRules, ReservationId, SoldBundle, Surcharge};
 use events::topology::QUEUES;
 use events::{
-    DecodeError, Draft, Envelope, OrderConfirmed, OrderDeleted, OrderId, OrderPlaced, ProductId, PurchaseRules,
-    ReleaseRequested, ReservationExtensionRequested, ReservationId, RestockRequested, SoldBundle, Surcharge,
+    DecodeError, Draft, Envelope, OrderConfirmed, OrderDeleted, OrderPlaced, ReleaseRequested,
+    ReservationExtensionRequested, RestockRequested,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;

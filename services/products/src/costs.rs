@@ -1,7 +1,7 @@
 //! The costs of variants: the implementation of [`CostsApi`], and their part of an edit.
 
 use database::Transaction;
-use events::Money;
+use domain::Money;
 use products_client::Product;
 use products_client::costs::{CostLookup, CostsApi, ProductCost};
 use service::{Caller, Error, async_methods, validate};

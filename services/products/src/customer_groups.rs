@@ -3,7 +3,7 @@
 pub mod repository;
 
 use database::audit::Action;
-use events::{CustomerGroupId, UserId};
+use domain::{CustomerGroupId, UserId};
 use products_client::ProductsClient;
 use products_client::customer_groups::{
     CustomerGroup, CustomerGroupFields, CustomerGroupsApi, Membership, SetMembership,

@@ -3,7 +3,7 @@
 pub mod repository;
 
 use database::Transaction;
-use events::{ProductGroupId, ProductId};
+use domain::{ProductGroupId, ProductId};
 use products_client::demo_data::{DemoData, DemoDataApi};
 use service::{Caller, Error, async_methods};
 

@@ -3,7 +3,7 @@
 mod model;
 
 use database::Transaction;
-use events::{Metadata, ProductGroupId, ProductId, StockLine};
+use domain::{Metadata, ProductGroupId, ProductId, StockLine};
 use products_client::{Product, UpdateGroup};
 use service::Error;
 

@@ -8,10 +8,8 @@ use std::sync::Arc;
 
 use cache::{Backend, Tag};
 use database::{Transaction, outbox};
-use events::{
-    CategoryId, CorrelationId, Draft, Metadata, MetadataChange, ProductGroupId, ProductId, ProductUpdated,
-    UpdateMetadata,
-};
+use domain::{CategoryId, CorrelationId, Metadata, MetadataChange, ProductGroupId, ProductId, UpdateMetadata};
+use events::{Draft, ProductUpdated};
 use products_client::{CreateProduct, MAX_VARIANTS, Precondition, Product, UpdateProduct};
 use service::{Caller, Error};
 use shop_settings::{FieldOwner, Shop};

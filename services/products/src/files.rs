@@ -5,7 +5,7 @@ pub mod repository;
 
 use axum::body::Bytes;
 use database::Transaction;
-use events::{FileUploadId, ProductFileId, ProductId};
+use domain::{FileUploadId, ProductFileId, ProductId};
 use products_client::files::{CreateFileUpload, FileUpload, FilesApi, ProductFile};
 use products_client::{MAX_LISTS, ProductsClient};
 use service::idempotency::{self, Operation};

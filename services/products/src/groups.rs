@@ -1,7 +1,7 @@
 //! Handlers for product groups: reading them, and editing all their variants together.
 
 use database::Transaction;
-use events::{ProductGroupId, ProductId};
+use domain::{ProductGroupId, ProductId};
 use products_client::{
     AffectedVariants, AttributeFacets, BulkUpdate, DuplicateGroup, GroupsApi, MAX_LISTS, PastPrice, Product,
     ProductFilter, ProductGroup, ProductsClient, UpdateGroup,

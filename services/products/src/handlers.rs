@@ -1,7 +1,7 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
 use database::Connection;
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
 use products_client::{
     CatalogueVersion, Category, CategoryCover, CategoryFacets, CategoryList, CategoryProducts, CreateCategory,

@@ -5,7 +5,7 @@
 //! [`Products::invalidate`].
 
 use database::{Database, Transaction};
-use events::{ProductId, UserId};
+use domain::{ProductId, UserId};
 use product_images::Format;
 use products_client::Product;
 use products_client::bundles::NewComponent;
@@ -115,7 +115,7 @@ impl Products {
     pub async fn delete_variants(
         &self,
         tx: &Transaction,
-        group: events::ProductGroupId,
+        group: domain::ProductGroupId,
         ids: &[ProductId],
     ) -> Result<(), Error> {
         Editor::of_service(self.cached.backend.clone()).delete_variants(tx, group, ids).await.map(drop)
@@ -125,7 +125,7 @@ impl Products {
     pub async fn edit_category(
         &self,
         tx: &Transaction,
-        id: events::CategoryId,
+        id: domain::CategoryId,
         change: products_client::UpdateCategory,
     ) -> Result<(), Error> {
         crate::categories::edits::update(tx, self.cached.backend.clone(), id, change).await.map(drop)

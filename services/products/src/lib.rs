@@ -58,7 +58,7 @@ use cached::Cached;
 pub use consumers::consumers;
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
-use events::ProductId;
+use domain::ProductId;
 use image_store::ImageStore;
 use images::ImageThread;
 use include_dir::{Dir, include_dir};

@@ -3,7 +3,7 @@
 pub mod repository;
 
 use database::Transaction;
-use events::{Address, LocationId};
+use domain::{Address, LocationId};
 use products_client::locations::{Location, LocationFields, LocationsApi, MAX_LOCATIONS};
 use products_client::{MAX_IDS, ProductsClient};
 use service::idempotency::{self, Operation};

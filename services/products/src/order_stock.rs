@@ -10,7 +10,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use database::Transaction;
-use events::{OrderId, OrderUnits, ProductId, RestockRequested, SoldBundle, StockLine};
+use domain::{OrderId, OrderUnits, ProductId, SoldBundle, StockLine};
+use events::RestockRequested;
 use messaging::HandlerError;
 use products_client::MAX_IDS;
 use products_client::order_stock::{

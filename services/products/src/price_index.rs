@@ -6,7 +6,7 @@
 pub mod repository;
 
 use database::Transaction;
-use events::{CorrelationId, ProductId};
+use domain::{CorrelationId, ProductId};
 use products_client::prices::PricesApi;
 use service::{Caller, Error};
 

@@ -26,7 +26,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use database::Row;
-use events::{BundleComponent, CategoryId, Currency, Money, ProductId};
+use domain::{BundleComponent, CategoryId, Currency, Money, ProductId};
 use json::Json;
 use products_client::{NetContent, Product, StockPolicy};
 use rust_decimal::Decimal;

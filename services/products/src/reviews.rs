@@ -5,7 +5,7 @@ pub mod repository;
 
 use database::Transaction;
 use database::audit::{self, Action, Operator, Outcome, Subject};
-use events::{ProductGroupId, ReviewId, UserId};
+use domain::{ProductGroupId, ReviewId, UserId};
 use products_client::reviews::{
     EraseReviews, FoundReviews, ModerateReview, NewReview, Review, ReviewFilter, ReviewLookup, ReviewStatus, ReviewsApi,
 };

@@ -6,7 +6,7 @@ mod spelling;
 mod terms;
 
 use database::Connection;
-use events::Language;
+use domain::Language;
 use futures_util::future::try_join_all;
 use service::Error;
 

@@ -4,7 +4,8 @@ use std::collections::{HashMap, HashSet};
 
 use database::{Transaction, outbox};
 use demo_catalogue::{Content, DemoCategory, DemoGroup, DemoProduct, DemoVariant, View};
-use events::{CategoryId, CorrelationId, Currency, Draft, Money, ProductGroupId, ProductId};
+use domain::{CategoryId, CorrelationId, Currency, Money, ProductGroupId, ProductId};
+use events::Draft;
 use products_client::{ContentUnit, CreateProduct, NetContent, Product, ProductOption};
 use service::Error;
 

@@ -12,7 +12,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use database::Transaction;
-use events::{IncomingStockId, ProductId};
+use domain::{IncomingStockId, ProductId};
 pub use model::Stockroom;
 use products_client::stockroom::{
     AdjustOnHand, CountResult, CountStock, CreateIncomingStock, IncomingStock, OfProduct, ReceiveStock, Stock,

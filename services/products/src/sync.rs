@@ -4,7 +4,7 @@ mod model;
 pub mod repository;
 
 use database::Transaction;
-use events::ProductId;
+use domain::ProductId;
 use products_client::sync::{
     ProductChangePage, ProductPrivateMetadata, ProductSyncApi, SkuLookup, SkuResult, SkuUpdates,
 };

@@ -5,7 +5,7 @@
 
 use std::collections::HashMap;
 
-use events::{Language, Money, ProductGroupId, ProductId};
+use domain::{Language, Money, ProductGroupId, ProductId};
 use products_client::{Product, ProductGroup};
 use serde::Serialize;
 use service::{Caller, Error};

@@ -2,7 +2,7 @@
 //! registration for benchmarks.
 
 use database::Database;
-use events::UserId;
+use domain::UserId;
 use service::{Claims, Error, Role, email_address};
 use users_client::{Secret, User};
 

@@ -3,7 +3,7 @@
 pub(crate) mod model;
 pub(crate) mod repository;
 
-use events::SavedAddressId;
+use domain::SavedAddressId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 use users_client::UsersClient;

@@ -1,6 +1,6 @@
 //! The implementation of [`UserChangesApi`].
 
-use events::UserId;
+use domain::UserId;
 use service::changes::{ChangeQuery, Changed, Feed};
 use service::{Caller, Error, async_methods};
 use users_client::changes::{UserChanges, UserChangesApi};

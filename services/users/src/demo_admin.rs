@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use database::Transaction;
-use events::UserId;
+use domain::UserId;
 use service::{Error, Role};
 use tokio::time::{Instant, sleep};
 use users_client::{Secret, User};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::UserId;
+use domain::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, Permission, Role, async_methods, email_address};
 use tokio::time::Instant;

@@ -3,7 +3,7 @@
 pub(crate) mod repository;
 
 use database::Transaction;
-use events::{Metadata, UpdateMetadata, UserId};
+use domain::{Metadata, UpdateMetadata, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods};
 use shop_settings::{FieldOwner, Shop};

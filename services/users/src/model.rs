@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use events::UserId;
+use domain::UserId;
 use service::email_address::{MAX_BYTES as EMAIL_MAX_BYTES, parse as email};
 use service::{Error, FieldError};
 use sha2::{Digest, Sha256};

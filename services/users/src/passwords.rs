@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use database::Transaction;
-use events::UserId;
+use domain::UserId;
 use mail::Mail;
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};

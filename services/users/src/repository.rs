@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, ToSql, Transaction, WriteSql};
-use events::UserId;
+use domain::UserId;
 use json::Json;
 use service::{Error, OnConstraint, Permissions, Role, email_address};
 use users_client::{Session, UpdateProfile, User};

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use database::Transaction;
-use events::{Language, UserId};
+use domain::{Language, UserId};
 use mail::{Due, Mail, Recipient, Recipients};
 use serde_json::{Value, json};
 use service::{Caller, Error, TokenKeys, async_methods};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use database::Transaction;
-use events::UserId;
+use domain::UserId;
 use service::{Claims, Error, ISSUER, TOKEN_LIFETIME, TokenKeys};
 use sha2::{Digest, Sha256};
 use users_client::{LoginAnswer, Registered, Secret, User};

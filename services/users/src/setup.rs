@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::Database;
-use events::UserId;
+use domain::UserId;
 use include_dir::Dir;
 use mail::Mailer;
 use service::Error;

@@ -11,7 +11,7 @@ pub(crate) mod repository;
 use chrono::Utc;
 use database::audit::Action;
 use database::{Database, Transaction};
-use events::UserId;
+use domain::UserId;
 use secrets::Keyring;
 use service::{Caller, Error, email_address};
 use users_client::totp::code_required;

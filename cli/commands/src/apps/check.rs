@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use apps::protocol::{GetShippingRates, Request};
 use apps::{CallError, Capability};
-use events::Currency;
+use domain::Currency;
 use reqwest::Url;
 use service::{Token, signature};
 use tokio::net::TcpListener;

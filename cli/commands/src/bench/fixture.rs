@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use products_client::{CreateProduct, ProductsApi};
 use servers::Progress;
 use service::{Caller, Claims, Role};
@@ -116,7 +116,7 @@ pub async fn make_product(shop: &Shop, stock: u32) -> Result<Product> {
 
 /// Returns the bearer token of an admin who has no account.
 pub fn admin_token(shop: &Shop) -> Result<String> {
-    let claims = Claims::new(events::UserId::new(), "bench@prost.example", "bench", Role::Admin);
+    let claims = Claims::new(domain::UserId::new(), "bench@prost.example", "bench", Role::Admin);
     Ok(shop.settings.keys()?.sign(&claims)?.reveal().to_owned())
 }
 
@@ -150,7 +150,7 @@ struct Supplier {
 impl Supplier {
     fn new(shop: &Shop) -> Result<Supplier> {
         let keys = shop.settings.keys()?;
-        let admin = Caller::anonymous(events::CorrelationId::new()).with_token(&keys, &admin_token(shop)?)?;
+        let admin = Caller::anonymous(domain::CorrelationId::new()).with_token(&keys, &admin_token(shop)?)?;
         let products = Arc::new(products_client::ProductsClient::http(&shop.products_url).map_err(wire::Error::from)?);
         Ok(Supplier { products, admin })
     }

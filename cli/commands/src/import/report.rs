@@ -1,6 +1,6 @@
 //! The text of the move report.
 
-use events::Money;
+use domain::Money;
 use products_client::imports::{DifferenceCause, MoveDifference, MoveProof, MoveReport, MoveReportKind};
 
 use super::text::{noun, printable};

@@ -1,7 +1,7 @@
 //! Tests of the description that follows from a declaration.
 
 use axum::body::Bytes;
-use events::{ProductId, UserId};
+use domain::{ProductId, UserId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

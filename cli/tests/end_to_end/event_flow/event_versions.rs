@@ -14,7 +14,7 @@ const SOON: Duration = Duration::from_secs(60);
 
 /// Creates a product with a supplier over REST, and returns its event.
 async fn create_supplied(shop: &Shop, supplier_id: Uuid) -> Value {
-    let claims = Claims::new(events::UserId::new(), "ada@example.com", "ada", Role::Admin);
+    let claims = Claims::new(domain::UserId::new(), "ada@example.com", "ada", Role::Admin);
     let token = TokenKeys::new(JWT_SECRET, None).expect("a valid secret").sign(&claims).expect("signed");
     let product = json!({"name": "Sencha", "sku": "SUPPLIED", "price": {"amount": "7.90", "currency": "EUR"},
         "supplier_id": supplier_id});

@@ -96,7 +96,7 @@ impl Who {
                 signed(Claims { scopes, ..Claims::new(id, email, username, Role::User) })
             }
             Who::Key(scopes) => {
-                signed(Claims { scopes, api_key: true, ..Claims::new(events::UserId::new(), "", "key", Role::User) })
+                signed(Claims { scopes, api_key: true, ..Claims::new(domain::UserId::new(), "", "key", Role::User) })
             }
         })
     }

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use chrono::Utc;
-use events::UserId;
+use domain::UserId;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use service::{Claims, Role};

@@ -37,7 +37,7 @@ fn checkout_input(cart: &str, method: &str, expected_total: Option<&str>) -> Val
 /// Sends a REST request as an admin, and returns the status.
 async fn rest(shop: &Shop, service: &str, request: &str, if_match: Option<&str>, body: Value) -> u16 {
     let keys = service::TokenKeys::new(crate::support::shop::JWT_SECRET, None).expect("a valid secret");
-    let claims = service::Claims::new(events::UserId::new(), "ada@example.com", "ada", Role::Admin);
+    let claims = service::Claims::new(domain::UserId::new(), "ada@example.com", "ada", Role::Admin);
     let (method, path) = request.split_once(' ').expect("a method and a path");
     let mut request = http().request(method.parse().expect("a method"), shop.url(service) + path).json(&body);
     if let Some(tag) = if_match {

@@ -10,7 +10,7 @@ mod sales;
 
 use std::time::Duration;
 
-use events::{Currency, Money, UserId};
+use domain::{Currency, Money, UserId};
 use serde_json::{Value, json};
 use service::Role;
 

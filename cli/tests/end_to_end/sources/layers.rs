@@ -30,24 +30,27 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("users products commands", "storage");
     allow("orders-client", "cart-client products-client");
     allow("catalogue-files", "shop-settings users-client orders-client cart-client payments-client products-client");
-    allow("translation", "events database service");
+    allow("translation", "domain events database service");
     allow("products products-client content cart-client gateway-admin shop-import", "translation");
-    allow("pricing traces demo-catalogue catalogue-files invoice", "events");
-    allow("database", "events traces");
-    allow("messaging service", "events traces database");
+    allow("pricing traces demo-catalogue catalogue-files invoice", "domain events");
+    allow("database", "domain events traces");
+    allow("messaging service", "domain events traces database");
     allow("events messaging service", "service-macros");
     allow("graphql", "graphql-macros");
+    allow("domain", "graphql service-macros");
+    allow("events", "domain");
+    allow("admin-api", "traces");
     allow(&format!("events service apps admin-api shop-settings translation {clients} {GATEWAY}"), "graphql");
-    allow("admin-api testkit", "events database messaging service");
+    allow("admin-api testkit", "domain events database messaging service");
     allow("testkit", "servers");
     allow("openapi", "service service-macros");
     allow(&format!("apps admin-api shop-settings translation {clients}"), "openapi");
     allow("openapi-documents", "");
-    allow(&format!("shop-settings {clients}"), "events service");
+    allow(&format!("shop-settings {clients}"), "domain events service");
     allow(&clients, "shop-settings");
-    allow("mail", "events database service shop-settings");
+    allow("mail", "domain events database service shop-settings");
 
-    allow(SERVICES, "events traces database messaging service admin-api shop-settings");
+    allow(SERVICES, "domain events traces database messaging service admin-api shop-settings");
     for service in SERVICES.split(' ') {
         allow(service, &format!("{service}-client"));
     }
@@ -55,28 +58,28 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("payments payments-client", "users-client");
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");
-    allow("apps", "events database service secrets");
+    allow("apps", "domain events database service secrets");
     allow("cart orders payments gateway-core gateway-shop gateway-admin commands", "apps");
-    allow("catalogue-values", "events spreadsheets");
+    allow("catalogue-values", "domain events spreadsheets");
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
-    allow("content shop-import", "events database service shop-settings cart-client products-client");
+    allow("content shop-import", "domain events database service shop-settings cart-client products-client");
     allow("shop-import", "products users-client orders-client payments-client spreadsheets catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");
     allow("cart", "orders-client products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 
-    allow(GATEWAY, &format!("events traces messaging service admin-api shop-settings gateway-core {clients}"));
+    allow(GATEWAY, &format!("domain events traces messaging service admin-api shop-settings gateway-core {clients}"));
     allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 
-    allow("commands", "events traces asyncapi database messaging service admin-api mail servers cache pricing");
+    allow("commands", "domain events traces asyncapi database messaging service admin-api mail servers cache pricing");
     allow("commands", &format!("shop-settings gateway content shop-import {SERVICES} {clients}"));
     allow("cli", "commands gateway");
-    allow("proof", "events pricing orders products products-client cart cart-client payments payments-client");
-    allow("fuzz-checks", "events service gateway payments catalogue-files pricing");
+    allow("proof", "domain events pricing orders products products-client cart cart-client payments payments-client");
+    allow("fuzz-checks", "domain events service gateway payments catalogue-files pricing");
     rules
 }
 

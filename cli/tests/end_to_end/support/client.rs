@@ -3,7 +3,7 @@
 use std::sync::Once;
 use std::time::Duration;
 
-use events::UserId;
+use domain::UserId;
 use futures_util::{SinkExt, StreamExt};
 use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};

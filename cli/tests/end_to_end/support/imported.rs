@@ -1,6 +1,6 @@
 //! Records of a shop's previous software, as an import job sends them.
 
-use events::UserId;
+use domain::UserId;
 use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};
 use uuid::Uuid;

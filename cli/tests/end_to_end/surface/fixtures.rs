@@ -732,7 +732,7 @@ impl<'a> Fixtures<'a> {
         let euros = |amount: &str| json!({"amount": amount, "currency": "EUR"});
         let party = |name: &str| json!({"name": name, "city": "Bremen", "country_code": "DE", "vat_id": "DE123456789"});
         let line = json!({"name": "Oolong", "quantity": 2, "gross": euros("8.40"), "tax": euros("0.00"),
-                          "discount": euros("0.00"), "rate": events::AppliedRate::plain(events::Percent::ZERO)});
+                          "discount": euros("0.00"), "rate": domain::AppliedRate::plain(domain::Percent::ZERO)});
         let document = json!({"version": 1, "kind": "invoice", "number": "INV-2026-000001", "issued_on": "2026-01-02",
             "order_number": "P-100001", "ordered_on": "2026-01-02", "language": "en", "currency": "EUR",
             "tax_included": false, "seller": party("Teahouse"), "buyer": party("Ada Private"), "lines": [line],

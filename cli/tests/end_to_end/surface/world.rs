@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 
-use events::UserId;
+use domain::UserId;
 use reqwest::{Method, RequestBuilder};
 use serde_json::json;
 use service::{Claims, Role, TokenKeys};

@@ -1,6 +1,6 @@
 //! The kinds of problem, and their texts for the console and for alerts.
 
-use events::Language;
+use domain::Language;
 use serde::{Deserialize, Serialize};
 
 /// A kind of problem. The most serious comes first.

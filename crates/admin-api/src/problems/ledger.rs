@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use events::Language;
+use domain::Language;
 use serde::{Deserialize, Serialize};
 
 use super::kind::is_german;

@@ -68,7 +68,7 @@ pub struct DeliveryFilter {
 }
 
 /// Delivery status of an event in one queue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryOutcome {
     /// The consumer processed the event.

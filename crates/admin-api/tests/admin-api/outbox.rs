@@ -2,7 +2,8 @@
 
 use admin_api::{AdminApi, DiscardEvent, OutboxFilter, UnsentStatus};
 use database::outbox::{self, MAX_ATTEMPTS};
-use events::{Draft, EventId};
+use domain::EventId;
+use events::Draft;
 use messaging::Relay;
 use service::{PageQuery, Role};
 use testkit::{eventually, prepare_all};

@@ -3,7 +3,8 @@
 use admin_api::{ActFilter, AdminApi, DeadLetterFilter, EventFilter, OutboxFilter, UnsentStatus};
 use database::audit::{self, Action, Operator, Outcome, Subject};
 use database::outbox;
-use events::{CorrelationId, Draft};
+use domain::CorrelationId;
+use events::Draft;
 use serde_json::json;
 use service::{PageQuery, Role};
 use testkit::{NewIds, copy_row, pages_survive_writes, park_in_rabbit};

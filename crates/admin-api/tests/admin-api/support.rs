@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use admin_api::{Act, ActFilter, Admin, AdminApi, AdminClient, DeadLetter, DeadLetterFilter};
 use database::{Database, Transaction};
+use domain::{CorrelationId, EventId, OrderId, UserId};
 use events::topology::{QUEUES, Queue};
-use events::{CorrelationId, Draft, Envelope, EventId, OrderId, StockReleased, UserId};
+use events::{Draft, Envelope, StockReleased};
 use messaging::{Consumer, Handler, HandlerError, Transport};
 use service::server::{self, AppConfig};
 use service::{Caller, Claims, PageQuery, Role, TokenKeys, async_methods};

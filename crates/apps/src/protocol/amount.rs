@@ -1,6 +1,6 @@
 //! Money in the protocol, which has the field names of the GraphQL API.
 
-use events::Money;
+use domain::Money;
 use openapi::ToSchema;
 use serde::{Serialize, Serializer};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{Currency, Language, Money};
+use domain::{Currency, Language, Money};
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;

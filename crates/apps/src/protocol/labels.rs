@@ -2,7 +2,7 @@
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use chrono::{DateTime, Utc};
-use events::{LabelId, Language, Money, OrderId, ShippingMethodId, Tracking};
+use domain::{LabelId, Language, Money, OrderId, ShippingMethodId, Tracking};
 use garde::Validate;
 use openapi::ToSchema;
 use serde::Serialize;

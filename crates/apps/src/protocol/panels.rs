@@ -1,6 +1,6 @@
 //! `panel.list`, `panel.get` and `action.run`.
 
-use events::{CustomerId, Language, OrderId, ProductGroupId, UserId};
+use domain::{CustomerId, Language, OrderId, ProductGroupId, UserId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

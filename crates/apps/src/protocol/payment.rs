@@ -1,7 +1,7 @@
 //! `payment.create`, `payment.get` and `payment.void`.
 
 use chrono::{DateTime, Utc};
-use events::{Money, OrderId, PaymentId};
+use domain::{Money, OrderId, PaymentId};
 use openapi::ToSchema;
 use reqwest::Url;
 use serde::Serialize;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{Currency, Language, Money, ProductId, UserId};
+use domain::{Currency, Language, Money, ProductId, UserId};
 use openapi::ToSchema;
 use serde::Serialize;
 use uuid::Uuid;
@@ -120,8 +120,8 @@ pub struct Address {
     pub phone: Option<String>,
 }
 
-impl From<&events::Address> for Address {
-    fn from(address: &events::Address) -> Address {
+impl From<&domain::Address> for Address {
+    fn from(address: &domain::Address) -> Address {
         let known = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         Address {
             country_code: address.country_code.clone(),

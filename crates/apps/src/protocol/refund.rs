@@ -1,6 +1,6 @@
 //! `payment.refund`, and a payment's list of refunds.
 
-use events::{Currency, Money, PaymentId, RefundId};
+use domain::{Currency, Money, PaymentId, RefundId};
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Reads the fields of a reply. Serde's errors quote values, which may be personal, and cannot depend on the request.
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use serde_json::Value;
 
 /// The first field of a reply that breaks the protocol.

@@ -1,6 +1,6 @@
 //! `checkout.validate`.
 
-use events::Money;
+use domain::Money;
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;

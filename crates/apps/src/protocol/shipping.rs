@@ -1,6 +1,6 @@
 //! `shipping.rates`.
 
-use events::{Money, ShippingMethodId};
+use domain::{Money, ShippingMethodId};
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;

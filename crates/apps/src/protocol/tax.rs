@@ -1,6 +1,6 @@
 //! `tax.rates`.
 
-use events::Percent;
+use domain::Percent;
 use openapi::ToSchema;
 use serde::Serialize;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use events::{Currency, Language, Money, PaymentId};
+use domain::{Currency, Language, Money, PaymentId};
 use serde_json::json;
 
 use super::*;
@@ -77,7 +77,7 @@ fn a_rate_needs_its_own_id_and_an_exact_price_in_the_carts_currency() {
         ("options", json!(vec![0; 51])),
         ("hiddenMethodIds[0]", json!("Express")),
     ]);
-    let reply = json!({"options": [option("a"), option("b")], "hiddenMethodIds": [events::ShippingMethodId::new()]});
+    let reply = json!({"options": [option("a"), option("b")], "hiddenMethodIds": [domain::ShippingMethodId::new()]});
     assert_refuses(&GetShippingRates { purchase: purchase(), methods: Vec::new() }, &reply, &cases);
 }
 
@@ -141,7 +141,7 @@ fn panels_and_actions_are_declared_once_and_only_staff_have_permissions() {
 
 #[test]
 fn a_panel_and_an_action_link_only_to_web_pages() {
-    let (language, id) = (Language::default(), events::UserId::new());
+    let (language, id) = (Language::default(), domain::UserId::new());
     let subject = PanelSubject { place: Place::Account, order: None, product: None, customer: None };
     let panel = GetPanel { subject: subject.clone(), language, staff: None };
     let staff = Staff { id, name: "Grace".to_owned(), email: None };

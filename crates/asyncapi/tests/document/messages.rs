@@ -1,7 +1,8 @@
 //! AsyncAPI messages: the envelope, payload schema and example of each event version.
 
+use domain::CorrelationId;
 use events::topology::{EventKind, EventVisitor, visit_events};
-use events::{CorrelationId, Draft, Envelope, Event};
+use events::{Draft, Envelope, Event};
 use serde_json::{Map, Value, json};
 use utoipa::{PartialSchema, ToSchema};
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use database::outbox::{self, Recorded};
 use database::{Connection, Database, Error, HandoverReceiver};
-use events::EventId;
+use domain::EventId;
 use futures_util::FutureExt;
 use testkit::TestDatabase;
 use tokio::sync::Mutex;

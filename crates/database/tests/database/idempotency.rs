@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Database, Transaction, idempotency};
-use events::EventId;
+use domain::EventId;
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio_postgres::Client;
 

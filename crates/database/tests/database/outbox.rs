@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use database::outbox::{self, Cause, MAX_ATTEMPTS};
 use database::{Database, Error, Transaction, idempotency, maintenance, startup};
-use events::{CorrelationId, Draft, EventId, OrderId, StockReleased};
+use domain::{CorrelationId, EventId, OrderId};
+use events::{Draft, StockReleased};
 use testkit::{TestDatabase, eventually, foundation_with, prepare_all};
 use tokio_postgres::Client;
 use uuid::Uuid;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Database, Transaction};
-use events::UserId;
+use domain::UserId;
 use include_dir::{Dir, include_dir};
 use mail::{Dispatch, Due, Email, EmailFilter, EmailStatus, Language, Mail, MailConfig, Mailer, Recipient, Recipients};
 use serde_json::json;

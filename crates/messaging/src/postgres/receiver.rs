@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 
 use database::outbox::deferred_signal;
 use database::{Database, Row, Transaction};
-use events::EventId;
+use domain::EventId;
 use futures_util::FutureExt;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;

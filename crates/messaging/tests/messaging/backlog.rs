@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use database::outbox::{self, Cause};
 use database::{Error, Transaction};
-use events::EventId;
+use domain::EventId;
 use uuid::Uuid;
 
 use crate::harness::{Harness, Kind, drafts, orders};

@@ -5,7 +5,7 @@ use std::os::unix::process::ExitStatusExt;
 use std::process::Stdio;
 
 use database::{Database, Login, PoolLimits};
-use events::EventId;
+use domain::EventId;
 use messaging::{Consumer, Declares, RabbitConfig, Transport, Wakes};
 use testkit::eventually;
 use tokio::process::{Child, Command};

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use events::EventId;
+use domain::EventId;
 use events::topology::Exchange;
 use messaging::{DeadLetter, DeadLetterFilter, Transport};
 use testkit::eventually;

@@ -5,8 +5,9 @@ use std::time::{Duration, Instant};
 
 use database::migrate::Migrations;
 use database::{Database, Error, outbox};
+use domain::{CorrelationId, EventId, OrderId};
 use events::topology::{Exchange, QUEUES, Queue};
-use events::{CorrelationId, Draft, EventId, OrderId, StockReleased};
+use events::{Draft, StockReleased};
 use messaging::{Consumer, Handler, QueueDepth, Relay, Transport};
 use testkit::{FaultProxy, TestBroker, TestDatabase, eventually, foundation_with};
 use tokio::sync::oneshot;

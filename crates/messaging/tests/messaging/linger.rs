@@ -3,8 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use domain::{CartId, CorrelationId, OrderId, ReservationId};
 use events::topology::Exchange;
-use events::{CartId, CorrelationId, Draft, OrderId, ReservationId, StockReserved};
+use events::{Draft, StockReserved};
 
 use crate::harness::{Harness, Kind, ids, queue};
 use crate::probe::Probe;

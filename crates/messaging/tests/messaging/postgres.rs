@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use database::Login;
-use events::EventId;
+use domain::EventId;
 use events::topology::Exchange;
 use messaging::{Consumer, Transport, Wakes};
 use testkit::{PrivatePostgres, TestDatabase, connect, eventually, publish_to_postgres};

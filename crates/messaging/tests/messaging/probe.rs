@@ -5,7 +5,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use database::Transaction;
-use events::{Envelope, EventId};
+use domain::EventId;
+use events::Envelope;
 use messaging::{Handler, HandlerError};
 use service_macros::async_methods;
 use tokio::sync::Semaphore;

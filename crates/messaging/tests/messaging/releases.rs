@@ -1,7 +1,7 @@
 //! Rolling upgrades: consumers of the previous release keep working on the same queues after a migration.
 
 use database::migrate::{self, DataLoss};
-use events::EventId;
+use domain::EventId;
 use events::topology::Exchange;
 use testkit::connect;
 use tokio_postgres::{Client, Statement};

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use database::{Transaction, outbox};
-use events::{Draft, Envelope, OrderDelivered, StockReleased, TraceParent, UserId};
+use domain::UserId;
+use events::{Draft, Envelope, OrderDelivered, StockReleased};
 use messaging::{Handler, HandlerError};
 use service_macros::async_methods;
 use testkit::eventually;
+use traces::TraceParent;
 
 use crate::harness::{Harness, Kind, LIMIT, drafts, orders};
 use crate::probe::{Behaviour, Probe};

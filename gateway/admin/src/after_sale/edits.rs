@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::{RefundDestination, payment_method};
+use domain::{RefundDestination, payment_method};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;

@@ -1,6 +1,6 @@
 //! Mutations of fulfilments.
 
-use events::Tracking;
+use domain::Tracking;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{id_of, optional_id};

@@ -1,6 +1,6 @@
 //! Previews and mutations of refunds by line item.
 
-use events::RefundDestination;
+use domain::RefundDestination;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of, optional_id};

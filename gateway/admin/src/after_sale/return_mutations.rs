@@ -1,6 +1,6 @@
 //! The steps of a return that staff take.
 
-use events::RefundDestination;
+use domain::RefundDestination;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::after_sale::quantities::{OrderItemQuantityInput, item_quantities};

@@ -8,7 +8,7 @@ use analytics_client::{
     AbandonedDay, AnalyticsApi, AnalyticsClient, OutcomeDay, Report, ReportName, ReportQuery, Rows, SalesDay,
 };
 use chrono::{Days, Utc};
-use events::Money;
+use domain::Money;
 use gateway_core::errors::fault;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::scope::Scope;

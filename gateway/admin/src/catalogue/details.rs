@@ -1,6 +1,6 @@
 //! Details of a variant, as input.
 
-use events::CategoryId;
+use domain::CategoryId;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::details::{NetContent, ProductOption, service_options};
 use graphql::{ID, InputObject, MaybeUndefined};

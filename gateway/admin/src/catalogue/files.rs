@@ -1,7 +1,7 @@
 //! The files that the buyers of a variant can download.
 
 use cart_client::metadata::{CartMetadataApi, RefreshProducts};
-use events::ProductId;
+use domain::ProductId;
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
 use gateway_core::payload;

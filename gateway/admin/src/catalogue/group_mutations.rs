@@ -81,9 +81,9 @@ pub struct QuantityRuleInput {
 
 impl QuantityRuleInput {
     /// A negative number becomes too large, which the service refuses.
-    fn rule(self) -> events::QuantityRule {
+    fn rule(self) -> domain::QuantityRule {
         let [min, max, step] = [self.min, self.max, self.step].map(|number| number.map(i32::cast_unsigned));
-        events::QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) }
+        domain::QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) }
     }
 }
 

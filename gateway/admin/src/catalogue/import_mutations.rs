@@ -1,6 +1,6 @@
 //! Mutations of product imports.
 
-use events::MoneyError;
+use domain::MoneyError;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::integrations::metadata;
 use gateway_shop::integrations::metadata::MetadataInput;

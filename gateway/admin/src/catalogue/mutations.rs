@@ -1,6 +1,6 @@
 //! Mutations for products, stock, categories and images.
 
-use events::ProductId;
+use domain::ProductId;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::types::{Category, Product};

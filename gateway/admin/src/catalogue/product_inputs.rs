@@ -1,7 +1,7 @@
 //! The mutation that sets the inputs of a product.
 
 use cart_client::metadata::{CartMetadataApi, RefreshProducts};
-use events::{FieldLimits, FieldType, ProductGroupId, ProductInput};
+use domain::{FieldLimits, FieldType, ProductGroupId, ProductInput};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::catalogue::groups::ProductGroup;

@@ -1,6 +1,6 @@
 //! Mutations of customer records.
 
-use events::Address;
+use domain::Address;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;

@@ -1,7 +1,7 @@
 //! The type and the queries of customer records.
 
 use cart_client::CartApi;
-use events::{CustomerId, Metadata, MetadataItem, OrderId};
+use domain::{CustomerId, Metadata, MetadataItem, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_shop::accounts::export::{purchases, reviews_by};

@@ -1,7 +1,7 @@
 //! The input types of a draft order's content.
 
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, OrderTerms};
-use events::{Address, Language};
+use domain::{Address, Language};
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::checkout::markets;
 use gateway_shop::integrations::metadata::{self, MetadataInput};

@@ -1,6 +1,6 @@
 //! Mutations of draft orders.
 
-use events::Language;
+use domain::Language;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::orders::order::Order;

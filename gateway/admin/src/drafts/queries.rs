@@ -3,7 +3,7 @@
 use cart_client::CartClient;
 use cart_client::shipping::ShippingMethod;
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, PriceDraft, PricedOrder, StaffOrdersApi};
-use events::{Address, ChosenShipping, MetadataItem, Money, OrderLine, OrderStatus, VatIdCheck};
+use domain::{Address, ChosenShipping, MetadataItem, Money, OrderLine, OrderStatus, VatIdCheck};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
@@ -146,7 +146,7 @@ impl From<PricedOrder> for DraftOrderPrices {
             shipping_method: breakdown.shipping_method,
             shipping_methods,
             shipping_total: breakdown.charges.shipping_total,
-            tax_lines: events::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
+            tax_lines: domain::TaxLine::per_tax(&breakdown.tax_lines).into_iter().map(Into::into).collect(),
             tax_total: breakdown.charges.tax_total,
             included_tax: breakdown.charges.included_tax,
             vat_id_check: snapshot.vat.buyer,

@@ -1,7 +1,7 @@
 //! GraphQL types and queries of apps.
 
 use apps::api::{AppActivity, AppCall, AppDetails, AppsApi};
-use events::AppId;
+use domain::AppId;
 use gateway_core::errors::fault;
 use gateway_shop::scope::Scope;
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use admin_api::{Act, ActFilter, AdminApi};
-use events::{ApiKeyId, Money, OrderId, UserId};
+use domain::{ApiKeyId, Money, OrderId, UserId};
 use gateway_core::errors::found;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::OrderId;
+use domain::OrderId;
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::poll::poll;
@@ -191,7 +191,7 @@ async fn with_new_balance(scope: &Scope, id: OrderId) -> Result<orders_client::O
         return Ok(order);
     }
     let mut order = read().await?;
-    let due = due.unwrap_or(events::Money::zero(order.total.currency()));
+    let due = due.unwrap_or(domain::Money::zero(order.total.currency()));
     if let Some(current) = order.current.as_mut().filter(|current| due.minor() < current.due.minor()) {
         let paid = current.due.minus(due).and_then(|received| current.paid.plus(received));
         (current.paid, current.due) = (paid.map_err(Error::internal)?, due);

@@ -1,6 +1,6 @@
 //! Mutations that ship, deliver or refund a whole order.
 
-use events::Tracking;
+use domain::Tracking;
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of, optional_id};
 use gateway_shop::orders::order::Order;

@@ -1,6 +1,6 @@
 //! Customer groups and their members.
 
-use events::UserId;
+use domain::UserId;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use gateway_core::payload;

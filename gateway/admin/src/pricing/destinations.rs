@@ -2,7 +2,7 @@
 
 use cart_client::zones::{CountryTax, SetZone, ZonesApi};
 use cart_client::{CartClient, Rate, Region, ShippingTax};
-use events::TaxCategory;
+use domain::TaxCategory;
 use gateway_core::errors::{UserError, settle};
 use gateway_core::scalars::{MoneyInput, id_of};
 use gateway_shop::pricing::destinations::{Destination, region};
@@ -233,7 +233,7 @@ impl DestinationMutations {
         let scope = Scope::of_mutation(ctx);
         let remove = async {
             let caller = scope.caller_for(CartClient::REMOVE_DESTINATION, input.idempotency_key.as_deref())?;
-            let invalid = |error: events::MoneyError| Error::invalid("currency_code", "invalid", error.to_string());
+            let invalid = |error: domain::MoneyError| Error::invalid("currency_code", "invalid", error.to_string());
             let currency = input.currency_code.parse().map_err(invalid)?;
             scope.clients.cart.remove_destination(&caller, region(input.country_code.as_deref())?, currency).await
         };

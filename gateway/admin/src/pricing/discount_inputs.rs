@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use cart_client::discounts::{self, DiscountTerms, UpdateDiscount};
-use events::{DiscountTarget, Percent};
+use domain::{DiscountTarget, Percent};
 use gateway_core::scalars::{MoneyInput, id_of};
 use graphql::{Date, Decimal, ID, InputObject, MaybeUndefined};
 use service::Error;

@@ -268,7 +268,7 @@ impl ShippingMutations {
     }
 }
 
-fn location(id: Option<&ID>) -> Result<Option<events::LocationId>, service::Error> {
+fn location(id: Option<&ID>) -> Result<Option<domain::LocationId>, service::Error> {
     optional_id(id, "location_id")
 }
 
@@ -297,7 +297,7 @@ fn surcharges(input: Option<&ShippingSurchargesInput>) -> Result<Option<Surcharg
     }))
 }
 
-fn money(input: Option<&MoneyInput>, field: &str) -> Result<Option<events::Money>, service::Error> {
+fn money(input: Option<&MoneyInput>, field: &str) -> Result<Option<domain::Money>, service::Error> {
     input.map(|input| input.money(field)).transpose()
 }
 
@@ -309,6 +309,6 @@ fn changed_list(input: MaybeUndefined<Vec<String>>) -> Option<Vec<String>> {
 fn changed_money(
     input: &MaybeUndefined<MoneyInput>,
     field: &str,
-) -> Result<Option<Option<events::Money>>, service::Error> {
+) -> Result<Option<Option<domain::Money>>, service::Error> {
     input.as_opt_ref().map(|input| money(input, field)).transpose()
 }

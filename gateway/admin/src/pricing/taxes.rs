@@ -4,7 +4,7 @@ use std::convert::identity;
 
 use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRate, TaxRateFilter, TaxesApi};
 use cart_client::{CartClient, Region};
-use events::TaxCategory;
+use domain::TaxCategory;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::id_of;

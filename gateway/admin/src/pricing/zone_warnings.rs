@@ -2,7 +2,7 @@
 
 use cart_client::{Destination, Percent, Region};
 use chrono::Utc;
-use events::Market;
+use domain::Market;
 use gateway_shop::scope::Scope;
 use graphql::{Context, SimpleObject};
 use products_client::prices::{PriceLookup, PricesApi};

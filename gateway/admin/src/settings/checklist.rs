@@ -3,7 +3,7 @@
 use cart_client::pages::{PageKind, PagesApi};
 use cart_client::zones::ZonesApi;
 use cart_client::{Destination, Percent};
-use events::OrderStatus;
+use domain::OrderStatus;
 use gateway_shop::scope::Scope;
 use graphql::{Enum, SimpleObject};
 use orders_client::{OrderFilter, OrdersApi};

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use events::{OrderPlaced, OrderStatus};
+use domain::OrderStatus;
+use events::OrderPlaced;
 use futures_util::FutureExt;
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_shop::scope::Scope;

@@ -1,6 +1,6 @@
 //! The definitions of custom fields.
 
-use events::{FieldLimits, FieldType};
+use domain::{FieldLimits, FieldType};
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_shop::scope::Scope;

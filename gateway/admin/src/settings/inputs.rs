@@ -258,7 +258,7 @@ pub struct ReminderSettingsInput {
 impl UpdateShopInput {
     /// Converts the input. The cart service checks the values.
     pub fn changes(self) -> Result<ShopChanges, Error> {
-        let currency = self.currency.map(|code| code.parse::<events::Currency>()).transpose();
+        let currency = self.currency.map(|code| code.parse::<domain::Currency>()).transpose();
         let minimum = self.minimum_order_value.map_value(|value| value.money("minimum_order_value")).transpose()?;
         Ok(ShopChanges {
             expected_revision: self.expected_revision.map(i64::from),

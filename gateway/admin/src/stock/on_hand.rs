@@ -1,6 +1,6 @@
 //! Counts, adjustments, transfers and the export of the stock on hand.
 
-use events::ProductId;
+use domain::ProductId;
 use gateway_core::errors::{UserError, at_field, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::{id_of, optional_id};

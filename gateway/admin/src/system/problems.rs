@@ -1,7 +1,7 @@
 //! The GraphQL type of the shop's problems.
 
 use admin_api::problems::{self, Wording};
-use events::Language;
+use domain::Language;
 use graphql::SimpleObject;
 
 /// Something that needs the merchant's attention.

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use admin_api::{ActFilter, AdminApi, DeadLetterFilter, EventFilter, OutboxFilter};
-use events::UserId;
+use domain::UserId;
 use futures_util::future::try_join_all;
 use gateway_core::errors::add_field_error;
 use gateway_shop::accounts::user::User;

@@ -1,6 +1,6 @@
 //! The caller's address book.
 
-use events::Address;
+use domain::Address;
 use gateway_core::errors::fault;
 use gateway_core::payload;
 use gateway_core::scalars::id_of;

@@ -1,7 +1,7 @@
 //! Personal data export: collects a user's own data from all services.
 
 use cart_client::CartApi;
-use events::{CustomerId, OrderId, UserId};
+use domain::{CustomerId, OrderId, UserId};
 use orders_client::customers::{Customer, CustomersApi, FormSubmission, OwnRecord};
 use orders_client::fulfillments::{Fulfillment, FulfillmentsApi};
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter};

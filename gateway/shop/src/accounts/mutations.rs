@@ -2,7 +2,7 @@
 
 use admin_api::problems::CheckoutStep;
 use cart_client::CartApi;
-use events::CartId;
+use domain::CartId;
 use gateway_core::errors::{UserError, add_field_error, at_field, fault, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;

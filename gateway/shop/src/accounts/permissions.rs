@@ -1,6 +1,6 @@
 //! The access check of nested fields.
 
-use events::UserId;
+use domain::UserId;
 use service::{Caller, Permission};
 
 /// Whether the caller is this user or has the permission. A nested field that leads to another permission's objects is

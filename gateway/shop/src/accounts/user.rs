@@ -1,6 +1,6 @@
 //! GraphQL types and queries for user accounts.
 
-use events::{MetadataItem, UserId};
+use domain::{MetadataItem, UserId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::meter::MAX_COMPLEXITY;

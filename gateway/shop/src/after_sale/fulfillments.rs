@@ -1,6 +1,6 @@
 //! Adds carriers' links to tracking details.
 
-use events::{Address, Tracking};
+use domain::{Address, Tracking};
 use orders_client::carriers::tracking_url;
 use orders_client::fulfillments::Fulfillment;
 

@@ -1,6 +1,6 @@
 //! An order's total after its refunds.
 
-use events::Money;
+use domain::Money;
 use gateway_core::errors::fault;
 use graphql::Result;
 use orders_client::refunds::{OrderRefund, OrderRefundStatus};

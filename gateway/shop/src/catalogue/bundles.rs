@@ -10,17 +10,17 @@ use crate::scope::Scope;
 /// A variant in a bundle. In an order, it has the name and SKU under which it was sold.
 #[derive(Debug, Clone, SimpleObject)]
 #[graphql(complex)]
-pub struct BundleComponent(#[graphql(flatten)] events::BundleComponent);
+pub struct BundleComponent(#[graphql(flatten)] domain::BundleComponent);
 
-impl From<events::BundleComponent> for BundleComponent {
-    fn from(component: events::BundleComponent) -> Self {
+impl From<domain::BundleComponent> for BundleComponent {
+    fn from(component: domain::BundleComponent) -> Self {
         Self(component)
     }
 }
 
 impl BundleComponent {
     /// Returns a component with its name in the caller's language, if the caller can see its variant.
-    pub async fn translated(scope: &Scope, component: &events::BundleComponent) -> Result<Self, Error> {
+    pub async fn translated(scope: &Scope, component: &domain::BundleComponent) -> Result<Self, Error> {
         let mut component = component.clone();
         if scope.caller.language.is_some()
             && let Some(Product(variant)) = scope.loaders.product(&scope.caller, component.product_id).await?

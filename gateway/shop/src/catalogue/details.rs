@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::Money;
+use domain::Money;
 use graphql::{Decimal, InputObject, SimpleObject};
 use products_client::ContentUnit;
 use service::Error;

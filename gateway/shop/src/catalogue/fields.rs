@@ -1,7 +1,7 @@
 //! The values of a product's custom fields.
 
 use catalogue_values::html;
-use events::FieldType;
+use domain::FieldType;
 use graphql::{ComplexObject, SimpleObject};
 use shop_settings::{FieldDefinition, FieldOwner};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use events::{CategoryId, Currency, FieldType, Language, Market, MetadataItem};
+use domain::{CategoryId, Currency, FieldType, Language, Market, MetadataItem};
 use gateway_core::connections::{Connection, Edge, PageInfo};
 use gateway_core::errors::fault;
 use graphql::{ComplexObject, Context, Decimal, ID, InputObject, Object, Result, SimpleObject};

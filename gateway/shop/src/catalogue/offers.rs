@@ -1,7 +1,7 @@
 //! The advertised terms of variants. They depend on tax rates and settings, so the cached `Product` cannot have them.
 
 use cart_client::shipping::ShippingMethod;
-use events::{Money, ProductGroupId};
+use domain::{Money, ProductGroupId};
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
 use graphql::{Context, Date, Decimal, ID, SimpleObject};
 use service::Error;

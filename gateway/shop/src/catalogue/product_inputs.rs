@@ -1,7 +1,7 @@
 //! The inputs of a product, and their values on the lines of carts and orders.
 
 use cart_client::plain_metadata;
-use events::{ChoiceLabel, FieldType, Language, LineInput, Metadata, Money};
+use domain::{ChoiceLabel, FieldType, Language, LineInput, Metadata, Money};
 use graphql::{Decimal, SimpleObject};
 
 /// An input that shoppers fill in, such as an engraving. Send its value in the metadata of `addToCart`.
@@ -30,9 +30,9 @@ pub struct ShopperInput {
     surcharge: Option<Money>,
 }
 
-impl From<events::ProductInput> for ShopperInput {
-    fn from(input: events::ProductInput) -> Self {
-        let events::ProductInput { key, label, kind, required, limits, surcharge, choice_labels } = input;
+impl From<domain::ProductInput> for ShopperInput {
+    fn from(input: domain::ProductInput) -> Self {
+        let domain::ProductInput { key, label, kind, required, limits, surcharge, choice_labels } = input;
         Self {
             key,
             label,
@@ -72,7 +72,7 @@ pub struct LineDetail {
 
 /// Converts a line's metadata for a response.
 pub fn details(inputs: &[LineInput], metadata: &Metadata, language: Language) -> Vec<LineDetail> {
-    let detail = |detail: events::LineDetail<'_>| LineDetail {
+    let detail = |detail: domain::LineDetail<'_>| LineDetail {
         key: detail.key.to_owned(),
         value: detail.value.to_owned(),
         label: detail.label.to_owned(),

@@ -1,6 +1,6 @@
 //! Queries for products, search suggestions, currencies and categories.
 
-use events::{CategoryId, Currency, ProductId};
+use domain::{CategoryId, Currency, ProductId};
 use gateway_core::connections::{PageArguments, cost};
 use gateway_core::errors::{fault, found};
 use graphql::{Context, ID, Object, Result};

@@ -1,6 +1,6 @@
 //! The stock of a variant and its history, which staff read through `Product`.
 
-use events::OrderId;
+use domain::OrderId;
 use gateway_core::errors::or_null;
 use graphql::{ComplexObject, Context, ID, SimpleObject};
 use products_client::stockroom;

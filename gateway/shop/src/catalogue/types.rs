@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::{MetadataItem, Money, QuantityRule};
+use domain::{MetadataItem, Money, QuantityRule};
 use futures_util::future::try_join_all;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, or_null};
@@ -114,7 +114,7 @@ impl Product {
 
     /// Whether each unit is a gift card worth its price. Such a product has the tax class prost-gift-card.
     fn gift_card(&self) -> bool {
-        self.0.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS)
+        self.0.tax_class.as_deref() == Some(domain::GIFT_CARD_TAX_CLASS)
     }
 
     /// Whether the variant has files, which its buyers can download.

@@ -7,7 +7,7 @@ use cart_client::markets::{CountryMarket, MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::{BelowMinimum, CartPrice, CodeStatus};
 use cart_client::{AddItem, CartApi, SendTo, UpdateItem};
-use events::{CartId, CartItemId, MetadataItem, Money, ProductId};
+use domain::{CartId, CartItemId, MetadataItem, Money, ProductId};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
@@ -191,7 +191,7 @@ impl CartItem<'_> {
         if !inputs.is_empty()
             && let Ok(Some(product)) = scope.loaders.product(&scope.caller, self.0.product_id).await
         {
-            events::LineInput::translate(&mut inputs, &product.0.rules.inputs);
+            domain::LineInput::translate(&mut inputs, &product.0.rules.inputs);
         }
         product_inputs::details(&inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
     }

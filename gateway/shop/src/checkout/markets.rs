@@ -8,6 +8,6 @@ pub fn choice(country_code: Option<String>, currency_code: Option<&str>) -> Resu
     let invalid = |_| Error::invalid("currency_code", "invalid", "use an ISO 4217 currency code, such as CHF");
     Ok(MarketChoice {
         country_code,
-        currency_code: currency_code.map(str::parse::<events::Currency>).transpose().map_err(invalid)?,
+        currency_code: currency_code.map(str::parse::<domain::Currency>).transpose().map_err(invalid)?,
     })
 }

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use cart_client::markets::{MarketsApi, TaxedProduct};
-use events::{Money, Percent};
+use domain::{Money, Percent};
 use gateway_core::clients::Clients;
 use gateway_core::offers::taxed;
 use products_client::Product;

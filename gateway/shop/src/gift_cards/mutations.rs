@@ -1,6 +1,6 @@
 //! A gift card's balance and code. Both are mutations, which keeps codes out of URLs and caches.
 
-use events::{Currency, ExchangeRates};
+use domain::{Currency, ExchangeRates};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;
 use graphql::{Context, ID, InputObject, Object, Result};

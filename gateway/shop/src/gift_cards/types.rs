@@ -1,6 +1,6 @@
 //! GraphQL types for gift cards.
 
-use events::Money;
+use domain::Money;
 use graphql::SimpleObject;
 use payments_client::gift_cards;
 

@@ -2,7 +2,7 @@
 
 use apps::panels::{AppPanel, AppPanelsApi, PanelApp, SignedSubject};
 use apps::protocol::{PanelCustomer, PanelSubject, Place};
-use events::AppId;
+use domain::AppId;
 use gateway_core::errors::{fault, found};
 use graphql::{Context, ID, Object, Result};
 use service::{Caller, Error, Found};

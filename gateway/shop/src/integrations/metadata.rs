@@ -1,6 +1,6 @@
 //! GraphQL types for metadata.
 
-use events::{Metadata, MetadataChange, MetadataItem, UpdateMetadata};
+use domain::{Metadata, MetadataChange, MetadataItem, UpdateMetadata};
 use graphql::InputObject;
 
 /// A change to one metadata entry. A list holds at most 50 entries and 8,192 characters of keys and values; the list

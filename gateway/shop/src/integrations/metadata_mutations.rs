@@ -1,7 +1,7 @@
 //! GraphQL mutations for the metadata of carts, orders and customers.
 
 use cart_client::metadata::{CartMetadataApi, UpdateCartMetadata};
-use events::{CustomerId, Metadata, MetadataChange, UpdateMetadata, UserId};
+use domain::{CustomerId, Metadata, MetadataChange, UpdateMetadata, UserId};
 use gateway_core::errors::{UserError, settle};
 use gateway_core::payload;
 use gateway_core::scalars::id_of;

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::OrderId;
+use domain::OrderId;
 use graphql::{ComplexObject, SimpleObject};
 use orders_client::current::{self, CurrentItem};
 

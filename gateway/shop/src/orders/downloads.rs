@@ -1,6 +1,6 @@
 //! The files that an order gives access to.
 
-use events::OrderId;
+use domain::OrderId;
 use gateway_core::errors::or_null;
 use graphql::Context;
 use orders_client::OrderItem;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use cart_client::CartApi;
-use events::{Currency, OrderId, OrderStatus, PaymentId, payment_method};
+use domain::{Currency, OrderId, OrderStatus, PaymentId, payment_method};
 use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::payload;
 use gateway_core::poll::poll;

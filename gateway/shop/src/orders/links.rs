@@ -1,6 +1,6 @@
 //! GraphQL query for the signed links in order emails.
 
-use events::{Money, OrderId, OrderStatus, Tracking};
+use domain::{Money, OrderId, OrderStatus, Tracking};
 use gateway_core::errors::{found, or_null};
 use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use orders_client::downloads::Download;

@@ -2,7 +2,7 @@
 
 use admin_api::problems::CheckoutStep;
 use cart_client::quotes::QuotesApi;
-use events::{Address, OrderId};
+use domain::{Address, OrderId};
 use gateway_core::payload;
 use gateway_core::scalars::{MoneyInput, id_of};
 use graphql::{Context, ID, InputObject, Object, Result};

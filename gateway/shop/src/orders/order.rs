@@ -1,6 +1,6 @@
 //! GraphQL types and queries for orders.
 
-use events::{Currency, MetadataItem, Money, OrderId, OrderItemId, OrderStatus, Tracking};
+use domain::{Currency, MetadataItem, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found, or_null};
 use gateway_core::scalars::id_of;

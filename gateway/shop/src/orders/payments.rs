@@ -1,6 +1,6 @@
 //! The GraphQL type of a payment.
 
-use events::payment_method;
+use domain::payment_method;
 use graphql::{ComplexObject, SimpleObject};
 use payments_client::{PaymentFlag, PaymentStatus};
 use service::Error;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 use futures_util::stream;
 use futures_util::stream::Stream;
 use gateway_core::errors::fault;

@@ -3,7 +3,7 @@
 use cart_client::Region;
 use cart_client::markets::IncludedTax;
 use cart_client::shipping::{ShippingApi, ShippingMethod, Surcharges};
-use events::{Currency, ExchangeRates, Money, Percent, with_local_tax};
+use domain::{Currency, ExchangeRates, Money, Percent, with_local_tax};
 use gateway_core::offers::advertised;
 use products_client::Product;
 use service::Error;

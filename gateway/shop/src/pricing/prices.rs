@@ -1,6 +1,6 @@
 //! GraphQL types of a price breakdown, shared by carts and orders.
 
-use events::{DiscountTarget, Money, TaxCategory};
+use domain::{DiscountTarget, Money, TaxCategory};
 use graphql::{ComplexObject, Context, Decimal, ID, SimpleObject};
 
 use crate::settings::shop::translated_name;
@@ -31,8 +31,8 @@ impl AppliedDiscount {
     }
 }
 
-impl From<events::AppliedDiscount> for AppliedDiscount {
-    fn from(discount: events::AppliedDiscount) -> Self {
+impl From<domain::AppliedDiscount> for AppliedDiscount {
+    fn from(discount: domain::AppliedDiscount) -> Self {
         AppliedDiscount {
             discount_id: discount.id.to_string().into(),
             name: discount.name,
@@ -78,8 +78,8 @@ impl TaxLine {
     }
 }
 
-impl From<events::TaxLine> for TaxLine {
-    fn from(line: events::TaxLine) -> Self {
+impl From<domain::TaxLine> for TaxLine {
+    fn from(line: domain::TaxLine) -> Self {
         TaxLine {
             percent: Decimal(line.rate.percent.to_string()),
             name: line.rate.name,

@@ -2,7 +2,7 @@
 
 use cart_client::quotes;
 use cart_client::quotes::{CodeStatus, ShippingLimit};
-use events::{CartItemId, ChosenShipping, Money, PriceBreakdown, PricedLine};
+use domain::{CartItemId, ChosenShipping, Money, PriceBreakdown, PricedLine};
 use graphql::{ID, Object, SimpleObject};
 
 use crate::pricing::prices::{AppliedDiscount, TaxLine};
@@ -81,7 +81,7 @@ impl Charges {
 
     /// One line per tax and rate; empty if the shop has no shipping zones.
     fn tax_lines(&self) -> Vec<TaxLine> {
-        let taxes = self.quote.breakdown.iter().flat_map(|it| events::TaxLine::per_tax(&it.tax_lines));
+        let taxes = self.quote.breakdown.iter().flat_map(|it| domain::TaxLine::per_tax(&it.tax_lines));
         taxes.map(TaxLine::from).collect()
     }
 

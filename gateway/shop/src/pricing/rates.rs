@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use events::{Currency, ExchangeRates, Money};
+use domain::{Currency, ExchangeRates, Money};
 use products_client::prices::{PriceMarkets, PricesApi};
 use service::{Caller, Error};
 

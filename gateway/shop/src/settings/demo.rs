@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cache::{Bounds, MemoryCache};
-use events::UserId;
+use domain::UserId;
 use futures_util::future::BoxFuture;
 use graphql::{Context, Object, Result};
 use messaging::Poison;

@@ -1,7 +1,7 @@
 //! GraphQL types for custom fields.
 
 use chrono::Utc;
-use events::{FieldType, Language, Metadata};
+use domain::{FieldType, Language, Metadata};
 use graphql::{Date, Decimal, SimpleObject};
 use shop_settings::{FieldOwner, Shop, Weekday};
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::{ExchangeRates, Money};
+use domain::{ExchangeRates, Money};
 use gateway_core::errors::or_null;
 use graphql::{ComplexObject, Context, ID, Object, SimpleObject};
 use service::Permission;

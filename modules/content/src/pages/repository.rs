@@ -2,7 +2,7 @@
 
 use cart_client::pages::{Page, PageKind, PageSummary, SavePage};
 use database::{Connection, Row, ToSql, Transaction};
-use events::Language;
+use domain::Language;
 use serde_json::Value;
 use service::Error;
 use uuid::Uuid;

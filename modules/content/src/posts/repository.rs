@@ -50,7 +50,7 @@ pub async fn list(db: &Connection, caller: &Caller, filter: &PostFilter, page: &
 /// Stores a post; `None` if its revision is not the expected one.
 pub async fn save(tx: &Transaction, input: &SavePost, html: &str, summary: &str) -> Result<Option<Post>, Error> {
     let [author, excerpt, image] = [&input.author, &input.excerpt, &input.image_url]
-        .map(|text| text.as_deref().map(str::trim).filter(|text| !events::rules::is_blank(text)));
+        .map(|text| text.as_deref().map(str::trim).filter(|text| !domain::rules::is_blank(text)));
     let save = Command::named(SAVE_POST)
         .set("id", Uuid::now_v7())
         .set("blog", &input.blog)

@@ -79,7 +79,7 @@ fn problem(section: &Section) -> Option<(&'static str, &'static str)> {
     if *kind == ProductRow && category_ids.len() > usize::from(product_ids.is_empty()) {
         return Some(("category_ids", "a product row shows either one category or chosen products"));
     }
-    let is_long = section.text.as_ref().is_some_and(|text| events::rules::length(text) > MAX_TEXT_CHARS);
+    let is_long = section.text.as_ref().is_some_and(|text| domain::rules::length(text) > MAX_TEXT_CHARS);
     (is_long && *kind != RichText).then_some(("text", "must have at most 2,000 characters"))
 }
 

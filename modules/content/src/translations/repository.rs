@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use cart_client::pages::Page;
 use database::{Connection, Row, Transaction};
-use events::Language;
+use domain::Language;
 use service::Error;
 use translation::{Texts, Translation};
 use uuid::Uuid;

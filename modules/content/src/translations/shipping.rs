@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use cart_client::shipping::{MAX_DESCRIPTION_CHARS, MAX_NAME_CHARS, ShippingMethod, ShippingTerms};
 use database::Connection;
-use events::Language;
+use domain::Language;
 use service::Error;
 use translation::TextFormat::{Line, Text};
 use translation::{TextChange, Texts, TranslatableKind, Translation, wording_key};
@@ -44,7 +44,7 @@ pub fn originals(methods: &[ShippingMethod]) -> Vec<Translation> {
 
 /// Lets a change name a method by its own id, and that method's description as `description`.
 pub fn resolve_method_id(methods: &[ShippingMethod], change: &mut TextChange) {
-    let Ok(wanted) = change.id.parse::<events::ShippingMethodId>() else { return };
+    let Ok(wanted) = change.id.parse::<domain::ShippingMethodId>() else { return };
     let Some(method) = methods.iter().find(|method| method.id == wanted) else { return };
     change.id = id(&method.terms);
     if change.key == "description" {

@@ -9,7 +9,7 @@ use std::error::Error;
 use std::process::ExitCode;
 
 use catalogue_files::{Catalogue, Contents, Issue, Product, ReadOptions, RecordFile, Severity, StockPolicy, Variant};
-use events::Currency;
+use domain::Currency;
 use rust_decimal::Decimal;
 
 fn main() -> ExitCode {

@@ -126,7 +126,7 @@ pub(crate) fn product<'a, T>(
     withhold(&mut product, first_row);
     if first_row.get(Column::GiftCard).and_then(values::parse_flag) == Some(true) {
         for variant in &mut product.variants {
-            variant.tax_class = Field::Value(events::GIFT_CARD_TAX_CLASS.to_owned());
+            variant.tax_class = Field::Value(domain::GIFT_CARD_TAX_CLASS.to_owned());
             variant.requires_shipping = Some(false);
         }
     }

@@ -52,7 +52,7 @@ impl From<spreadsheets::Error> for ReadError {
 }
 
 /// Kind of a [`ReadError`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, domain::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ErrorCode {
     /// The file, or its unpacked contents, exceed the size limit.

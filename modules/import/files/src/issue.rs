@@ -36,7 +36,7 @@ pub enum Severity {
 }
 
 /// Kind of an [`Issue`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, domain::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum IssueCode {
     /// The file is not Unicode, so its encoding was guessed.

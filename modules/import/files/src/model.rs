@@ -8,7 +8,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{Currency, MetadataChange, Money, ProductInput};
+use domain::{Currency, MetadataChange, Money, ProductInput};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use shop_settings::FieldDefinition;
@@ -295,10 +295,10 @@ pub struct Variant {
     pub assumed: Assumed,
     /// Shipping weight.
     pub weight_grams: Field<u32>,
-    /// Tax class of up to [`events::MAX_TAX_CLASS_CHARS`] characters. `Empty` is the standard class.
+    /// Tax class of up to [`domain::MAX_TAX_CLASS_CHARS`] characters. `Empty` is the standard class.
     #[serde(default)]
     pub tax_class: Field<String>,
-    /// Shipping class of up to [`events::MAX_TAX_CLASS_CHARS`] characters.
+    /// Shipping class of up to [`domain::MAX_TAX_CLASS_CHARS`] characters.
     #[serde(default)]
     pub shipping_class: Field<String>,
     /// Customs tariff code of 6 to 12 digits.
@@ -390,7 +390,7 @@ pub struct OptionValue {
 }
 
 /// How a variant's stock is counted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum StockPolicy {
     /// Sold while there is stock.
@@ -412,7 +412,7 @@ pub struct NetContent {
 }
 
 /// Unit of a net content.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
     /// Gram.

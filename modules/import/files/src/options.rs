@@ -3,7 +3,7 @@
 use catalogue_values::number::DecimalSeparator;
 use chrono::NaiveDate;
 use chrono_tz::Tz;
-use events::Currency;
+use domain::Currency;
 use serde::{Deserialize, Serialize};
 use shop_settings::FieldDefinition;
 

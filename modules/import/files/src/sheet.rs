@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use catalogue_values::number::{self, DecimalSeparator};
 use catalogue_values::{limits, slug};
-use events::FieldType;
+use domain::FieldType;
 use spreadsheets::{Cell, CellKind, IsHeading, NoticeKind, Record, Table};
 
 use crate::columns::{Column, Layout, Vocabulary};

@@ -1,7 +1,7 @@
 //! CSV writer for Prost's own format.
 
 use catalogue_values::number::{DecimalSeparator, escape_code};
-use events::{FieldType, MetadataChange, Money};
+use domain::{FieldType, MetadataChange, Money};
 use rust_decimal::Decimal;
 use shop_settings::FieldDefinition;
 use spreadsheets::{BYTE_ORDER_MARK, CsvWriter};

@@ -5,7 +5,7 @@ use std::sync::{Arc, PoisonError};
 
 use catalogue_files::{self as file, Catalogue, Issue, IssueCode, Severity};
 use database::Transaction;
-use events::{CategoryId, CorrelationId, ProductGroupId, ProductId};
+use domain::{CategoryId, CorrelationId, ProductGroupId, ProductId};
 use products::importing;
 use service::Error;
 

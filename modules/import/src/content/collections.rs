@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use catalogue_values::{limits, slug};
 use database::Transaction;
-use events::{CategoryId, ProductGroupId};
+use domain::{CategoryId, ProductGroupId};
 use products::model::entry::distinct;
 use products::{Products, importing};
 use products_client::{Category, CategorySort, CreateCategory, ProductsApi, UpdateCategory};

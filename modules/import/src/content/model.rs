@@ -6,7 +6,7 @@ use cart_client::storefront::{MenuHandle, MenuItem};
 use catalogue_files::TranslatedText;
 use catalogue_values::{html, slug};
 use chrono::{DateTime, Utc};
-use events::rules::is_blank;
+use domain::rules::is_blank;
 use percent_encoding::percent_decode_str;
 use service::imports::Outcome;
 use unicode_normalization::UnicodeNormalization;

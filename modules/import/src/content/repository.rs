@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use database::{Connection, Transaction};
-use events::{CategoryId, ProductGroupId, ProductId};
+use domain::{CategoryId, ProductGroupId, ProductId};
 use json::Json;
 use products::importing::lookup_key;
 use products_client::imports::ImportId;

@@ -7,7 +7,7 @@ use cart_client::posts::{PostFilter, PostsApi};
 use cart_client::translations::ContentTranslationsApi;
 use catalogue_files::{Record, RecordFile, TranslatedObject, TranslatedText};
 use catalogue_values::html;
-use events::Language;
+use domain::Language;
 use products_client::translations::TranslationsApi;
 use service::imports::Outcome;
 use service::{Error, PageQuery};

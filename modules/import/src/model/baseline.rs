@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue_files as file;
-use events::{Metadata, Money};
+use domain::{Metadata, Money};
 use products::model::variants::Group;
 use products_client::Product;
 use serde::{Deserialize, Serialize};

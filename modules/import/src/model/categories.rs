@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use catalogue_files::{Category, CategoryPath};
-use events::CategoryId;
+use domain::CategoryId;
 
 /// A category's place in the tree.
 #[derive(Debug, Clone, PartialEq, Eq)]

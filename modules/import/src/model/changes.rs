@@ -1,6 +1,6 @@
 //! Field-by-field differences, as a preview shows them.
 
-use events::{CategoryId, Metadata, Money};
+use domain::{CategoryId, Metadata, Money};
 use products::model::presentation::Presentation;
 use products::model::variants::Group;
 use products_client::imports::FieldChange;

@@ -1,7 +1,7 @@
 //! Custom fields in an import: their definitions, and a row's values.
 
 use catalogue_files::{Catalogue, Issue, IssueCode, Severity};
-use events::{Metadata, MetadataChange, MetadataError};
+use domain::{Metadata, MetadataChange, MetadataError};
 use shop_settings::{FieldDefinition, FieldOwner, Shop};
 
 /// Returns the file's fields that the shop lacks, up to `limit` in the shop. Adds a notice about each.

@@ -8,7 +8,7 @@ use std::time::Duration;
 use catalogue_files::{self as file, Field};
 use catalogue_values::html::{self, ImageUrl};
 use catalogue_values::limits;
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products::model::entry;
 use products::model::variants::Group;
 use products_client::Product;

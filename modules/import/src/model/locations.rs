@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::LocationId;
+use domain::LocationId;
 use products_client::locations::{Location, MAX_LOCATIONS};
 use products_client::stockroom::Stock;
 use service::imports::Outcome;
@@ -114,7 +114,7 @@ pub fn spread<'a>(all: &'a [Location], stock: &Stock, wanted: &Shares, change: i
 
 #[cfg(test)]
 mod tests {
-    use events::ProductId;
+    use domain::ProductId;
     use products_client::stockroom::StockLevel;
 
     use super::*;

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use catalogue_files::{self as file, Format};
-use events::{ProductGroupId, ProductId};
+use domain::{ProductGroupId, ProductId};
 use products_client::Product;
 
 use super::plan::Rules;

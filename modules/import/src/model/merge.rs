@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use catalogue_files::{self as file, Field};
-use events::{CategoryId, Currency, Money, QuantityRule, ZERO_TAX_CLASS, tax_class_key};
+use domain::{CategoryId, Currency, Money, QuantityRule, ZERO_TAX_CLASS, tax_class_key};
 use products::model::entry::{distinct, normalize_gift_card};
 use products::model::presentation::Presentation;
 use products_client::{ContentUnit, ImageAlt, NetContent, Product, ProductOption, StockPolicy, Swatch};

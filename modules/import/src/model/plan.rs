@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Format};
-use events::{Currency, LocationId, Metadata, Money, ProductGroupId, ProductId};
+use domain::{Currency, LocationId, Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
 use products_client::imports::Import;
@@ -109,7 +109,7 @@ pub struct Plan {
     /// Parents first.
     pub new_categories: Vec<Node>,
     /// The texts from which new categories get their slugs, where those are not their names.
-    pub slug_stems: HashMap<events::CategoryId, String>,
+    pub slug_stems: HashMap<domain::CategoryId, String>,
     pub sales: Sales,
     pub new_groups: Vec<Group>,
     pub changed_groups: Vec<Group>,

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use catalogue_files::{Entry, Kind, Record, RecordFile, Severity};
-use events::Money;
+use domain::Money;
 use products_client::imports::RecordKind;
 use service::Error;
 use service::imports::{MAX_BYTES, MAX_RECORDS, Outcome};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use catalogue_files as file;
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products::model::entry::distinct;
 use uuid::Uuid;
 

@@ -1,7 +1,7 @@
 //! The totals and entries of a preview or report.
 
 use catalogue_files::{self as file, Catalogue, Issue, RecordFile, Severity};
-use events::Money;
+use domain::Money;
 use products_client::Product;
 use products_client::imports::{FieldChange, ImportLine, ImportSummary, LineKind, RecordKind, SamplePrice};
 use service::imports::{Effect, Outcome};

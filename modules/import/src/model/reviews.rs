@@ -1,7 +1,7 @@
 //! Decides what an import does with each review. A status or reply that staff have set in this shop stays.
 
 use catalogue_files::Review;
-use events::{ProductGroupId, UserId};
+use domain::{ProductGroupId, UserId};
 use products_client::imports::ImportOptions;
 use products_client::reviews::ReviewStatus;
 use service::imports::{Effect, Outcome};

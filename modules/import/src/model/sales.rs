@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Field, Issue, IssueCode, Sale, Severity};
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{Currency, PriceListId, ProductId};
+use domain::{Currency, PriceListId, ProductId};
 use products::importing::price_lists::ListChange;
 use products_client::Product;
 use products_client::imports::FieldChange;

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use catalogue_files::{Source, StockLevel};
-use events::{Metadata, Money, ProductGroupId, ProductId};
+use domain::{Metadata, Money, ProductGroupId, ProductId};
 use products::model::variants::Group;
 use products_client::Product;
 use products_client::locations::Location;
@@ -21,7 +21,7 @@ pub struct Snapshot {
     /// Categories that the batch names or that its products are in, with their ancestors.
     pub categories: Tree,
     /// The memberships of `products` in Shopify's collections, which no product file has.
-    pub memberships: HashSet<(ProductGroupId, events::CategoryId)>,
+    pub memberships: HashSet<(ProductGroupId, domain::CategoryId)>,
     /// Products that the batch may change.
     pub products: HashMap<ProductGroupId, ShopProduct>,
     /// Products by the batch's handles.

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use catalogue_files::{Catalogue, Category, CategoryPath};
 use chrono::{DateTime, Utc};
-use events::CategoryId;
+use domain::CategoryId;
 use products::importing::lookup_key;
 use products_client::UpdateCategory;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use catalogue_files::{Catalogue, SourceRow};
-use events::ProductId;
+use domain::ProductId;
 use products_client::Product;
 use products_client::imports::FieldChange;
 

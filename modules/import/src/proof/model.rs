@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use cart_client::trials::{Trial, TrialLine, TrialPrice};
 use catalogue_files::{PastSale, PastSaleLine};
-use events::{AppliedRate, Money, Percent};
+use domain::{AppliedRate, Money, Percent};
 use products_client::Product;
 use products_client::imports::{DifferenceCause, MoveDifference, MoveProof};
 use rust_decimal::Decimal;

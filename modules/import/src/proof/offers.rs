@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 
 use cart_client::trials::TrialPrice;
 use catalogue_files::PastSale;
-use events::Money;
+use domain::Money;
 
 use crate::settings::proposal::is_fast;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use cart_client::trials::MAX_LINES;
 use catalogue_files::PastSale;
 use database::{Command, Connection, Transaction};
-use events::ProductId;
+use domain::ProductId;
 use json::Json;
 use products::importing;
 use service::Error;

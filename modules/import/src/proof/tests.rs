@@ -2,7 +2,7 @@
 
 use cart_client::trials::TrialPrice;
 use catalogue_files::PastSale;
-use events::{Currency, Money, ShippingMethodId};
+use domain::{Currency, Money, ShippingMethodId};
 use serde_json::json;
 use uuid::Uuid;
 

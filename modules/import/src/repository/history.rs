@@ -2,7 +2,7 @@
 
 use catalogue_files::{self as file, StockLevel};
 use database::{Command, Connection, Row, Transaction};
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use json::Json;
 use serde_json::json;
 use service::Error;

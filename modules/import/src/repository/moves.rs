@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Command, Connection, Row, Transaction};
-use events::{Money, MoneyError};
+use domain::{Money, MoneyError};
 use products_client::imports::{ImportId, MoveReportKind, MoveReportLine, MoveReportTotal, RecordKind};
 use service::Error;
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! SQL for imported reviews.
 
 use database::{Command, Row, Transaction};
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products::importing::lookup_key;
 use service::Error;
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! SQL for imported sales and their price lists.
 
 use database::{Command, Connection, Row, Transaction};
-use events::ProductId;
+use domain::ProductId;
 use json::Json;
 use products::importing::price_lists;
 use service::Error;

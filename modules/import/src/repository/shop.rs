@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use database::{Connection, Row};
-use events::{CategoryId, OrderId, ProductGroupId, ProductId};
+use domain::{CategoryId, OrderId, ProductGroupId, ProductId};
 use products::importing;
 use service::Error;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use catalogue_files as file;
 use database::{AsSql, Row, Transaction};
-use events::{ProductGroupId, ProductId};
+use domain::{ProductGroupId, ProductId};
 use products::importing;
 use products_client::UPLOADS;
 use service::Error;

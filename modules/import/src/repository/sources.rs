@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use catalogue_files::Category;
 use database::{Command, Connection, Transaction};
-use events::{CategoryId, ProductGroupId, ProductId};
+use domain::{CategoryId, ProductGroupId, ProductId};
 use json::Json;
 use service::Error;
 use uuid::Uuid;

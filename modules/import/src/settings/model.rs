@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use cart_client::shipping::{MAX_NAME_CHARS, ShippingTerms, Surcharges};
 use cart_client::taxes::SetTaxRate;
 use cart_client::{Rate, Region};
-use events::{Currency, Money, Percent, TaxCategory};
+use domain::{Currency, Money, Percent, TaxCategory};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use service::Error;

@@ -15,7 +15,7 @@ use cart_client::shipping::ShippingTerms;
 use cart_client::taxes::Place;
 use cart_client::{Rate, Region, ShippingTax};
 use catalogue_files::PastSale;
-use events::Currency;
+use domain::Currency;
 use rust_decimal::Decimal;
 use shop_settings::Seller;
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use cart_client::CartClient;
 use cart_client::taxes::{SetTaxRate, TaxImportOptions, TaxRate, TaxRateFilter, TaxesApi};
-use events::{Percent, STANDARD_TAX_CLASS, TaxCategory, ZERO_TAX_CLASS, tax_class_key};
+use domain::{Percent, STANDARD_TAX_CLASS, TaxCategory, ZERO_TAX_CLASS, tax_class_key};
 use service::imports::{Effect, Outcome};
 use service::pagination::MAX_LIMIT;
 use service::{Error, PageQuery};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, ShippingTerms, UpdateShippingMethod};
 use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{CartClient, Region};
-use events::Currency;
+use domain::Currency;
 use service::Error;
 use service::imports::{Effect, Outcome};
 use uuid::Uuid;

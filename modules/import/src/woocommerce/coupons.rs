@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use cart_client::discounts::DiscountTerms;
 use cart_client::imports::ImportedDiscount;
 use catalogue_files::Record;
-use events::{CategoryId, Currency, DiscountTarget, ProductGroupId, ProductId};
+use domain::{CategoryId, Currency, DiscountTarget, ProductGroupId, ProductId};
 use rust_decimal::Decimal;
 use serde_json::Value;
 

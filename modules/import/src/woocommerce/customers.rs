@@ -1,7 +1,7 @@
 //! Customers and their addresses. WooCommerce itself records no newsletter consent.
 
 use catalogue_files::Record;
-use events::Address;
+use domain::Address;
 use orders_client::imported::CustomerRecord;
 use serde_json::Value;
 

@@ -3,7 +3,7 @@
 
 use catalogue_values::html;
 use chrono::{DateTime, NaiveDateTime, Utc};
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde_json::Value;
 use spreadsheets::quoted;

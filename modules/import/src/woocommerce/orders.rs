@@ -2,7 +2,7 @@
 
 use catalogue_files::Record;
 use catalogue_values::html;
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use orders_client::imported::{ImportedFulfillment, ImportedItem, ImportedPayment, OrderRecord};
 use rust_decimal::Decimal;
 use serde_json::Value;

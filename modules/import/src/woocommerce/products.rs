@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, HashSet};
 use catalogue_files::{Catalogue, Format, Product, ReadError, ReadOptions};
 use catalogue_values::limits;
 use catalogue_values::number::DecimalSeparator;
-use events::Currency;
+use domain::Currency;
 use serde_json::Value;
 
 use super::categories::{self, Categories};

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use catalogue_files::{
     Contents, Entry, ErrorCode, Format, Issue, IssueCode, Kind, ReadError, ReadOptions, Record, RecordFile, Severity,
 };
-use events::Currency;
+use domain::Currency;
 use products_client::imports::RecordKind;
 use serde_json::Value;
 

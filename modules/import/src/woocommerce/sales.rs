@@ -3,7 +3,7 @@
 use cart_client::Region;
 use cart_client::shipping::ShippingTerms;
 use catalogue_files::{PastSale, PastSaleLine};
-use events::{Money, ZERO_TAX_CLASS};
+use domain::{Money, ZERO_TAX_CLASS};
 use orders_client::imported::OrderRecord;
 use rust_decimal::Decimal;
 use serde_json::Value;

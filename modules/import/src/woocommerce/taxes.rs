@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use cart_client::taxes::SetTaxRate;
-use events::{Percent, STANDARD_TAX_CLASS, ZERO_TAX_CLASS, tax_class_key};
+use domain::{Percent, STANDARD_TAX_CLASS, ZERO_TAX_CLASS, tax_class_key};
 use rust_decimal::Decimal;
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 
 use cart_client::shipping::ShippingTerms;
 use catalogue_files::{Contents, Entry, ReadOptions, Record, Severity, StockPolicy};
-use events::{DiscountTarget, Money, ProductGroupId};
+use domain::{DiscountTarget, Money, ProductGroupId};
 use orders_client::imported::ImportedPayment;
 use products_client::imports::RecordKind::{self, Customers, Discounts, Orders, Products};
 use serde_json::{Value, json};

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cart_client::shipping::ShippingTerms;
 use cart_client::{Rate, Region, ShippingTax};
-use events::{Currency, Money, Percent};
+use domain::{Currency, Money, Percent};
 use rust_decimal::Decimal;
 use serde_json::Value;
 
@@ -103,7 +103,7 @@ pub fn read(file: &File, currency: Currency, prices: &Prices, wanted: &mut Setti
         let rate = Rate {
             shipping_tax: Some(if is_taxed { ShippingTax::HighestRate } else { ShippingTax::Untaxed }),
             shipping_excludes_tax: Some(prices.include_tax),
-            shipping_tax_class: Some(if has_class { events::tax_class_key(class) } else { String::new() }),
+            shipping_tax_class: Some(if has_class { domain::tax_class_key(class) } else { String::new() }),
             tax_percent: Percent::ZERO,
             tax_included: prices.include_tax,
             ..zone_rate(&methods[0], file.setting("default_country"), area.countries.iter().filter(|_| !area.is_rest))

@@ -1,7 +1,7 @@
 //! The public payload of a draft order.
 
 use chrono::{DateTime, Utc};
-use events::{CustomerId, DraftOrderId, Metadata, MetadataItem, Money, OrderId, OrderLine, ProductId};
+use domain::{CustomerId, DraftOrderId, Metadata, MetadataItem, Money, OrderId, OrderLine, ProductId};
 use serde::Serialize;
 
 use super::{Address, ShippingMethod, address, shipping_method};

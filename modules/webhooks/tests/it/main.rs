@@ -10,9 +10,8 @@ use std::time::Duration;
 use axum::http::HeaderMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use events::{
-    CorrelationId, Currency, Draft, Event, Money, OrderDelivered, OrderId, PaymentRefunded, ProductUpdated, UserId,
-};
+use domain::{CorrelationId, Currency, Money, OrderId, UserId};
+use events::{Draft, Event, OrderDelivered, PaymentRefunded, ProductUpdated};
 use fixture::{ORDER, PRODUCT, Receiver, Shop, subscription};
 use hmac::{Hmac, KeyInit, Mac};
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{Money, ProductId};
+use domain::{Money, ProductId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub const MAX_DAYS: i64 = 366;
 
 /// Name of a report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum ReportName {
     /// Orders, sales and refunds per day and currency.

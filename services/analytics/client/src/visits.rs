@@ -1,8 +1,8 @@
 //! Visits to the storefront, and the paths that visitors did not find.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::OrderId;
-use events::rules::line;
+use domain::OrderId;
+use domain::rules::line;
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-use events::{Currency, ProductId};
+use domain::{Currency, ProductId};
 use proptest::prelude::*;
 use proptest::sample::{Index, subsequence};
 

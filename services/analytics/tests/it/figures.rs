@@ -6,7 +6,8 @@ use analytics::{Next, Rebuilt};
 use analytics_client::{
     AbandonedDay, FunnelDay, Outcome, OutcomeDay, ProductSales, Rebuild, ReportName, Rows, SalesDay,
 };
-use events::{CorrelationId, Draft, OrderMarkedAsTest, ProductId};
+use domain::{CorrelationId, ProductId};
+use events::{Draft, OrderMarkedAsTest};
 use testkit::{eventually, prepare_all, publish_to_postgres};
 
 use crate::support::{Story, World, at, eur};

@@ -2,7 +2,7 @@
 
 use analytics_client::visits::{CountedVisits, VisitBatch, VisitsApi};
 use analytics_client::{AnalyticsApi, AnalyticsClient, ReportName, ReportQuery, Rows};
-use events::{CorrelationId, ProductId};
+use domain::{CorrelationId, ProductId};
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Error, IdempotencyKey, Role};
 use tokio_util::sync::CancellationToken;

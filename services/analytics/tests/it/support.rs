@@ -6,6 +6,7 @@ use std::time::Duration;
 use analytics::{Analytics, AnalyticsConfig};
 use analytics_client::{AnalyticsApi, Report, ReportName, ReportQuery, Rows};
 use chrono::{DateTime, Utc};
+use domain::*;
 use events::*;
 use messaging::Transport;
 use service::jobs::Jobs;
@@ -215,7 +216,7 @@ impl Story {
             customer_note: None,
             newsletter_consent_at: None,
             download_consent_at: None,
-            market: events::Market::default(),
+            market: domain::Market::default(),
             vat: Box::default(),
             network: None,
             metadata: Default::default(),
@@ -223,7 +224,7 @@ impl Story {
             pricing: None,
         };
         let placed = OrderPlaced {
-            market: events::Market::default(),
+            market: domain::Market::default(),
             order_id,
             user_id,
             cart_id,

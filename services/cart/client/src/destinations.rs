@@ -4,8 +4,8 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::rules::not_negative;
-use events::{
+use domain::rules::not_negative;
+use domain::{
     Address, CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory,
 };
 use garde::Validate;
@@ -124,7 +124,7 @@ pub struct Rate {
     /// The tax class whose rate all shipping has, unless it is untaxed; null if the goods decide the rate. A request
     /// without it keeps its value, and a blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[garde(inner(length(chars, max = events::MAX_TAX_CLASS_CHARS)))]
+    #[garde(inner(length(chars, max = domain::MAX_TAX_CLASS_CHARS)))]
     pub shipping_tax_class: Option<String>,
     /// Why the tax rate is 0; null if it is above 0, or no reason is recorded. A request without it keeps it and the
     /// exemption reason while the rate stays 0.
@@ -140,7 +140,7 @@ pub struct Rate {
 
 /// How a shipping zone taxes shipping.
 #[derive(
-    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum ShippingTax {

@@ -1,7 +1,7 @@
 //! Discounts, their codes, and the codes on a cart.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
+use domain::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -27,8 +27,9 @@ pub mod zones;
 pub use destinations::{
     CartQuote, Destination, DestinationList, InCurrency, Quote, QuoteList, Rate, Region, SendTo, ShippingTax,
 };
-pub use events::Percent;
-use events::{CartCheckoutInitiated, CartId, CartItemId, UserId};
+pub use domain::Percent;
+use domain::{CartId, CartItemId, UserId};
+use events::CartCheckoutInitiated;
 use service::{Caller, Error, Found};
 pub use types::{
     AddItem, Cart, CartItem, CartList, CartStatus, CheckoutCart, ListActiveCarts, ListCarts, MAX_QUANTITY, UpdateItem,

@@ -1,6 +1,6 @@
 //! Markets: the currencies in which each country can buy, and a cart's choice among them.
 
-use events::{CartId, Currency, Percent};
+use domain::{CartId, Currency, Percent};
 use garde::Validate;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! Metadata of carts and their lines.
 
-use events::{CartId, CartItemId, MetadataChange, MetadataWithLines, ProductId};
+use domain::{CartId, CartItemId, MetadataChange, MetadataWithLines, ProductId};
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -1,9 +1,10 @@
 //! The apps' checks of an order that is not a cart: a draft, an edit or an address correction.
 
-use events::{
-    CartCheckoutInitiated, ChosenShipping, Language, MetadataItem, Money, MoneyError, OrderLine, PriceBreakdown,
-    PricedLine, ProductId, StaffLine, UserId,
+use domain::{
+    ChosenShipping, Language, MetadataItem, Money, MoneyError, OrderLine, PriceBreakdown, PricedLine, ProductId,
+    StaffLine, UserId,
 };
+use events::CartCheckoutInitiated;
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

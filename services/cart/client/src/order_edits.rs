@@ -1,7 +1,7 @@
 //! Today's prices for the variants that an edit adds to an order or removes from it.
 
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     AppliedDiscount, AppliedRate, DiscountId, Money, Percent, PricingContext, ProductGroupId, ProductId, ProductInput,
     ShippingMethodId, ShippingPart,
 };

@@ -1,7 +1,8 @@
 //! The payment methods and gift cards that an order may use, at checkout and when staff enter it. No I/O.
 
-use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
-use events::{CartCheckoutInitiated, ExchangeRates, GIFT_CARD_TAX_CLASS, GiftCardUse};
+use domain::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
+use domain::{ExchangeRates, GIFT_CARD_TAX_CLASS, GiftCardUse};
+use events::CartCheckoutInitiated;
 use service::Error;
 use shop_settings::{CashOnDelivery, Shop};
 

@@ -1,6 +1,6 @@
 //! Keeps a line's plain metadata from passing for one of its product's inputs, which the shop checks and charges for.
 
-use events::{Language, LineDetail, Metadata, MetadataError, ProductInput};
+use domain::{Language, LineDetail, Metadata, MetadataError, ProductInput};
 use unicode_normalization::UnicodeNormalization;
 
 /// Like [`ProductInput::accept`], after [`check_keys`].

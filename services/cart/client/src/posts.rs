@@ -1,7 +1,7 @@
 //! Blog posts: dated pages at `/blogs/BLOG/SLUG`. A blog exists while it has posts.
 
 use chrono::{DateTime, Datelike, Utc};
-use events::rules::{filled, line, lines};
+use domain::rules::{filled, line, lines};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

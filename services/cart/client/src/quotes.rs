@@ -1,6 +1,6 @@
 //! Prices of carts before the address is complete: their discounts, and their shipping options.
 
-use events::{AppliedDiscount, CartId, Money, OrderId};
+use domain::{AppliedDiscount, CartId, Money, OrderId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 mod areas;
 mod checks;
 
-use events::{LocationId, Money, MoneyError, ShippingMethodId, tax_class_key};
+use domain::{LocationId, Money, MoneyError, ShippingMethodId, tax_class_key};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -1,10 +1,11 @@
 //! The price of an order that staff enter.
 
-use events::rules::{line, not_negative};
-use events::{
-    Address, CartCheckoutInitiated, Currency, DiscountId, DiscountTarget, ExchangeRates, MetadataChange, Money,
-    OrderId, Percent, PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
+use domain::rules::{line, not_negative};
+use domain::{
+    Address, Currency, DiscountId, DiscountTarget, ExchangeRates, MetadataChange, Money, OrderId, Percent,
+    PriceBreakdown, ProductGroupId, ProductId, ShippingMethodId, UserId,
 };
+use events::CartCheckoutInitiated;
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

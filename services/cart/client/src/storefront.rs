@@ -1,7 +1,7 @@
 //! The storefront's menus, and the sections of its pages.
 
-use events::rules::{filled, line, lines};
-use events::{CategoryId, ProductGroupId, ProductId};
+use domain::rules::{filled, line, lines};
+use domain::{CategoryId, ProductGroupId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -56,7 +56,7 @@ pub struct Link {
 }
 
 /// The place of a menu.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum MenuHandle {
     /// The header.

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use axum::body::Bytes;
-use events::{Address, Currency, Percent, TaxCategory, TaxRateId};
+use domain::{Address, Currency, Percent, TaxCategory, TaxRateId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

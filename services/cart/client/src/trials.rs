@@ -1,6 +1,6 @@
 //! Trial prices: what the shop's zones and tax rates would charge for orders of another shop.
 
-use events::{AppliedRate, Money, ShippingMethodId};
+use domain::{AppliedRate, Money, ShippingMethodId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     Address, CartId, CartItemId, GiftCardUse, Language, LineInput, Market, Metadata, MetadataChange, Money, ProductId,
     ShippingMethodId, UserId, VatIdCheck,
 };
@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 pub const MAX_QUANTITY: i32 = 999;
 
 /// The status of a cart.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum CartStatus {
     /// Open for changes and checkout.
@@ -265,7 +265,7 @@ impl CheckoutCart {
 }
 
 pub(crate) fn fits_a_note(text: &str, (): &()) -> garde::Result {
-    if events::rules::length(text) > 1000 {
+    if domain::rules::length(text) > 1000 {
         return Err(garde::Error::new("must be at most 1,000 characters"));
     }
     if text.contains(|c: char| c.is_control() && !c.is_whitespace()) {
@@ -282,7 +282,7 @@ fn names_a_method(text: &str, (): &()) -> garde::Result {
     let text = text.trim();
     let is_name = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let is_card = text.replace('-', "").split(|c: char| !c.is_ascii_digit()).any(|run| run.len() >= CARD_DIGITS);
-    if !text.is_empty() && is_name && (!is_card || events::payment_method::app_of(text).is_some()) {
+    if !text.is_empty() && is_name && (!is_card || domain::payment_method::app_of(text).is_some()) {
         return Ok(());
     }
     Err(garde::Error::new("must be a payment method id such as pm_card_visa, never a card number"))

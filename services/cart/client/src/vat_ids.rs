@@ -1,6 +1,6 @@
 //! The VAT ID of a business buyer.
 
-use events::CartId;
+use domain::CartId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

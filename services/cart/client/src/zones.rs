@@ -1,6 +1,6 @@
 //! Shipping zones of many countries, which share their shipping methods.
 
-use events::{Currency, Percent};
+use domain::{Currency, Percent};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

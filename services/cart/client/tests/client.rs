@@ -3,7 +3,7 @@
 use cart_client::order_edits::EditTerms;
 use cart_client::quotes::{CodeStatus, below_quantity, below_subtotal};
 use cart_client::{Rate, Region};
-use events::Money;
+use domain::Money;
 use garde::Validate;
 use service::Error;
 
@@ -43,7 +43,7 @@ fn the_context_must_be_an_object() {
 fn a_refused_code_has_the_minimum_of_its_error() {
     let code = "BUY at least 9 MUGS";
     let minimums = |error: Error| CodeStatus::refused(code, &error).map(|it| (it.min_subtotal, it.min_quantity));
-    let thirty = Money::parse("30.00", events::Currency::EUR).unwrap();
+    let thirty = Money::parse("30.00", domain::Currency::EUR).unwrap();
     assert_eq!(minimums(below_subtotal(code, thirty)), Some((Some(thirty), None)));
     assert_eq!(minimums(below_quantity(code, 3)), Some((None, Some(3))));
     assert_eq!(minimums(Error::conflict("discount_expired", code)), Some((None, None)));

@@ -13,13 +13,12 @@ use cart_client::taxes::Place;
 use cart_client::{CheckoutCart, SendTo};
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
-use events::{
-    CartCheckoutInitiated, CartId, Draft, Language, LineInput, NetworkId, OrderId, OrderLine, ProductId, ProductPrice,
-    Surcharge, TraceParent, UserId,
-};
+use domain::{CartId, Language, LineInput, NetworkId, OrderId, OrderLine, ProductId, ProductPrice, Surcharge, UserId};
+use events::{CartCheckoutInitiated, Draft};
 use service::idempotency::{self, Requests};
 use service::{Caller, Error, OnConstraint};
 use shop_settings::{CurrentShop, Shop};
+use traces::TraceParent;
 
 use super::Carts;
 use super::model::inputs::check_inputs;
@@ -99,7 +98,7 @@ impl Carts {
 impl Request {
     /// Returns the email address if the payment method makes the order wait for the shopper.
     fn waiting_email(&self) -> Option<&str> {
-        events::payment_method::is_deferred(self.input.payment_method.trim()).then_some(self.email.as_str())
+        domain::payment_method::is_deferred(self.input.payment_method.trim()).then_some(self.email.as_str())
     }
 
     fn waiting_shopper(&self) -> Option<Shopper> {

@@ -7,11 +7,11 @@ use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Transaction, outbox};
+use domain::{CartId, EventId, OrderId, ProductId, ReservationId, StockLine};
 use events::topology::{Exchange, QUEUES};
 use events::{
-    CartId, CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, Event, EventId, OrderConfirmed,
-    OrderId, ProductCreated, ProductId, ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased,
-    StockReserved,
+    CartReopened, DecodeError, DiscountReleaseRequested, Draft, Envelope, Event, OrderConfirmed, ProductCreated,
+    ProductUpdated, ReopenRequested, StockReleased, StockReserved,
 };
 use messaging::{Consumer, Handler, HandlerError};
 use service::async_methods;

@@ -9,7 +9,8 @@ pub(crate) mod vat_ids;
 
 use cart_client::CartItem;
 use database::{Transaction, outbox};
-use events::{CartChanged, CartId, Draft};
+use domain::CartId;
+use events::{CartChanged, Draft};
 use futures_util::try_join;
 use service::{Caller, Error};
 

@@ -5,7 +5,8 @@ use cart_client::{
     WhoseCart,
 };
 use database::{Transaction, outbox};
-use events::{CartCheckoutInitiated, CartCleared, CartId, CartItemId, Draft, ExchangeRates, ProductId, UserId};
+use domain::{CartId, CartItemId, ExchangeRates, ProductId, UserId};
+use events::{CartCheckoutInitiated, CartCleared, Draft};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 

@@ -3,7 +3,7 @@
 use std::future::Future;
 
 use cart_client::Cart;
-use events::{CartId, CartItemId, ExchangeRates, ProductId, UserId};
+use domain::{CartId, CartItemId, ExchangeRates, ProductId, UserId};
 use service::{Caller, Error};
 
 use super::Carts;

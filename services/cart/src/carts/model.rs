@@ -17,10 +17,11 @@ use std::collections::HashMap;
 use cart_client::taxes::Place;
 use cart_client::{Cart, CartItem, CartStatus, CheckoutCart, MAX_QUANTITY};
 use chrono::{SubsecRound, Utc};
-use events::{
-    CartCheckoutInitiated, CartId, CartItemId, CorrelationId, Currency, DiscountId, ItemAddedToCart, Market, Metadata,
-    MetadataWithLines, Money, MoneyError, OrderId, ProductId, ProductPrice, UserId,
+use domain::{
+    CartId, CartItemId, CorrelationId, Currency, DiscountId, Market, Metadata, MetadataWithLines, Money, MoneyError,
+    OrderId, ProductId, ProductPrice, UserId,
 };
+use events::{CartCheckoutInitiated, ItemAddedToCart};
 use pricing::{Discount, with_lower_prices};
 use service::{Caller, Error, Permission};
 
@@ -203,7 +204,7 @@ impl StoredCart {
                 breakdown.lines.iter().filter(|line| line.rate.is_some() && line.needs_no_shipping == is_service);
             let classes: Vec<Option<&str>> = taxed.map(|line| line.tax_class.as_deref()).collect();
             let percent =
-                || tariff.zone(place.country_code).map_or(events::Percent::ZERO, |it| it.destination.rate.tax_percent);
+                || tariff.zone(place.country_code).map_or(domain::Percent::ZERO, |it| it.destination.rate.tax_percent);
             let needs_rates =
                 !classes.is_empty() && tariff.apps.rates.is_empty() && (is_service || is_taxed_by_address);
             if needs_rates && tariff.taxes.lacks_region(place, &classes, percent()) {
@@ -236,7 +237,7 @@ impl StoredCart {
             transfer_days: None,
             email: None,
             shipping_address,
-            billing_address: input.billing_address.map(events::Address::tidy),
+            billing_address: input.billing_address.map(domain::Address::tidy),
             language: input.language,
             terms_version: input.terms_version,
             customer_note,

@@ -16,7 +16,7 @@ use cart_client::order_checks::is_from_app;
 use cart_client::quotes::{CartPrice, CartShippingOptions, QuotesApi};
 use cart_client::{MAX_CARTS, Quote, Region, SendTo};
 use chrono::Utc;
-use events::{CartId, DiscountId, ProductId};
+use domain::{CartId, DiscountId, ProductId};
 use futures_util::TryFutureExt;
 use futures_util::future::try_join_all;
 use service::{Caller, Error, async_methods};

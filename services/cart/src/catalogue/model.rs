@@ -1,6 +1,6 @@
 //! Products in the cart's read model of the catalogue.
 
-use events::{CategoryId, GIFT_CARD_TAX_CLASS, Money, ProductGroupId, ProductId, PurchaseRules, tax_class_key};
+use domain::{CategoryId, GIFT_CARD_TAX_CLASS, Money, ProductGroupId, ProductId, PurchaseRules, tax_class_key};
 use serde::{Deserialize, Serialize};
 
 /// A product in the cart's read model of the catalogue.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction};
-use events::{Currency, Money, ProductId};
+use domain::{Currency, Money, ProductId};
 use json::Json;
 use service::Error;
 

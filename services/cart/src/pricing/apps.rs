@@ -16,7 +16,7 @@ pub mod tax;
 
 use cart_client::SendTo;
 use cart_client::staff_orders::SavedDiscounts;
-use events::UserId;
+use domain::UserId;
 
 pub use self::calls::{AppCalls, unstored};
 pub use self::checkout_rules::check_rules;

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
-use events::{GrossPrice, Percent, ProductId, ReverseCharge, ShippingMethodId, TaxRegion};
+use domain::{GrossPrice, Percent, ProductId, ReverseCharge, ShippingMethodId, TaxRegion};
 use pricing::Line;
 
 use super::shipping::tariff::{AppTerms, Tariff};

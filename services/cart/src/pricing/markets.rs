@@ -9,7 +9,7 @@ use cart_client::markets::{CountryMarket, IncludedTax, TaxedProduct};
 use cart_client::taxes::Place;
 use cart_client::{Destination, Region, ShippingTax};
 use chrono::{DateTime, Utc};
-use events::{Currency, ExchangeRates, GIFT_CARD_TAX_CLASS, Percent, tax_class_key};
+use domain::{Currency, ExchangeRates, GIFT_CARD_TAX_CLASS, Percent, tax_class_key};
 use products_client::prices::PriceMarkets;
 use service::Error;
 use shop_settings::Shop;

@@ -7,7 +7,7 @@ use apps::{App, Capability};
 use cart_client::{Destination, Percent, Region};
 use content::MethodTexts;
 use database::Connection;
-use events::{Currency, ExchangeRates, Language, PriceBreakdown};
+use domain::{Currency, ExchangeRates, Language, PriceBreakdown};
 use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;

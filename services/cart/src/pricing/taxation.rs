@@ -5,7 +5,7 @@
 use addresses::{NORTHERN_IRELAND, VatArea};
 use cart_client::Region;
 use cart_client::taxes::Place;
-use events::{AppliedRate, Percent, ReverseCharge, TaxCategory, TaxRegion, VatIdCheck};
+use domain::{AppliedRate, Percent, ReverseCharge, TaxCategory, TaxRegion, VatIdCheck};
 use shop_settings::{Shop, VatId};
 
 use super::shipping::tariff::{Tariff, seller_address, seller_place};

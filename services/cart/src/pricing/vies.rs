@@ -4,7 +4,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use chrono::{SubsecRound, Utc};
-use events::VatIdCheck;
+use domain::VatIdCheck;
 use serde::Deserialize;
 use serde_json::json;
 use service::Error;

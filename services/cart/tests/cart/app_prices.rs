@@ -17,7 +17,8 @@ use cart_client::shipping::ShippingApi;
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use cart_client::zones::ZonesApi;
 use cart_client::{AddItem, Cart, CartApi, CheckoutCart, Quote, SendTo};
-use events::{CartCheckoutInitiated, ProductCreated, ProductId, ProductPrice, ShippingMethodId, TaxLine};
+use domain::{ProductId, ProductPrice, ShippingMethodId, TaxLine};
+use events::{CartCheckoutInitiated, ProductCreated};
 use serde_json::{Value, from_value, json};
 use service::guarded_client::Hosts;
 use service::{Caller, Error, Role};
@@ -365,7 +366,7 @@ async fn the_shop_decides_the_place_of_supply_and_the_exemptions() {
     let seller = from_value(json!({"country_code": "DE", "postal_code": "10115", "vat_id": "DE123456789"})).unwrap();
     it.settings.set(shop_settings::Shop { seller, reverse_charge: true, home_vat: true, ..Default::default() });
     let product_id = ProductId::new();
-    let tax_class = Some(events::GIFT_CARD_TAX_CLASS.to_owned());
+    let tax_class = Some(domain::GIFT_CARD_TAX_CLASS.to_owned());
     it.shop.deliver_event(&ProductCreated { tax_class, ..created(product_id, "50") }, 1).await;
     let card = AddItem { cart_id: Some(it.cart.id), product_id, quantity: 1, metadata: Vec::new() };
     it.shop.carts.add_item(&it.without_key(), card).await.unwrap();
@@ -404,7 +405,7 @@ async fn the_app_gives_the_home_rate_that_comes_off_prices_abroad() {
 async fn a_live_shop_takes_only_an_enabled_live_payment_app() {
     let mut it = Fixture::open(&[Payment]).await;
     // Its method must not be taken for a card number.
-    it.app.id = events::AppId(uuid::Uuid::from_u128(1));
+    it.app.id = domain::AppId(uuid::Uuid::from_u128(1));
     it.settings.set(shop_settings::Shop { live: true, ..Default::default() });
     for (enabled, test_mode) in [(true, true), (false, false), (true, false)] {
         (it.app.enabled, it.app.test_mode) = (enabled, test_mode);

@@ -3,7 +3,8 @@
 use std::collections::HashSet;
 
 use cart_client::{AddItem, CartApi, CartStatus, CheckoutCart};
-use events::{CartCheckoutInitiated, CartId, Money};
+use domain::{CartId, Money};
+use events::CartCheckoutInitiated;
 use futures_util::future::join_all;
 use tokio::sync::oneshot;
 
@@ -119,7 +120,7 @@ async fn a_second_checkout_with_other_input_is_refused_and_names_the_open_order(
     let (ada, product) = (shop.shopper(), shop.product("1.00").await);
     let cart = shop.cart_with(&ada, product, 1).await;
     let first = shop.carts.checkout(&ada, cart.id, checkout()).await.expect("begun");
-    let elsewhere = events::Address { line1: "High Street 1".to_owned(), ..checkout().shipping_address };
+    let elsewhere = domain::Address { line1: "High Street 1".to_owned(), ..checkout().shipping_address };
     for (difference, other) in [
         ("payment method", CheckoutCart { payment_method: "hosted".to_owned(), ..checkout() }),
         ("shipping address", CheckoutCart { shipping_address: elsewhere.clone(), ..checkout() }),
@@ -127,7 +128,7 @@ async fn a_second_checkout_with_other_input_is_refused_and_names_the_open_order(
         ("note", CheckoutCart { note: Some("Ring twice".to_owned()), ..checkout() }),
         ("newsletter choice", CheckoutCart { newsletter_consent: true, ..checkout() }),
         ("download consent", CheckoutCart { download_consent: true, ..checkout() }),
-        ("shipping method", CheckoutCart { shipping_method_id: Some(events::ShippingMethodId::new()), ..checkout() }),
+        ("shipping method", CheckoutCart { shipping_method_id: Some(domain::ShippingMethodId::new()), ..checkout() }),
     ] {
         let error = shop.carts.checkout(&ada, cart.id, other).await.expect_err(difference);
         assert_eq!(error.code, "cart_has_open_order");

@@ -2,9 +2,10 @@
 
 use cart_client::{Cart, CartApi, CartStatus, UpdateItem};
 use chrono::{Duration, Utc};
+use domain::{CorrelationId, OrderId, OrderStatus, ProductId, ReservationId, StockLine};
 use events::{
-    CartCheckoutInitiated, CartReopened, CorrelationId, Draft, OrderConfirmed, OrderId, OrderStatus, ProductId,
-    ProductUpdated, ReopenRequested, ReservationId, StockLine, StockReleased, StockReserved,
+    CartCheckoutInitiated, CartReopened, Draft, OrderConfirmed, ProductUpdated, ReopenRequested, StockReleased,
+    StockReserved,
 };
 use service::Caller;
 

@@ -2,7 +2,8 @@
 
 use cart_client::zones::ZonesApi;
 use cart_client::{Cart, CartApi, CartStatus, CheckoutCart, Rate, Region, SendTo};
-use events::{CartCheckoutInitiated, CartId, Charges, Currency, Money};
+use domain::{CartId, Charges, Currency, Money};
+use events::CartCheckoutInitiated;
 use futures_util::future::join_all;
 use service::{Caller, Error, Role};
 
@@ -127,7 +128,7 @@ async fn uk_means_gb_and_unknown_countries_are_refused() {
         refusal(shop.carts.quotes(&ada, &SendTo::country(unknown), &[cart.id], false).await),
         "validation_failed"
     );
-    let wrong = events::Address { postal_code: "hello".to_owned(), ..to("AU").shipping_address };
+    let wrong = domain::Address { postal_code: "hello".to_owned(), ..to("AU").shipping_address };
     let order = CheckoutCart { billing_address: Some(wrong), ..to("UK") };
     let refused = shop.carts.checkout(&ada, cart.id, order).await.expect_err("refused");
     assert_eq!(refused.fields[0].field, "billing_address.postal_code");

@@ -16,10 +16,8 @@ use cart_client::discounts::{
 use cart_client::quotes::{QuotesApi, unpaid_order};
 use cart_client::{CartApi, Region, SendTo};
 use chrono::Utc;
-use events::{
-    CartCheckoutInitiated, CartId, CategoryId, CorrelationId, DiscountReleaseRequested, DiscountSaving, DiscountTarget,
-    Draft, OrderConfirmed, ProductId, ReopenRequested, UserId,
-};
+use domain::{CartId, CategoryId, CorrelationId, DiscountSaving, DiscountTarget, ProductId, UserId};
+use events::{CartCheckoutInitiated, DiscountReleaseRequested, Draft, OrderConfirmed, ReopenRequested};
 use futures_util::future::join_all;
 use products_client::Category;
 use service::{Caller, Claims, Error, Page, PageQuery, Role};

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use cart::CartConfig;
 use cart_client::{AddItem, CartApi, CartStatus};
-use events::{CartChanged, CartCleared, Currency, ItemAddedToCart, Money, ProductId, ProductUpdated};
+use domain::{Currency, Money, ProductId};
+use events::{CartChanged, CartCleared, ItemAddedToCart, ProductUpdated};
 use products_client::Product;
 use service::Role;
 

@@ -2,7 +2,8 @@
 
 use cart_client::metadata::{CartMetadataApi, CreateCart, UpdateCartMetadata};
 use cart_client::{AddItem, Cart, CartApi, CartStatus};
-use events::{CartCheckoutInitiated, CartId, Metadata, MetadataChange, ProductId, ReopenRequested};
+use domain::{CartId, Metadata, MetadataChange, ProductId};
+use events::{CartCheckoutInitiated, ReopenRequested};
 use service::Role;
 use shop_settings::{FieldDefinition, FieldOwner};
 
@@ -139,7 +140,7 @@ async fn merging_carts_loses_no_metadata() {
 #[tokio::test]
 async fn the_newer_answer_to_a_checkout_field_wins_a_merge() {
     let config = cart::CartConfig::default();
-    let field = FieldDefinition::new(FieldOwner::Order, "slot", events::FieldType::Text, "Slot");
+    let field = FieldDefinition::new(FieldOwner::Order, "slot", domain::FieldType::Text, "Slot");
     let fields = vec![FieldDefinition { ask_at_checkout: true, ..field }];
     config.shop.set(shop_settings::Shop { fields, ..Default::default() });
     let shop = Shop::open_with(config).await;

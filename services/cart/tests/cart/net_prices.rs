@@ -12,7 +12,8 @@ use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::taxes::TaxesApi;
 use cart_client::zones::ZonesApi;
 use cart_client::{AddItem, CartApi, CheckoutCart, Quote, SendTo};
-use events::{Address, CartId, Currency, Market, ProductCreated, ProductId, ProductPrice, ShippingMethodId};
+use domain::{Address, CartId, Currency, Market, ProductId, ProductPrice, ShippingMethodId};
+use events::ProductCreated;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::{Caller, Error, Role};
@@ -277,7 +278,7 @@ async fn an_order_abroad_is_checked_and_lowered_by_its_catalogue_prices() {
 async fn gift_cards_pickups_and_prices_by_staff_stay_as_they_are() {
     let it = Fixture::open().await;
     let (glasses, card) =
-        (it.shop.product("90").await, it.product("50", Some(events::GIFT_CARD_TAX_CLASS), None).await);
+        (it.shop.product("90").await, it.product("50", Some(domain::GIFT_CARD_TAX_CLASS), None).await);
     let cart = it.cart(&[(glasses, 1), (card, 1)]).await;
     assert_eq!(figures(&it.quote(&cart, "CH").await)[..2], ["125.63", "14.00"]);
     let pickup = json!({"country_code": "DE", "name": "Shop", "pickup": true, "price": eur("0")});

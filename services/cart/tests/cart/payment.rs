@@ -2,7 +2,8 @@
 
 use cart::CartConfig;
 use cart_client::{CartApi, CartStatus, CheckoutCart};
-use events::{CartCheckoutInitiated, GiftCardId, GiftCardUse, Money, ReopenRequested};
+use domain::{GiftCardId, GiftCardUse, Money};
+use events::{CartCheckoutInitiated, ReopenRequested};
 use futures_util::future::join_all;
 use shop_settings::BankTransfer;
 

@@ -3,7 +3,7 @@
 use cart_client::pages::{PageKind, PagesApi, SavePage};
 use cart_client::posts::{PostFilter, PostsApi, SavePost};
 use cart_client::translations::ContentTranslationsApi;
-use events::Language;
+use domain::Language;
 use service::{Caller, PageQuery, Role};
 use shop_settings::{CurrentShop, SettingsApi};
 use translation::{SaveTranslations, TextChange};

@@ -1,7 +1,8 @@
 //! Tests of the product details in the read model.
 
 use cart::catalogue::ProductDetails;
-use events::{CategoryId, ProductCreated, ProductGroupId, ProductId};
+use domain::{CategoryId, ProductGroupId, ProductId};
+use events::ProductCreated;
 use products_client::Product;
 use tokio_postgres::types::Json;
 

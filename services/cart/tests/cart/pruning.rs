@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use cart::CartConfig;
 use cart_client::{CartApi, CartStatus};
-use events::{CartCheckoutInitiated, CartId, OrderConfirmed, OrderStatus, ReopenRequested};
+use domain::{CartId, OrderStatus};
+use events::{CartCheckoutInitiated, OrderConfirmed, ReopenRequested};
 
 use crate::support::{Shop, checkout, refusal};
 

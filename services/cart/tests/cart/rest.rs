@@ -1,7 +1,7 @@
 //! Tests that the cart operations behave the same over HTTP.
 
 use cart_client::{AddItem, CartApi, CartStatus};
-use events::CartId;
+use domain::CartId;
 use service::Role;
 
 use crate::support::{Shop, checkout, eur, refusal, set, with_key};

@@ -1,7 +1,7 @@
 //! Shop settings: defaults, partial changes, conflicts and the audit log.
 
 use content::ShopSettings;
-use events::Currency;
+use domain::Currency;
 use serde_json::{Value, json};
 use service::{Caller, Claims, Permissions, Role};
 use shop_settings::{CurrentShop, SettingsApi, ShopChanges};
@@ -89,7 +89,7 @@ async fn the_minimum_order_value_is_positive_and_in_the_shops_currency() {
     let admin = shop.someone(Role::Admin);
     let settings = ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::default());
     let save = async |json: Value| settings.update_shop(&admin, changes(json)).await.map(|it| it.minimum_order_value);
-    let yen = events::Money::parse("3000", "JPY".parse().unwrap()).unwrap();
+    let yen = domain::Money::parse("3000", "JPY".parse().unwrap()).unwrap();
     assert_eq!(save(json!({"minimum_order_value": eur("20")})).await.unwrap(), Some(eur("20")));
     for invalid in
         [json!({"minimum_order_value": eur("0")}), json!({"minimum_order_value": yen}), json!({"currency": "JPY"})]

@@ -6,7 +6,8 @@ use cart_client::shipping::{CreateShippingMethod, MAX_METHODS, ShippingApi, Upda
 use cart_client::taxes::{SetTaxRate, TaxesApi};
 use cart_client::zones::ZonesApi;
 use cart_client::{AddItem, CartApi, CartStatus, CheckoutCart, Quote, Rate, Region, SendTo, ShippingTax};
-use events::{CartId, Currency, DiscountTarget, ProductCreated, ProductId, ShippingMethodId};
+use domain::{CartId, Currency, DiscountTarget, ProductId, ShippingMethodId};
+use events::ProductCreated;
 use products_client::Product;
 use serde_json::{Value, json};
 use service::{Caller, Role};
@@ -64,7 +65,7 @@ async fn quote(api: &impl CartApi, caller: &Caller, cart: CartId, method: Option
 }
 
 /// Returns the price and the violated limit of each option.
-async fn options(api: &impl QuotesApi, caller: &Caller, cart: CartId) -> Vec<(events::Money, Option<ShippingLimit>)> {
+async fn options(api: &impl QuotesApi, caller: &Caller, cart: CartId) -> Vec<(domain::Money, Option<ShippingLimit>)> {
     let options =
         api.shipping_options(caller, &SendTo::country(Region::GB), &[cart]).await.expect("quoted").remove(0).options;
     options.into_iter().map(|option| (option.price, option.unavailable_reason)).collect()
@@ -209,11 +210,11 @@ async fn a_zone_keeps_its_rule_for_tax_on_shipping() {
 
 #[tokio::test]
 async fn the_reason_for_a_zone_without_tax_applies_to_goods_and_shipping() {
-    use events::TaxCategory::{Exempt, Export};
+    use domain::TaxCategory::{Exempt, Export};
 
     let (shop, admin, ada) = open().await;
     let set = async |rate| shop.pricing.set_destination(&admin, Region::GB, rate).await;
-    let untaxed = || Rate { tax_percent: events::Percent::ZERO, ..rate() };
+    let untaxed = || Rate { tax_percent: domain::Percent::ZERO, ..rate() };
     let reason = Some("Small business".to_owned());
     for invalid in [
         Rate { tax_category: Some(Export), ..rate() },
@@ -292,7 +293,7 @@ async fn open_in_utah() -> (Shop, Caller, Caller) {
     config.shop.set(settings);
     let shop = Shop::open_with(config).await;
     let (admin, ada) = (shop.someone(Role::Admin), shop.shopper());
-    let zone = Rate { shipping: eur("0"), tax_percent: events::Percent::ZERO, tax_included: false, ..rate() };
+    let zone = Rate { shipping: eur("0"), tax_percent: domain::Percent::ZERO, tax_included: false, ..rate() };
     shop.pricing.set_destination(&admin, "US".parse().expect("a country"), zone).await.expect("set");
     let rates = "US,UT,,,7.25,,1,0,1,\nUS,NY,,,4,,1,0,1,";
     shop.pricing.import_tax_rates(&admin, rates.into(), Default::default()).await.expect("imported");
@@ -346,7 +347,7 @@ async fn only_a_pickup_method_has_a_location() {
     let (shop, admin, _) = open().await;
     for (fields, code) in [
         (json!({"location_id": STORE}), "validation_failed"),
-        (json!({"pickup": true, "location_id": events::LocationId::new()}), "location_not_found"),
+        (json!({"pickup": true, "location_id": domain::LocationId::new()}), "location_not_found"),
     ] {
         assert_eq!(refusal(shop.pricing.create_shipping_method(&admin, express(fields)).await), code);
     }

@@ -14,7 +14,8 @@ use cart::pricing::discounts::Discounts;
 use cart::{CartConfig, Carts};
 use cart_client::{AddItem, Cart, CartApi, CheckoutCart, UpdateItem};
 use database::{Database, outbox};
-use events::{Address, CartId, CorrelationId, Currency, Draft, Event, Money, ProductCreated, ProductId, UserId};
+use domain::{Address, CartId, CorrelationId, Currency, Money, ProductId, UserId};
+use events::{Draft, Event, ProductCreated};
 use messaging::{Relay, Transport};
 use products_client::Product;
 use service::server::{AppConfig, app};
@@ -59,7 +60,7 @@ impl OtherCatalogue {
 }
 
 /// The only location of the products service.
-pub const STORE: events::LocationId = events::LocationId(uuid::Uuid::max());
+pub const STORE: domain::LocationId = domain::LocationId(uuid::Uuid::max());
 
 pub async fn listen(router: Router) -> SocketAddr {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a free port");
@@ -211,7 +212,7 @@ pub fn created(product_id: ProductId, price: &str) -> ProductCreated {
         image_url: None,
         draft: false,
         supplier_id: None,
-        group_id: Some(events::ProductGroupId(product_id.0)),
+        group_id: Some(domain::ProductGroupId(product_id.0)),
         other_category_ids: Vec::new(),
         tax_class: None,
         shipping_class: None,

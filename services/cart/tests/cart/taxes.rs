@@ -2,7 +2,7 @@
 
 use cart_client::taxes::{CompareTaxes, Place, SetTaxRate, TaxImportOptions, TaxRateFilter, TaxesApi};
 use cart_client::zones::ZonesApi;
-use events::Currency;
+use domain::Currency;
 use serde_json::json;
 use service::{PageQuery, Role};
 

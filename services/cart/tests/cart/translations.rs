@@ -6,7 +6,7 @@ use cart_client::storefront::{
 };
 use cart_client::translations::ContentTranslationsApi;
 use cart_client::{CartApi, CheckoutCart};
-use events::Language;
+use domain::Language;
 use service::{Caller, Role};
 use translation::{SaveTranslations, TextChange, wording_key};
 

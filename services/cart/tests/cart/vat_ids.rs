@@ -11,7 +11,7 @@ use cart_client::shipping::ShippingApi;
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use cart_client::zones::ZonesApi;
 use cart_client::{CartApi, CheckoutCart, SendTo};
-use events::{CartId, DiscountTarget, ProductPrice, VatIdCheck};
+use domain::{CartId, DiscountTarget, ProductPrice, VatIdCheck};
 use serde_json::{Value, from_value, json};
 use service::{Caller, Error, Role};
 use shop_settings::{CurrentShop, Seller};

@@ -6,7 +6,7 @@ use cart_client::staff_orders::StaffOrdersApi;
 use cart_client::taxes::TaxesApi;
 use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{Rate, Region, SendTo};
-use events::{Currency, Money, ShippingMethodId};
+use domain::{Currency, Money, ShippingMethodId};
 use serde_json::{from_value, json};
 use service::{Caller, Role};
 

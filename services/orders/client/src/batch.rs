@@ -1,6 +1,6 @@
 //! Batch reads of orders, customers and drafts, for webhooks and other systems.
 
-use events::OrderId;
+use domain::OrderId;
 use service::{Caller, Error};
 
 use crate::customers::{CustomerEvent, CustomerEventQuery};

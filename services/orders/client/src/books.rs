@@ -1,7 +1,7 @@
 //! The books: the sales summary, and CSV files of orders, refunds and invoices.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::Money;
+use domain::Money;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -71,7 +71,7 @@ impl SalesSummary {
 }
 
 /// A CSV file of the books. Each has one row per entry and tax rate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum Book {
     /// Confirmed orders, by the day on which they were confirmed.

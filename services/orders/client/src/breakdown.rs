@@ -1,7 +1,7 @@
 //! Sales reports: the sales summary, split by product, country or another dimension.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::Money;
+use domain::Money;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

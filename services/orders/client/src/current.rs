@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::{AppliedDiscount, Money, OrderItemId, OrderStatus, TaxLine, payment_method};
+use domain::{AppliedDiscount, Money, OrderItemId, OrderStatus, TaxLine, payment_method};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 

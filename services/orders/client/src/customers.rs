@@ -1,8 +1,8 @@
 //! Customer records: one per email address, for staff. See ADR 56.
 
 use chrono::{DateTime, Utc};
-use events::rules::line;
-use events::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
+use domain::rules::line;
+use domain::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use events::{OrderId, OrderItemId, ProductFileId};
+use domain::{OrderId, OrderItemId, ProductFileId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

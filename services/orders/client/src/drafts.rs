@@ -2,7 +2,7 @@
 
 use cart_client::staff_orders::{OrderTerms, PricedOrder};
 use chrono::{DateTime, Utc};
-use events::{CustomerId, DraftOrderId, Language, MetadataChange, Money, OrderId, OrderStatus};
+use domain::{CustomerId, DraftOrderId, Language, MetadataChange, Money, OrderId, OrderStatus};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};

@@ -1,7 +1,7 @@
 //! Edits of confirmed orders, and exchanges.
 
 use chrono::{DateTime, Utc};
-use events::{MetadataChange, Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
+use domain::{MetadataChange, Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

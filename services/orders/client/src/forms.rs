@@ -1,7 +1,7 @@
 //! The storefront's contact form and newsletter sign-up.
 
-use events::Language;
-use events::rules::{filled, line, lines};
+use domain::Language;
+use domain::rules::{filled, line, lines};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

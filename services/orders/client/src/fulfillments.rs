@@ -1,7 +1,7 @@
 //! Fulfilments: the parcels in which an order's units are shipped.
 
 use chrono::{DateTime, Utc};
-use events::{FulfillmentId, LocationId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
+use domain::{FulfillmentId, LocationId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use events::{GiftCardId, Language, OrderId};
+use domain::{GiftCardId, Language, OrderId};
 use garde::Validate;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};

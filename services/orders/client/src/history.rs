@@ -1,7 +1,7 @@
 //! An order's history for staff: who did what, and which emails went out.
 
 use chrono::{DateTime, Utc};
-use events::{Money, OrderId};
+use domain::{Money, OrderId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

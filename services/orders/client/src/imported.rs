@@ -1,8 +1,8 @@
 //! Customers and read-only orders from the shop's previous software. See ADR 64.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::rules::line;
-use events::{Address, CustomerId, ImportedOrderId, Money};
+use domain::rules::line;
+use domain::{Address, CustomerId, ImportedOrderId, Money};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

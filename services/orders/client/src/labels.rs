@@ -3,7 +3,7 @@
 use axum::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
-use events::{FulfillmentId, LabelId, LocationId, Money, OrderId};
+use domain::{FulfillmentId, LabelId, LocationId, Money, OrderId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -14,7 +14,7 @@ use service::{Caller, Error, ErrorBody};
 use crate::{ItemQuantity, ListTimelines, OrdersClient};
 
 /// The state of a label.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum LabelStatus {
     /// The shop asks the app until it knows whether the label was bought.
@@ -30,7 +30,7 @@ pub enum LabelStatus {
 }
 
 /// The status of a parcel, as its carrier reports it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum DeliveryStatus {
     /// The parcel is on its way.

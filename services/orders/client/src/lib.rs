@@ -34,7 +34,7 @@ pub mod tracking_files;
 mod types;
 pub mod withdrawals;
 
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 pub use links::{LinkedOrder, OpenLink, OrderLinksApi};
 pub use number::OrderNumber;
 pub use payment::{BankTransferInstructions, OrderCount, PaymentMethodKind};

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use chrono::{DateTime, Utc};
-use events::{Address, AppliedDiscount, ChosenShipping, Metadata, Money, OrderId, OrderStatus, TaxLine, Tracking};
+use domain::{Address, AppliedDiscount, ChosenShipping, Metadata, Money, OrderId, OrderStatus, TaxLine, Tracking};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

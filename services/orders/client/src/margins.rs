@@ -1,6 +1,6 @@
 //! The margin report: net sales less the cost of the goods.
 
-use events::{Money, ProductId};
+use domain::{Money, ProductId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

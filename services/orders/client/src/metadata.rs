@@ -1,6 +1,6 @@
 //! Metadata of orders and their items.
 
-use events::{MetadataChange, MetadataWithLines, OrderId, OrderItemId};
+use domain::{MetadataChange, MetadataWithLines, OrderId, OrderItemId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

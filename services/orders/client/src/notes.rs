@@ -1,7 +1,7 @@
 //! Order notes: text that staff attach to an order, and that shoppers never see.
 
 use chrono::{DateTime, Utc};
-use events::OrderId;
+use domain::OrderId;
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -43,7 +43,7 @@ fn is_note(text: &str, (): &()) -> garde::Result {
     if text.trim().is_empty() || text.contains('\0') {
         return Err(garde::Error::new("must not be blank or contain NUL characters"));
     }
-    events::rules::require(events::rules::length(text) <= 2000, "must be at most 2,000 characters")
+    domain::rules::require(domain::rules::length(text) <= 2000, "must be at most 2,000 characters")
 }
 
 /// Keeps staff notes on orders.

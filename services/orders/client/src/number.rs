@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use events::OrderId;
+use domain::OrderId;
 use serde::{Deserialize, Serialize};
 
 /// Number of hexadecimal digits in a short number.

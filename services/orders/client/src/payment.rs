@@ -1,7 +1,7 @@
 //! How an order is paid.
 
 use chrono::{DateTime, Utc};
-use events::{Money, payment_method};
+use domain::{Money, payment_method};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 

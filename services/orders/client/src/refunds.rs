@@ -1,7 +1,7 @@
 //! Refunds by line item, and the cancellation of unshipped units.
 
 use chrono::{DateTime, Utc};
-use events::{LocationId, Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use domain::{LocationId, Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -2,7 +2,7 @@
 
 use cart_client::Cart;
 use chrono::{DateTime, Utc};
-use events::{CartId, Language, Money, OrderId, ProductId};
+use domain::{CartId, Language, Money, OrderId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

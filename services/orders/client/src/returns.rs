@@ -1,8 +1,8 @@
 //! Returns: shipped units that a shopper sends back, and that staff approve, receive and refund.
 
 use chrono::{DateTime, Utc};
-use events::rules::{filled, lines};
-use events::{LocationId, Money, OrderId, OrderItemId, ProductId, RefundDestination, RefundId, ReturnId};
+use domain::rules::{filled, lines};
+use domain::{LocationId, Money, OrderId, OrderItemId, ProductId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use events::rules::{line, lines};
-use events::{OrderId, ProductGroupId, ProductId};
+use domain::rules::{line, lines};
+use domain::{OrderId, ProductGroupId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use products_client::reviews::Review;

@@ -1,6 +1,6 @@
 //! Further columns of the order list: customer, payment status and tags.
 
-use events::{CustomerId, OrderId};
+use domain::{CustomerId, OrderId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use axum::http::header::{ACCEPT, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use chrono::{Datelike, NaiveDate};
-use events::{Money, Percent, ReverseCharge, TaxCategory};
+use domain::{Money, Percent, ReverseCharge, TaxCategory};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;

@@ -1,6 +1,6 @@
 //! Marking a trial order as a test.
 
-use events::OrderId;
+use domain::OrderId;
 use service::{Caller, Error};
 
 use crate::{Order, OrdersClient};

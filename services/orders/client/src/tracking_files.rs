@@ -1,7 +1,7 @@
 //! Tracking files: tables of order numbers and tracking numbers, as carriers' tools write them.
 
 use axum::body::Bytes;
-use events::{OrderId, Tracking};
+use domain::{OrderId, Tracking};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

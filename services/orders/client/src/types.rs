@@ -1,7 +1,7 @@
 //! Request and response types of the orders service.
 
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     Address, AppliedDiscount, AppliedRate, BundleComponent, CartId, ChosenShipping, CorrelationId, CustomerId,
     Language, LineInput, LocationId, Metadata, Money, OrderEditId, OrderId, OrderItemId, OrderStatus, ProductId,
     TaxLine, Tracking, UserId, payment_method,
@@ -60,7 +60,7 @@ pub struct PlaceOrder {
     /// The shipping method; by default the zone's default method. The request fails with 409
     /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub shipping_method_id: Option<events::ShippingMethodId>,
+    pub shipping_method_id: Option<domain::ShippingMethodId>,
     /// Codes of up to 5 gift cards, which pay first and in this order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5, max_length = 100)]
@@ -372,7 +372,7 @@ pub struct Order {
     pub download_consent_at: Option<DateTime<Utc>>,
     /// The buyer's VAT ID and its check; null if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub vat_id_check: Option<Box<events::VatIdCheck>>,
+    pub vat_id_check: Option<Box<domain::VatIdCheck>>,
     /// When the order was placed.
     pub created_at: DateTime<Utc>,
     /// When the order last changed.

@@ -1,7 +1,7 @@
 //! Withdrawals: statements that shoppers send through the withdrawal form, and that staff then process.
 
 use chrono::{DateTime, Utc};
-use events::{Language, OrderId, ReturnId};
+use domain::{Language, OrderId, ReturnId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! The stored form of an invoice. Stored JSON never changes, so a new field must be optional.
 
 use chrono::NaiveDate;
-use events::{Address, AppliedRate, Currency, Language, Money, MoneyError, SellerRate, TaxLine};
+use domain::{Address, AppliedRate, Currency, Language, Money, MoneyError, SellerRate, TaxLine};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The printed document: letterhead, addresses, line items, tax summary and notes.
 
-use events::{Money, MoneyError};
+use domain::{Money, MoneyError};
 use rust_decimal::Decimal;
 
 use crate::fonts::{FontId, Fonts};

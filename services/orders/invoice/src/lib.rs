@@ -26,7 +26,7 @@ pub use xml::xml;
 pub enum RenderError {
     /// The document's amounts cannot be added up.
     #[error("the invoice's amounts are invalid: {0}")]
-    Amounts(#[from] events::MoneyError),
+    Amounts(#[from] domain::MoneyError),
     /// A bundled font cannot be embedded.
     #[error("a font cannot be embedded: {0}")]
     Font(#[from] subsetter::Error),

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use chrono::NaiveDate;
-use events::Language;
+use domain::Language;
 use html5ever::tokenizer::{BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts};
 
 use crate::fonts::{FontId, Fonts};

@@ -1,7 +1,7 @@
 //! The texts and number formats of a document, and the cleaning of users' text.
 
 use chrono::NaiveDate;
-use events::{AppliedRate, Money, Percent, ReverseCharge, TaxCategory};
+use domain::{AppliedRate, Money, Percent, ReverseCharge, TaxCategory};
 use rust_decimal::Decimal;
 
 use crate::{Invoice, Kind, Line, PaymentMeans, Settlement};

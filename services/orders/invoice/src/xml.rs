@@ -1,7 +1,7 @@
 //! Factur-X XML: a Cross Industry Invoice in the profile EN 16931. The schema fixes the order of all elements.
 
 use chrono::NaiveDate;
-use events::{AppliedRate, Currency, Money, ReverseCharge, TaxCategory, TaxLine};
+use domain::{AppliedRate, Currency, Money, ReverseCharge, TaxCategory, TaxLine};
 use rust_decimal::{Decimal, RoundingStrategy};
 
 use crate::wording::{clean, escape};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
-use events::Currency;
+use domain::Currency;
 use rust_decimal::Decimal;
 use service::Error;
 use tokio::sync::Mutex;

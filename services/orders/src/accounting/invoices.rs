@@ -14,7 +14,7 @@ use std::sync::Arc;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{InvoiceId, OrderId, OrderStatus};
+use domain::{InvoiceId, OrderId, OrderStatus};
 use orders_client::OrdersClient;
 use orders_client::invoices::{
     Invoice, InvoiceFile, InvoiceFilter, InvoiceFormat, InvoiceList, InvoicesApi, MAX_ORDERS,

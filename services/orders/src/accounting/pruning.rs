@@ -3,7 +3,8 @@
 //! is never deleted while money is outstanding. Its sale, refunds and invoices stay in the books.
 
 use database::{Row, Transaction, outbox};
-use events::{Draft, OrderDeleted, OrderId};
+use domain::OrderId;
+use events::{Draft, OrderDeleted};
 
 use crate::{Orders, SERVICE};
 

@@ -12,7 +12,8 @@ use std::sync::Arc;
 
 use chrono::{TimeDelta, Utc};
 use database::BoxFuture;
-use events::{Money, OrderDeleted, OrderId, OrderStatus};
+use domain::{Money, OrderId, OrderStatus};
+use events::OrderDeleted;
 use payments_client::accounts::account_of;
 use payments_client::{MAX_ORDERS, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus};
 pub(crate) use repository::ALL;
@@ -235,15 +236,15 @@ mod tests {
     use super::*;
 
     fn euro(amount: &str) -> Money {
-        Money::parse(amount, events::Currency::EUR).unwrap()
+        Money::parse(amount, domain::Currency::EUR).unwrap()
     }
 
     fn payment(status: PaymentStatus, captured: &str, refunded: &str) -> Payment {
         let long_ago = Utc::now() - TimeDelta::days(400);
         Payment {
-            id: events::PaymentId::new(),
+            id: domain::PaymentId::new(),
             order_id: OrderId::new(),
-            user_id: events::UserId::new(),
+            user_id: domain::UserId::new(),
             amount: euro("20.00"),
             payment_method: "bank_transfer".to_owned(),
             provider: "manual".to_owned(),
@@ -252,7 +253,7 @@ mod tests {
             refunded: euro(refunded),
             failure_code: None,
             failure_reason: None,
-            correlation_id: events::CorrelationId::new(),
+            correlation_id: domain::CorrelationId::new(),
             refunds: Vec::new(),
             disputes: Vec::new(),
             test: false,

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use database::audit::Action;
-use events::OrderId;
+use domain::OrderId;
 use orders_client::test_orders::TestOrdersApi;
 use orders_client::{Order, OrdersClient};
 use payments_client::Payment;

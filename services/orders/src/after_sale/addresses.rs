@@ -8,7 +8,7 @@ use cart_client::order_checks::{OrderCheck, OrderSource, order_tax_fixed};
 use cart_client::taxes::{CompareTaxes, Place, TaxComparison};
 use database::Transaction;
 use database::audit::Action;
-use events::{Address, OrderId};
+use domain::{Address, OrderId};
 use orders_client::Order;
 use service::{Caller, Error, Permission};
 
@@ -92,7 +92,7 @@ pub async fn compare_taxes(
     };
     for class in repository::added_tax_classes(&db, id).await? {
         if places.tax_classes.is_empty() {
-            places.tax_classes.push(events::STANDARD_TAX_CLASS.to_owned());
+            places.tax_classes.push(domain::STANDARD_TAX_CLASS.to_owned());
         }
         if !places.tax_classes.contains(&class) {
             places.tax_classes.push(class);

@@ -5,7 +5,7 @@ mod model;
 use std::sync::Arc;
 
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderChecksApi};
-use events::UserId;
+use domain::UserId;
 pub(crate) use model::summary;
 use service::{Caller, Error, Found, TokenKeys};
 use users_client::UsersApi;

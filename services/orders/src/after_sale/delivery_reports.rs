@@ -7,7 +7,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::{BoxFuture, Database};
-use events::OrderId;
+use domain::OrderId;
 use payments_client::protection::{DeliveryReport, ProtectionApi};
 use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};

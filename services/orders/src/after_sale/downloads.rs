@@ -6,7 +6,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use chrono::Utc;
-use events::{OrderId, OrderItemId, ProductFileId};
+use domain::{OrderId, OrderItemId, ProductFileId};
 use orders_client::downloads::{CheckDownload, Download, DownloadsApi, ListDownloads, SetDownloadConsent};
 use orders_client::{Order, OrdersApi, OrdersClient};
 use products_client::files::{FilesApi, ProductFile};

@@ -16,7 +16,7 @@ use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
 use database::audit::Action;
 use database::{Connection, Transaction};
-use events::{Market, OrderEditId, OrderId};
+use domain::{Market, OrderEditId, OrderId};
 use model::Plan;
 use orders_client::OrdersClient;
 use orders_client::edits::{EditOrder, EditedOrder, OrderEdit, OrderEditPreview, OrderEditsApi};

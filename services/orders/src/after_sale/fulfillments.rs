@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use database::Transaction;
 use database::audit::Action;
-use events::{FulfillmentId, OrderId, OrderStatus, Tracking};
+use domain::{FulfillmentId, OrderId, OrderStatus, Tracking};
 use mail::Due;
 use orders_client::fulfillments::{
     CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, MAX_FULFILLMENTS, OrderToShip, ShipOrders,

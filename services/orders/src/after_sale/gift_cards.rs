@@ -5,7 +5,7 @@ use std::sync::Arc;
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{self, Action, Operator, Subject};
-use events::{GIFT_TEXTS, GiftCardId, GiftCardUse, Metadata, Money, OrderId, OrderStatus, UserId, payment_method};
+use domain::{GIFT_TEXTS, GiftCardId, GiftCardUse, Metadata, Money, OrderId, OrderStatus, UserId, payment_method};
 use mail::{Due, MUST_MENTION, Mail};
 use orders_client::gift_cards::{OrderGiftCardsApi, RevealGiftCard, RevealedGiftCard, SendGiftCard};
 use orders_client::{Order, OrdersClient, PaymentMethodKind};

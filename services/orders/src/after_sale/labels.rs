@@ -15,7 +15,7 @@ use apps::Capability;
 use apps::api::{AppDetails, AppsApi, AppsClient};
 use database::Transaction;
 use database::audit::Action;
-use events::{LabelId, OrderId};
+use domain::{LabelId, OrderId};
 use orders_client::labels::{
     BuyLabels, Label, LabelApp, LabelFile, LabelResult, LabelSetup, LabelStatus, LabelsApi, OrderToLabel, PrintLabels,
 };

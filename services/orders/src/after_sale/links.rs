@@ -7,7 +7,7 @@ mod token;
 use std::sync::Arc;
 
 use chrono::Utc;
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use orders_client::Order;
 use service::{Caller, Error, TokenKeys};
 pub use token::{is_valid, sign};

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use database::audit::{Action, Operator, Subject};
 use database::{Connection, Transaction};
-use events::OrderId;
+use domain::OrderId;
 use mail::Due;
 pub(crate) use model::settlement;
 use model::{Audience, Selection};

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
-use events::{Market, OrderId, ReturnId};
+use domain::{Market, OrderId, ReturnId};
 use model::Effects;
 use orders_client::returns::{
     ApproveReturn, DeclineReturn, MAX_ORDERS, OpenReturns, OrderReturns, ReceiveReturn, RefundReturn, RequestReturn,

@@ -13,7 +13,7 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use cart_client::shipping::ShippingApi;
 use database::{BoxFuture, Database};
-use events::OrderId;
+use domain::OrderId;
 pub(crate) use locations::Origins;
 use products_client::order_stock::{OrderStockApi, UnitsReport};
 use service::jobs::{HOUR, Jobs, Next};

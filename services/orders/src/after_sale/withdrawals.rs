@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use model::Receipt;
 use orders_client::withdrawals::{
     OpenWithdrawals, OwnWithdrawals, SubmitWithdrawal, Withdrawal, WithdrawalFilter, WithdrawalReceipt, WithdrawalsApi,

@@ -1,6 +1,6 @@
 //! Batch reads of orders, customers and drafts.
 
-use events::OrderId;
+use domain::OrderId;
 use orders_client::Order;
 use orders_client::batch::OrderBatchApi;
 use orders_client::customers::{CustomerEvent, CustomerEventQuery};

@@ -2,7 +2,7 @@
 
 pub(crate) mod repository;
 
-use events::OrderId;
+use domain::OrderId;
 use orders_client::changes::{OrderChangePage, OrderChangesApi};
 use service::changes::ChangeQuery;
 use service::{Caller, Error, async_methods};

@@ -6,7 +6,7 @@
 use chrono::Utc;
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{CustomerId, Metadata, UpdateMetadata, UserId};
+use domain::{CustomerId, Metadata, UpdateMetadata, UserId};
 use orders_client::customers::{
     Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder, OwnRecord,
 };

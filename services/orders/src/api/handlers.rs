@@ -5,7 +5,8 @@ use std::slice;
 use cart_client::CheckoutCart;
 use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
-use events::{Address, CartCheckoutInitiated, CartId, OrderDeleted, OrderId, OrderStatus, UserId};
+use domain::{Address, CartId, OrderId, OrderStatus, UserId};
+use events::{CartCheckoutInitiated, OrderDeleted};
 use orders_client::summaries::is_tag;
 use orders_client::{
     CancelOrder, CorrectAddress, DeliverOrder, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi,
@@ -153,7 +154,7 @@ impl OrdersApi for Orders {
 
     async fn cancel(&self, caller: &Caller, id: OrderId, input: CancelOrder) -> Result<Order, Error> {
         caller.owner_filter(Permission::RefundsWrite)?;
-        if input.reason.as_ref().is_some_and(|reason| events::rules::length(reason) > 500) {
+        if input.reason.as_ref().is_some_and(|reason| domain::rules::length(reason) > 500) {
             return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
         }
         if caller.can(Permission::RefundsWrite) {

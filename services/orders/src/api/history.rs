@@ -5,7 +5,7 @@ pub(crate) mod repository;
 use std::sync::Arc;
 
 use database::audit::Action;
-use events::OrderId;
+use domain::OrderId;
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};
 use service::idempotency::{self, Operation};

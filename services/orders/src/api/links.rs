@@ -1,6 +1,6 @@
 //! The order that a link shows: the implementation of [`OrderLinksApi`].
 
-use events::{Money, OrderId};
+use domain::{Money, OrderId};
 use orders_client::{LinkedOrder, OpenLink, Order, OrderLinksApi};
 use service::{Caller, Error, async_methods};
 

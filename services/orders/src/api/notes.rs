@@ -4,7 +4,7 @@ pub(crate) mod repository;
 
 use database::Transaction;
 use database::audit::Action;
-use events::OrderId;
+use domain::OrderId;
 use orders_client::OrdersClient;
 use orders_client::notes::{AddOrderNote, MAX_NOTES, OrderNote, OrderNotesApi};
 use service::idempotency::{self, Operation};

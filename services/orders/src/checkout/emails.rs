@@ -1,8 +1,9 @@
 //! Order notification emails. An email is rendered from the order's state at send time, so the queued row stores
 //! little more than the order id.
 
-use events::payment_method::BANK_TRANSFER;
-use events::{GIFT_RECIPIENT_EMAIL, GIFT_TEXTS, GiftCardIssued, Language, OrderEditId, OrderId, UserId};
+use domain::payment_method::BANK_TRANSFER;
+use domain::{GIFT_RECIPIENT_EMAIL, GIFT_TEXTS, Language, OrderEditId, OrderId, UserId};
+use events::GiftCardIssued;
 use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;

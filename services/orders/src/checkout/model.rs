@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use events::{
-    CartCheckoutInitiated, CorrelationId, Envelope, EventId, GiftCardIssued, GiftCardLine, Money, OrderId, OrderStatus,
-    StockLine, StockRefusal, StockReservationFailed, StockReserved, Tracking,
-};
+use domain::{CorrelationId, EventId, GiftCardLine, Money, OrderId, OrderStatus, StockLine, StockRefusal, Tracking};
+use events::{CartCheckoutInitiated, Envelope, GiftCardIssued, StockReservationFailed, StockReserved};
 
 use super::saga::{Compensating, Compensation, Ending, Input, State};
 use crate::OrdersConfig;
@@ -229,7 +227,7 @@ pub const CART_CHANGED: &str = "The customer went back to the cart";
 /// Returns the lines that sell gift cards.
 pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
     let lines = checkout.lines.iter().zip(checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines));
-    let cards = lines.filter(|(_, priced)| priced.tax_class.as_deref() == Some(events::GIFT_CARD_TAX_CLASS));
+    let cards = lines.filter(|(_, priced)| priced.tax_class.as_deref() == Some(domain::GIFT_CARD_TAX_CLASS));
     cards
         .map(|(line, _)| GiftCardLine {
             product_id: line.product_id,

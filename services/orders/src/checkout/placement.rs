@@ -7,7 +7,8 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use database::{BatchResults, Database, Transaction};
-use events::{CartCheckoutInitiated, CartId, OrderId};
+use domain::{CartId, OrderId};
+use events::CartCheckoutInitiated;
 use orders_client::Order;
 use service::Error;
 use service::idempotency::{self, Requests};

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Error, Row, Transaction};
-use events::{CartCheckoutInitiated, Envelope, Money, OrderId, SoldBundle, StockLine, StockReserved};
+use domain::{Money, OrderId, SoldBundle, StockLine};
+use events::{CartCheckoutInitiated, Envelope, StockReserved};
 use json::Json;
 
 use super::model::{self, Cause, Stored};

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Transaction, outbox};
+use domain::{Money, OrderId, UserId};
 use events::{
-    CartCheckoutInitiated, Draft, Envelope, Event, Money, OrderId, RefundRequested, ReleaseRequested, ReopenRequested,
-    StockReserved, UserId,
+    CartCheckoutInitiated, Draft, Envelope, Event, RefundRequested, ReleaseRequested, ReopenRequested, StockReserved,
 };
 use mail::Mail;
 

@@ -4,10 +4,10 @@
 //! compensated, and everything after it is retried until it succeeds. Compensations run one at a time, in reverse step
 //! order. Each is an idempotent request, and the other service replies to every attempt.
 
-use events::OrderStatus;
+use domain::OrderStatus;
 
 /// A compensation: the action that reverses one step.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, domain::Named)]
 #[named(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Compensation {
     /// The payments service refunds what it captured, and captures nothing more.

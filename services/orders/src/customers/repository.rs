@@ -4,7 +4,7 @@ pub(crate) mod feed;
 pub(crate) mod projection;
 
 use database::{Connection, Error, Row, Transaction};
-use events::{Address, CustomerId, Metadata, Money, OrderId, UserId};
+use domain::{Address, CustomerId, Metadata, Money, OrderId, UserId};
 use json::Json;
 use orders_client::customers::{Customer, CustomerFields, CustomerFilter};
 use service::email_address;

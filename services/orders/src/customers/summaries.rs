@@ -5,7 +5,7 @@ pub(crate) mod repository;
 use std::collections::BTreeSet;
 
 use database::audit::{self, Action, Outcome};
-use events::OrderId;
+use domain::OrderId;
 use orders_client::OrdersClient;
 use orders_client::summaries::{OrderSummariesApi, OrderSummary, TagOrders};
 use service::idempotency::{self, Operation};

@@ -1,6 +1,6 @@
 //! The customer of a draft: the user whose prices apply, and the user who gets the order.
 
-use events::{DraftOrderId, UserId};
+use domain::{DraftOrderId, UserId};
 use orders_client::drafts::{DraftContent, DraftOrder};
 use service::{Error, IdempotencyKey, email_address};
 use users_client::{Guest, User};

@@ -4,7 +4,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Database, Error, Row, Transaction};
-use events::DraftOrderId;
+use domain::DraftOrderId;
 use orders_client::drafts::{DraftOrderEvent, DraftOrderEventKind};
 
 use super::repository;

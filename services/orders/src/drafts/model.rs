@@ -2,8 +2,9 @@
 
 use cart_client::payment_terms::with_payment_terms;
 use cart_client::staff_orders::{ManualDiscount, OrderTerms, PriceDraft, PricedOrder, SavedDiscounts};
-use events::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
-use events::{CartCheckoutInitiated, ExchangeRates, Money, OrderStatus, PriceBreakdown, PricedLine, UserId};
+use domain::payment_method::{BANK_TRANSFER, CASH_ON_DELIVERY, GIFT_CARD, NONE, PAID, PAY_AT_PICKUP, has_page};
+use domain::{ExchangeRates, Money, OrderStatus, PriceBreakdown, PricedLine, UserId};
+use events::CartCheckoutInitiated;
 use orders_client::drafts::DraftOrder;
 use service::{Error, email_address};
 use shop_settings::Shop;

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use cart_client::staff_orders::{DiscountUse, PriceDraft, RedeemDiscounts};
 use database::{Database, Transaction, outbox};
-use events::{CartCheckoutInitiated, CorrelationId, DiscountReleaseRequested, Draft, OrderId};
+use domain::{CorrelationId, OrderId};
+use events::{CartCheckoutInitiated, DiscountReleaseRequested, Draft};
 use orders_client::drafts::DraftOrder;
 use service::Error;
 use service::jobs::Jobs;

@@ -2,7 +2,7 @@
 
 use cart_client::staff_orders::PricedOrder;
 use database::{Connection, Error, OldRows, Row, Transaction};
-use events::{DraftOrderId, MetadataChange, OrderId, UserId};
+use domain::{DraftOrderId, MetadataChange, OrderId, UserId};
 use json::Json;
 use orders_client::drafts::{DraftContent, DraftOrder};
 

@@ -1,6 +1,6 @@
 //! Decides which of an order's emails are sent as one, and when. No I/O. See ADR 28.
 
-use events::{OrderStatus, RefundId};
+use domain::{OrderStatus, RefundId};
 use mail::{Dispatch, Due, ENCLOSED};
 use serde::Deserialize;
 use serde_json::Value;
@@ -121,7 +121,7 @@ impl Correspondence {
 
 #[cfg(test)]
 mod tests {
-    use events::{Language, OrderEditId, UserId};
+    use domain::{Language, OrderEditId, UserId};
     use serde_json::json;
 
     use super::*;

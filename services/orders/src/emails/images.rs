@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::Batcher;
-use events::{CorrelationId, LineInput, ProductId};
+use domain::{CorrelationId, LineInput, ProductId};
 use orders_client::Order;
 use products_client::{MAX_IDS, ProductsApi};
 use serde_json::{Value, json};

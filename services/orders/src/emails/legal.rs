@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use cache::{Bounds, MemoryCache};
 use cart_client::pages::{Page, PageKind, PageSummary, PagesApi};
-use events::{CorrelationId, Language, Market};
+use domain::{CorrelationId, Language, Market};
 use invoice::Prose;
 use mail::{Attachment, Mailer};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Row};
-use events::OrderId;
+use domain::OrderId;
 use service::Error;
 
 use super::dispatch::Correspondence;

@@ -1,7 +1,7 @@
 //! SQL for the storefront's forms.
 
 use database::{Connection, Error, OldRows, Row, Transaction};
-use events::{CustomerId, NetworkId};
+use domain::{CustomerId, NetworkId};
 use orders_client::customers::FormSubmission;
 use uuid::Uuid;
 

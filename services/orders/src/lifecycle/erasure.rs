@@ -3,7 +3,7 @@
 pub(crate) mod payments;
 
 use database::{OldRows, Transaction};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 
 use crate::Orders;
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use events::{AppliedDiscount, AppliedRate, DiscountTarget, Money, ShippingPart, TaxLine, payment_method};
+use domain::{AppliedDiscount, AppliedRate, DiscountTarget, Money, ShippingPart, TaxLine, payment_method};
 use orders_client::current::{CurrentItem, CurrentOrder, is_void};
 use orders_client::{Order, OrderItem};
 use pricing::{allocate, share};

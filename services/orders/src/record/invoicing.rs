@@ -5,7 +5,7 @@ use shop_settings::{InvoiceTiming, Shop};
 use crate::record::occasions::Occasion;
 
 /// Why an order is in the queue of invoices.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, domain::Named)]
 pub enum Reason {
     /// It gets an invoice.
     Invoice,

@@ -1,7 +1,7 @@
 //! An order's derived fields, and the checks that several features share. No I/O.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
-use events::{Address, OrderId, UserId};
+use domain::{Address, OrderId, UserId};
 use orders_client::fulfillments::MAX_ORDERS;
 use orders_client::{BankTransferInstructions, Order, PaymentMethodKind};
 use service::{Caller, Error, Permission};
@@ -42,7 +42,7 @@ pub fn add_shop_texts(order: &mut Order, shop: &Shop) {
 
 /// Returns [`Order::payment_method`].
 pub fn method_beyond_kind(method: &str) -> Option<String> {
-    use events::payment_method::{GIFT_CARD, is_pay_later, names_provider};
+    use domain::payment_method::{GIFT_CARD, is_pay_later, names_provider};
     (is_pay_later(method) || names_provider(method) || method == GIFT_CARD).then(|| method.to_owned())
 }
 

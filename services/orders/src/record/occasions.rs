@@ -2,7 +2,7 @@
 //! See ADR 28.
 
 use database::Transaction;
-use events::{OrderEditId, OrderId, RefundId};
+use domain::{OrderEditId, OrderId, RefundId};
 use mail::Mail;
 use serde::{Deserialize, Serialize};
 use serde_json::json;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use events::{
-    AppliedDiscount, AppliedRate, CartCheckoutInitiated, Charges, ChosenShipping, DiscountSaving, DiscountTarget,
-    GIFT_CARD_TAX_CLASS, LineInput, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent,
-    PriceBreakdown, PricedLine, ProductId, ReverseCharge, ShippingPart, TaxComponent, TaxLine, TaxRegion,
+use domain::{
+    AppliedDiscount, AppliedRate, Charges, ChosenShipping, DiscountSaving, DiscountTarget, GIFT_CARD_TAX_CLASS,
+    LineInput, Money, MoneyError, OrderEditId, OrderId, OrderItemId, OrderLine, Percent, PriceBreakdown, PricedLine,
+    ProductId, ReverseCharge, ShippingPart, TaxComponent, TaxLine, TaxRegion,
 };
+use events::CartCheckoutInitiated;
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
 use serde::{Deserialize, Serialize};
@@ -216,7 +217,7 @@ pub fn item(order_id: OrderId, line: OrderLine) -> OrderItem {
         final_sale: line.final_sale,
         edit_id: None,
         units: Some(ItemUnits::default()),
-        metadata: events::Metadata::default(),
+        metadata: domain::Metadata::default(),
         requires_shipping: true,
     }
 }

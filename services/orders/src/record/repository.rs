@@ -17,7 +17,7 @@ use std::collections::HashMap;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use database::{Connection, Error, ReadSql, Row, ToSql};
-use events::{
+use domain::{
     Address, AppliedRate, Charges, Currency, Language, Money, OrderId, OrderLine, OrderStatus, Percent, PricedLine,
     TaxCategory, Tracking, UserId,
 };
@@ -241,7 +241,7 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         cancellable: is_cancellable(status),
         fulfillment_status: None,
         payment_method_kind: PaymentMethodKind::of(row.try_get("payment_method")?),
-        paid_to_staff: row.try_get::<_, &str>("payment_method")? == events::payment_method::PAID,
+        paid_to_staff: row.try_get::<_, &str>("payment_method")? == domain::payment_method::PAID,
         payment_method: model::method_beyond_kind(row.try_get("payment_method")?),
         payment_processing: row.try_get("payment_processing")?,
         balance_due: optional("balance_due")?,

@@ -4,7 +4,7 @@
 //! and no link after that.
 
 use cart_client::plain_metadata;
-use events::{Address, FieldType, Language, LineDetail, LineInput, Metadata, Money, payment_method};
+use domain::{Address, FieldType, Language, LineDetail, LineInput, Metadata, Money, payment_method};
 use orders_client::Order;
 use shop_settings::Shop;
 

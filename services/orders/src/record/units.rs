@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::OrderStatus;
+use domain::OrderStatus;
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{Order, OrderItem};
 use products_client::stockroom::ProductQuantity;

@@ -2,7 +2,8 @@
 
 use database::audit::{Action, Subject};
 use database::{Transaction, outbox};
-use events::{Draft, OrderId, OrderUpdated};
+use domain::OrderId;
+use events::{Draft, OrderUpdated};
 use orders_client::Order;
 use service::{Caller, Error};
 

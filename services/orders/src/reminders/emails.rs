@@ -2,7 +2,7 @@
 
 use cart_client::CartStatus;
 use chrono::TimeDelta;
-use events::{CartId, ProductId};
+use domain::{CartId, ProductId};
 use mail::{Due, REMINDER, UNSUBSCRIBE_URL};
 use orders_client::reminders::ReminderStatus;
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! The implementation of [`RemindersApi`].
 
 use cart_client::{AddItem, Cart, CartStatus};
-use events::{CartId, Language, MetadataChange, UserId};
+use domain::{CartId, Language, MetadataChange, UserId};
 use mail::{Mail, REMINDER};
 use orders_client::OrdersClient;
 use orders_client::customers::FormSubmission;

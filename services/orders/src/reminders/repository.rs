@@ -5,7 +5,7 @@ use std::sync::Arc;
 use cart_client::Cart;
 use chrono::{DateTime, Utc};
 use database::{Connection, Error, Row, Transaction};
-use events::{CartId, Language, Money, NetworkId, ProductId, UserId};
+use domain::{CartId, Language, Money, NetworkId, ProductId, UserId};
 use json::Json;
 use mail::{Mail, REMINDER};
 use orders_client::customers::FormSubmission;

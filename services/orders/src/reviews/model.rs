@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::{OrderStatus, ProductGroupId, ProductId};
+use domain::{OrderStatus, ProductGroupId, ProductId};
 use orders_client::reviews::ReviewableProduct;
 use orders_client::{Order, OrderItem};
 use products_client::reviews::FoundReviews;

@@ -1,6 +1,6 @@
 //! Shipping address changes, which are allowed until the order ships.
 
-use events::{Address, OrderStatus};
+use domain::{Address, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::{CorrectAddress, Order, OrdersApi, ShipOrder};
 use service::{Caller, Error};

@@ -1,6 +1,7 @@
 //! Batching tests: many orders in few transactions.
 
-use events::{Draft, OrderStatus, StockRefusal};
+use domain::{OrderStatus, StockRefusal};
+use events::Draft;
 use orders::OrdersConfig;
 use testkit::eventually;
 

@@ -1,7 +1,7 @@
 //! The sales summary, the CSV files, and refunds in the tax report.
 
 use chrono::{Days, NaiveDate, Utc};
-use events::{Money, OrderStatus};
+use domain::{Money, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::books::{Book, BookQuery, BooksApi};
 use orders_client::breakdown::SalesDimension;

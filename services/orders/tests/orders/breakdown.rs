@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::Money;
+use domain::Money;
 use orders::accounting::breakdown::Breakdowns;
 use orders_client::books::BooksApi;
 use orders_client::breakdown::SalesDimension::{self, *};

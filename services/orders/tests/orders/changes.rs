@@ -1,6 +1,6 @@
 //! The change feed of orders.
 
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 use orders_client::changes::OrderChangesApi;
 use orders_client::{OrdersApi, ShipOrder};
 use service::changes::ChangeQuery;

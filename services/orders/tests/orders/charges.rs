@@ -1,6 +1,7 @@
 //! Shipping costs and taxes: orders store the amounts that the cart calculated.
 
-use events::{CartCheckoutInitiated, Charges, OrderStatus, ProductPrice, TaxRate};
+use domain::{Charges, OrderStatus, ProductPrice, TaxRate};
+use events::CartCheckoutInitiated;
 use orders_client::{CorrectAddress, Order, OrdersApi};
 
 use crate::support::{Checkout, Shop, eur, refusal};

@@ -1,6 +1,7 @@
 //! User commands: cancel, ship and deliver.
 
-use events::{OrderCancelled, OrderStatus};
+use domain::OrderStatus;
+use events::OrderCancelled;
 use orders_client::{CancelOrder, OrdersApi, ShipOrder};
 
 use crate::support::{Shop, refusal, with_key};
@@ -128,7 +129,7 @@ async fn staff_actions_on_orders_are_recorded_in_the_audit_log() {
     let entries = shop.owner.query(sql, &[]).await.unwrap();
     let published: Vec<(String, uuid::Uuid, Option<String>)> =
         entries.iter().map(|row| (row.get("action"), row.get("subject_id"), row.get("reason"))).collect();
-    let is = |action: &str, id: events::OrderId, reason: Option<&str>| {
+    let is = |action: &str, id: domain::OrderId, reason: Option<&str>| {
         (action.to_owned(), id.uuid(), reason.map(str::to_owned))
     };
     assert_eq!(

@@ -1,6 +1,6 @@
 //! Orders with lines that need no shipping: their completion, and the place of their tax.
 
-use events::{Address, AppliedRate, OrderItemId, OrderStatus, TaxRegion};
+use domain::{Address, AppliedRate, OrderItemId, OrderStatus, TaxRegion};
 use orders::after_sale::fulfillments::Fulfillments;
 use orders_client::books::Book;
 use orders_client::fulfillments::{CreateFulfillment, FulfillmentsApi};

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use cart_client::order_edits::{
     EditPrices, EditPricesApi, EditShipping, EditShippingTerms, EditTerms, EditedVariant, VariantOffer, VariantPrice,
 };
-use events::{
+use domain::{
     AppliedRate, OrderEditId, OrderId, OrderStatus, Percent, ProductGroupId, ProductId, RefundDestination,
     ReverseCharge, ShippingPart, SoldBundle, TaxCategory,
 };

@@ -7,8 +7,8 @@ use axum::routing::get;
 use axum::{Json, Router};
 use cart_client::CartClient;
 use cart_client::pages::PageList;
-use events::payment_method::{BANK_TRANSFER, HOSTED};
-use events::{AppliedRate, Language, OrderStatus, TaxComponent};
+use domain::payment_method::{BANK_TRANSFER, HOSTED};
+use domain::{AppliedRate, Language, OrderStatus, TaxComponent};
 use mail::{Email, EmailFilter};
 use orders::OrdersConfig;
 use orders::after_sale::downloads::Downloads;
@@ -230,12 +230,12 @@ async fn typed_text_is_emailed_only_once_the_order_is_paid() {
 async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_text() {
     let (shop, _payments, mut server) = shop_with_delivery().await;
     let mut it = crate::prices::discounted(&shop, "10", "4.90");
-    it.0.payment_method = events::payment_method::CASH_ON_DELIVERY.to_owned();
+    it.0.payment_method = domain::payment_method::CASH_ON_DELIVERY.to_owned();
     type_everywhere(&mut it);
     let accepted = events::PaymentProcessed {
         order_id: it.id(),
-        payment_id: events::PaymentId::new(),
-        amount: events::Money::zero(it.0.total.currency()),
+        payment_id: domain::PaymentId::new(),
+        amount: domain::Money::zero(it.0.total.currency()),
         balance_due: Some(it.0.total),
         test: false,
     };

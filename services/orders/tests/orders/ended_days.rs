@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use chrono::{Days, Timelike, Utc};
-use events::{Address, OrderId, OrderItemId};
+use domain::{Address, OrderId, OrderItemId};
 use orders::OrdersConfig;
 use orders::after_sale::returns::Returns;
 use orders_client::books::{Book, BooksApi, SalesSummary};

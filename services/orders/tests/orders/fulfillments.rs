@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::routing::get;
 use axum::{Json, Router};
-use events::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
+use domain::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders::after_sale::fulfillments::Fulfillments;
 use orders_client::fulfillments::{

@@ -1,6 +1,6 @@
 //! REST API tests: authorisation, lists, idempotency keys and the OpenAPI document.
 
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 use orders_client::{CancelOrder, Order, OrderFilter, OrdersApi, SagaFilter, ShipOrder};
 use serde_json::{Value, json};
 use service::{Caller, Page, PageQuery};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::UserId;
+use domain::UserId;
 use orders::customers::imported::Importer;
 use orders_client::imported::{ImportedAccounts, OrderImportApi};
 use serde_json::{Value, from_value, json};

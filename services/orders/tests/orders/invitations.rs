@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::Router;
 use database::lifecycle::Restore;
-use events::OrderStatus::{Confirmed, Delivered, Shipped};
+use domain::OrderStatus::{Confirmed, Delivered, Shipped};
 use orders_client::OrdersApi;
 use service::jobs::Jobs;
 use shop_settings::{ReviewInvitees, ReviewSettings};

@@ -7,7 +7,7 @@ use axum::extract::Query;
 use axum::routing::get;
 use axum::{Json, Router};
 use chrono::{DateTime, Utc};
-use events::{AppliedRate, Charges, Currency, GIFT_CARD_TAX_CLASS, Language, OrderItemId, OrderStatus};
+use domain::{AppliedRate, Charges, Currency, GIFT_CARD_TAX_CLASS, Language, OrderItemId, OrderStatus};
 use orders::OrdersConfig;
 use orders::accounting::invoices::{Invoices, LogoCopier};
 use orders::after_sale::edits::Edits;
@@ -448,7 +448,7 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     let linked = f.links.open(&anonymous, it.id(), OpenLink { token: token.to_owned() }).await.unwrap();
     let id = linked.invoices[0].id;
     assert!(f.invoices.invoice_file(&anonymous, id, Pdf, Some(token)).await.unwrap().bytes.starts_with(b"%PDF"));
-    let of_another_order = orders::after_sale::links::sign(&keys(), events::OrderId::new(), EMAIL, Utc::now());
+    let of_another_order = orders::after_sale::links::sign(&keys(), domain::OrderId::new(), EMAIL, Utc::now());
     for token in [None, Some(of_another_order.as_str())] {
         assert_eq!(refusal(f.invoices.invoice_file(&stranger, id, Pdf, token).await), "invoice_not_found");
     }
@@ -559,11 +559,11 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let mut it = priced(&["tea"]);
     it.0.payment_method = "cash_on_delivery".to_owned();
-    it.0.metadata.entries = events::Metadata::from_iter([("po", " R&D 4711")]);
-    let field = FieldDefinition::new(FieldOwner::Order, "po", events::FieldType::Text, "Your reference");
+    it.0.metadata.entries = domain::Metadata::from_iter([("po", " R&D 4711")]);
+    let field = FieldDefinition::new(FieldOwner::Order, "po", domain::FieldType::Text, "Your reference");
     let fields = vec![FieldDefinition { buyer_reference: true, ..field }];
     f.settings.set(shop_settings::Shop { fields, ..(*f.settings.get()).clone() });
-    let (order_id, payment_id) = (it.id(), events::PaymentId::new());
+    let (order_id, payment_id) = (it.id(), domain::PaymentId::new());
     let event =
         events::PaymentProcessed { order_id, payment_id, amount: eur("0"), balance_due: Some(eur("11")), test: false };
     for event in [it.initiated(), it.reserved(), events::Draft::new(&event, 1, it.0.correlation_id, "payments")] {

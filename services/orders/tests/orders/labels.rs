@@ -9,7 +9,7 @@ use axum::extract::{Query, State};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use events::{Address, OrderStatus, ProductId};
+use domain::{Address, OrderStatus, ProductId};
 use hayro_write::pdf_writer::{Pdf, Rect, Ref};
 use orders::OrdersConfig;
 use orders::after_sale::fulfillments::Fulfillments;

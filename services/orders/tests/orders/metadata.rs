@@ -1,6 +1,6 @@
 //! Metadata of orders: copied from the checkout, changed by staff, and erased with the address.
 
-use events::{Metadata, MetadataChange, MetadataWithLines};
+use domain::{Metadata, MetadataChange, MetadataWithLines};
 use orders::OrdersConfig;
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
 use orders_client::{OrdersApi, ShipOrder};

@@ -1,6 +1,6 @@
 //! Pagination of every list while orders are created and changed.
 
-use events::{OrderStatus, UserId};
+use domain::{OrderStatus, UserId};
 use orders_client::{Order, OrderFilter, OrdersApi, SagaFilter};
 use serde_json::json;
 use service::{Caller, Page, PageQuery};

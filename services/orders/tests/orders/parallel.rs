@@ -1,6 +1,6 @@
 //! Concurrency tests: several instances of the orders service on one database.
 
-use events::OrderStatus;
+use domain::OrderStatus;
 use orders::OrdersConfig;
 use orders_client::{OrdersApi, ShipOrder};
 use testkit::eventually;
@@ -64,7 +64,7 @@ async fn two_consumers_of_each_queue_move_every_saga_once() {
         // Each event is repeated under a new id and delivered twice, so that both consumers have work.
         let again = round.iter().map(|draft| {
             let mut again = draft.clone();
-            again.envelope.event_id = events::EventId::new();
+            again.envelope.event_id = domain::EventId::new();
             again
         });
         let both: Vec<_> = round.iter().cloned().chain(again).collect();

@@ -11,7 +11,8 @@ use std::sync::{Arc, Mutex};
 
 use axum::body::Bytes;
 use chrono::Utc;
-use events::{Draft, ItemRefundRequested, Money, OrderId, PaymentId, PaymentRefunded, RefundId};
+use domain::{Money, OrderId, PaymentId, RefundId};
+use events::{Draft, ItemRefundRequested, PaymentRefunded};
 use orders::Orders;
 use orders::after_sale::refunds::Refunds;
 use orders_client::{OrdersApi, PaymentMethodKind};

@@ -1,6 +1,6 @@
 //! Order placement: from a cart to a stored order.
 
-use events::OrderStatus;
+use domain::OrderStatus;
 use futures_util::future::join_all;
 use orders_client::{CancelOrder, OrdersApi};
 use service::Caller;
@@ -59,7 +59,7 @@ async fn errors_of_the_cart_service_are_passed_on() {
     let unknown = Checkout::new();
     let placed = shop.orders.place(&shop.shopper(), unknown.input()).await;
     assert_eq!(refusal(placed), "cart_not_found");
-    let nobody = Caller::anonymous(events::CorrelationId::new());
+    let nobody = Caller::anonymous(domain::CorrelationId::new());
     assert_eq!(shop.orders.place(&nobody, unknown.input()).await.unwrap_err().status.as_u16(), 401);
     assert_eq!(shop.number("SELECT count(*) FROM orders.orders").await, 0);
 }

@@ -1,7 +1,7 @@
 //! The stored price breakdown, the events about discounts, and the tax report.
 
 use chrono::{Days, Utc};
-use events::{
+use domain::{
     Address, AppliedRate, Charges, ChosenShipping, Currency, DiscountId, DiscountTarget, DiscountValue, Money,
     OrderItemId, OrderLine, OrderStatus, ProductPrice, ShippingMethodId,
 };
@@ -116,7 +116,7 @@ async fn reprice_as_released(shop: &Shop, it: &Checkout) {
 pub fn plain(shop: &Shop) -> Checkout {
     let mut it = Checkout::new();
     it.0.charges = Some(Charges { shipping_total: eur("4.90"), tax_total: eur("2.94"), included_tax: eur("0") });
-    it.0.tax_rate = Some(events::TaxRate { thousandths: 10_000, included: false });
+    it.0.tax_rate = Some(domain::TaxRate { thousandths: 10_000, included: false });
     it.0.total = eur("32.32");
     shop.cart_of(it)
 }
@@ -200,7 +200,7 @@ async fn an_order_of_the_previous_release_gets_its_tax_allocated() {
 
 #[test]
 fn a_line_item_of_the_previous_release_still_parses() {
-    let product_id = events::ProductId::new();
+    let product_id = domain::ProductId::new();
     let item = json!({ "product_id": product_id, "name": "Tea", "quantity": 1, "unit_price": eur("1"), "line_total": eur("1") });
     let item: orders_client::OrderItem = serde_json::from_value(item).unwrap();
     assert_eq!((item.total, item.requires_shipping), (None, true));
@@ -231,7 +231,7 @@ async fn a_pickup_is_reported_at_its_place_whatever_the_address() {
     shop.load_settings(shop_settings::Shop::default());
     let mut checkout = discounted(&shop, "10", "0").0;
     let method = checkout.breakdown.as_mut().unwrap().shipping_method.as_mut().unwrap();
-    method.taxed_at = Some(events::TaxRegion { country_code: "US".to_owned(), region_code: Some("UT".to_owned()) });
+    method.taxed_at = Some(domain::TaxRegion { country_code: "US".to_owned(), region_code: Some("UT".to_owned()) });
     let it = shop.cart_of(Checkout(checkout));
     shop.place(&it).await;
     // Ockham has other taxes.
@@ -253,7 +253,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     // Each sale is about 4,500 without VAT.
     let sell = async |country: &str, rate: &AppliedRate| {
         let mut checkout = discounted_at(&shop, "10", "5300", [rate.clone(), rate.clone()]).0;
-        checkout.vat.owed_to = Some(events::TaxRegion { country_code: country.to_owned(), region_code: None });
+        checkout.vat.owed_to = Some(domain::TaxRegion { country_code: country.to_owned(), region_code: None });
         let it = shop.cart_of(Checkout(checkout));
         shop.place(&it).await;
         let shipping_address = Address { line1: "Mill Lane 2".to_owned(), ..it.0.shipping_address.clone() };
@@ -271,7 +271,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     let home = AppliedRate { home_vat: true, ..standard.clone() };
     sell("DE", &home).await;
     sell("DE", &standard).await;
-    sell("ES", &AppliedRate { category: events::TaxCategory::Export, ..AppliedRate::plain(events::Percent::ZERO) })
+    sell("ES", &AppliedRate { category: domain::TaxCategory::Export, ..AppliedRate::plain(domain::Percent::ZERO) })
         .await;
     assert_eq!(problems().await, [false, false]);
     sell("FR", &standard).await;

@@ -1,6 +1,6 @@
 //! Personal data retention: addresses are erased and orders are kept.
 
-use events::OrderStatus;
+use domain::OrderStatus;
 use orders::OrdersConfig;
 use orders_client::{OrdersApi, ShipOrder};
 

@@ -1,6 +1,6 @@
 //! Order retention: old orders are deleted and never recreated.
 
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::OrdersApi;
 use testkit::id_of_days_ago;

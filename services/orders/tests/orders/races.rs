@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use events::{Draft, OrderStatus};
+use domain::OrderStatus;
+use events::Draft;
 use orders::OrdersConfig;
 use testkit::eventually;
 use uuid::Uuid;

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use events::{Draft, OrderItemId, OrderStatus, StockLine, StockRestocked};
+use domain::{OrderItemId, OrderStatus, StockLine};
+use events::{Draft, StockRestocked};
 use futures_util::future::join_all;
 use orders::OrdersConfig;
 use orders::after_sale::refunds::Refunds;
@@ -123,7 +124,7 @@ async fn a_refund_matches_its_preview_and_is_made_once_per_key() {
 async fn a_refund_to_record_later_waits_for_staff_without_looking_unsettled() {
     let sale = Fixture::with(|shop| {
         let mut it = discounted(shop, "10", "4.90");
-        it.0.payment_method = events::payment_method::BANK_TRANSFER.to_owned();
+        it.0.payment_method = domain::payment_method::BANK_TRANSFER.to_owned();
         it
     })
     .await;
@@ -351,7 +352,7 @@ async fn the_worker_repeats_requests_until_both_services_have_replied() {
 
 #[tokio::test]
 async fn the_order_and_the_tax_report_state_each_tax_and_its_refunds() {
-    use events::{AppliedRate, TaxComponent};
+    use domain::{AppliedRate, TaxComponent};
     use orders_client::tax_report::{TaxPeriod, TaxReportApi};
 
     let tax =
@@ -361,7 +362,7 @@ async fn the_order_and_the_tax_report_state_each_tax_and_its_refunds() {
     let sale = Fixture::with(|shop| discounted_at(shop, "10", "0", rates.clone())).await;
     let (shop, today) = (&sale.shop, chrono::Utc::now().date_naive());
     shop.load_settings(shop_settings::Shop::default());
-    let stated = |name: &Option<String>, percent: events::Percent, net: events::Money, tax: events::Money| {
+    let stated = |name: &Option<String>, percent: domain::Percent, net: domain::Money, tax: domain::Money| {
         format!("{} {percent}: {} of {}", name.as_deref().unwrap(), tax.amount(), net.amount())
     };
     let report = async || {

@@ -6,7 +6,7 @@ use axum::extract::Query;
 use axum::routing::get;
 use axum::{Json, Router};
 use chrono::Utc;
-use events::{CorrelationId, OrderItemId, OrderStatus, ReturnId, UserId};
+use domain::{CorrelationId, OrderItemId, OrderStatus, ReturnId, UserId};
 use orders::OrdersConfig;
 use orders::after_sale::links::Links;
 use orders::after_sale::returns::Returns;
@@ -55,13 +55,13 @@ pub async fn users() -> Arc<users_client::UsersClient> {
 }
 
 /// The only variant that is not of the same product as all others.
-const FOREIGN: events::ProductId = events::ProductId(uuid::Uuid::max());
+const FOREIGN: domain::ProductId = domain::ProductId(uuid::Uuid::max());
 
 /// Returns a products service that has every variant in stock.
 pub async fn products() -> Arc<products_client::ProductsClient> {
     let variant = |id: &str| {
         let new = products_client::Product::new(id.parse().unwrap(), "Coffee, ground", "GROUND", eur("9.99"));
-        let group_id = if new.id == FOREIGN { new.group_id } else { events::ProductGroupId(uuid::Uuid::nil()) };
+        let group_id = if new.id == FOREIGN { new.group_id } else { domain::ProductGroupId(uuid::Uuid::nil()) };
         products_client::Product { group_id, stock_quantity: 5, in_stock: true, ..new }
     };
     let batch = move |Query(query): Query<std::collections::HashMap<String, String>>| async move {
@@ -197,7 +197,7 @@ async fn a_return_refunds_and_restocks_the_units_that_arrive() {
 async fn the_refund_of_a_returned_transfer_waits_for_staff_only_on_request() {
     let desk = Desk::open().await;
     let mut it = Checkout::new();
-    it.0.payment_method = events::payment_method::BANK_TRANSFER.to_owned();
+    it.0.payment_method = domain::payment_method::BANK_TRANSFER.to_owned();
     let it = desk.shop.cart_of(it);
     crate::prices::confirm(&desk.shop, &it).await;
     desk.shop.orders.ship(&desk.shop.admin, it.id(), ShipOrder::default()).await.unwrap();
@@ -255,7 +255,7 @@ async fn a_final_sale_is_returned_only_for_a_fault_and_exchanged_only_within_its
         RequestReturn { reason: ReturnReason::Damaged, exchanges, ..request(&it, 1) }
     };
     assert_eq!(refusal(desk.returns.request_return(&ada, it.id(), damaged(FOREIGN)).await), "exchange_unavailable");
-    let ground = events::ProductId::new();
+    let ground = domain::ProductId::new();
     let id = desk.returns.request_return(&ada, it.id(), damaged(ground)).await.unwrap().id;
     desk.step(id, approve()).await.unwrap();
     let item = desk.of(&it).await.returns.remove(0).items.remove(0);

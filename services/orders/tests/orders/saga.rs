@@ -1,6 +1,6 @@
 //! Saga tests: the happy path and failed orders.
 
-use events::{OrderStatus, StockRefusal};
+use domain::{OrderStatus, StockRefusal};
 use orders_client::OrdersApi;
 use serde_json::Value;
 
@@ -191,8 +191,8 @@ async fn a_reopened_cart_can_become_another_order() {
     let shop = Shop::open().await;
     let first = shop.order_in(OrderStatus::Compensated).await;
     let again = Checkout(events::CartCheckoutInitiated {
-        order_id: events::OrderId::new(),
-        correlation_id: events::CorrelationId::new(),
+        order_id: domain::OrderId::new(),
+        correlation_id: domain::CorrelationId::new(),
         ..first.0.clone()
     });
     shop.deliver_events(vec![again.initiated()]).await;

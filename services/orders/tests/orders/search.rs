@@ -1,7 +1,7 @@
 //! Order numbers, and search by number and recipient.
 
 use database::migrate::{self, DataLoss};
-use events::{Address, OrderId, OrderStatus};
+use domain::{Address, OrderId, OrderStatus};
 use orders::OrdersConfig;
 use orders_client::{CorrectAddress, OrderFilter, OrdersApi, ShipOrder};
 use service::PageQuery;

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use axum::routing::get;
 use axum::{Json, Router};
-use events::{LocationId, LocationUnits, OrderId, OrderStatus, OrderUnits, SoldBundle};
+use domain::{LocationId, LocationUnits, OrderId, OrderStatus, OrderUnits, SoldBundle};
 use orders::after_sale::fulfillments::Fulfillments;
 use orders::after_sale::links::Links;
 use orders::after_sale::refunds::Refunds;

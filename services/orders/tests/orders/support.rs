@@ -15,10 +15,13 @@ use cart_client::taxes::{CompareTaxes, TaxComparison};
 use cart_client::{CartQuote, Quote, QuoteList};
 use chrono::Utc;
 use database::{Database, PoolLimits, outbox};
+use domain::{
+    Address, CartId, CorrelationId, Currency, Money, OrderId, OrderLine, OrderStatus, PaymentId, ProductId,
+    RefusedLine, ReservationId, StockLine, StockRefusal, UserId,
+};
 use events::{
-    Address, CartCheckoutInitiated, CartId, CartReopened, CorrelationId, Currency, Draft, Event, Money, OrderId,
-    OrderLine, OrderStatus, PaymentFailed, PaymentId, PaymentProcessed, PaymentRefunded, ProductId, RefundReturned,
-    RefusedLine, ReservationId, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved, UserId,
+    CartCheckoutInitiated, CartReopened, Draft, Event, PaymentFailed, PaymentProcessed, PaymentRefunded,
+    RefundReturned, StockReleased, StockReservationFailed, StockReserved,
 };
 use http_body_util::BodyExt;
 use messaging::{Relay, Transport};
@@ -466,10 +469,10 @@ fn someone(keys: &TokenKeys, id: UserId, role: Role) -> Caller {
 }
 
 /// Returns a bundle of two cups.
-pub fn gift_box(product_id: events::ProductId) -> events::SoldBundle {
+pub fn gift_box(product_id: domain::ProductId) -> domain::SoldBundle {
     let (name, sku) = ("Cup".to_owned(), "CUP".to_owned());
-    let cups = events::BundleComponent { product_id: events::ProductId(uuid::Uuid::nil()), name, sku, quantity: 2 };
-    events::SoldBundle { product_id, components: vec![cups] }
+    let cups = domain::BundleComponent { product_id: domain::ProductId(uuid::Uuid::nil()), name, sku, quantity: 2 };
+    domain::SoldBundle { product_id, components: vec![cups] }
 }
 
 pub fn with_key(caller: &Caller, key: &str) -> Caller {
@@ -538,7 +541,7 @@ impl Checkout {
             customer_note: None,
             newsletter_consent_at: None,
             download_consent_at: None,
-            market: events::Market::default(),
+            market: domain::Market::default(),
             vat: Box::default(),
             network: None,
         })
@@ -578,7 +581,7 @@ impl Checkout {
         self.reserved_at(Vec::new())
     }
 
-    pub fn reserved_at(&self, lowered_prices: Vec<events::ProductPrice>) -> Draft {
+    pub fn reserved_at(&self, lowered_prices: Vec<domain::ProductPrice>) -> Draft {
         self.reserved_with(lowered_prices, Vec::new())
     }
 
@@ -587,7 +590,7 @@ impl Checkout {
         self.reserved_with(Vec::new(), vec![gift_box(self.0.lines[0].product_id)])
     }
 
-    fn reserved_with(&self, lowered_prices: Vec<events::ProductPrice>, bundles: Vec<events::SoldBundle>) -> Draft {
+    fn reserved_with(&self, lowered_prices: Vec<domain::ProductPrice>, bundles: Vec<domain::SoldBundle>) -> Draft {
         let lines = self.stock();
         let (order_id, cart_id) = (self.id(), self.0.cart_id);
         let expires_at = Utc::now() + Duration::from_secs(3600);

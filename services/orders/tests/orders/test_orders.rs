@@ -1,7 +1,7 @@
 //! Test orders: their mark, their invoices, and where a live shop leaves them out.
 
 use chrono::{Datelike, Utc};
-use events::OrderStatus;
+use domain::OrderStatus;
 use orders::OrdersConfig;
 use orders::after_sale::returns::Returns;
 use orders::after_sale::withdrawals::Withdrawals;

@@ -1,6 +1,6 @@
 //! Tracking information of shipped orders.
 
-use events::{OrderStatus, Tracking};
+use domain::{OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders_client::{Order, OrdersApi, ShipOrder};
 use serde_json::{Value, json};

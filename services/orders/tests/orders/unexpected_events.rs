@@ -1,6 +1,7 @@
 //! Events that arrive late, early or for an unknown order.
 
-use events::{Draft, OrderStatus, StockReserved};
+use domain::OrderStatus;
+use events::{Draft, StockReserved};
 use testkit::eventually;
 
 use crate::support::{Checkout, SOON, Shop};

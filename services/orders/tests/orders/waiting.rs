@@ -1,7 +1,8 @@
 //! Orders that wait for a hosted payment or a bank transfer.
 
 use chrono::{DateTime, Utc};
-use events::{CartCheckoutInitiated, OrderStatus};
+use domain::OrderStatus;
+use events::CartCheckoutInitiated;
 use orders::OrdersConfig;
 use orders_client::{OrderFilter, OrdersApi, PaymentMethodKind, PlaceOrder};
 use payments_client::hosted::{PaymentApp, ProviderStatus, StripeStatus};
@@ -76,7 +77,7 @@ async fn a_live_shop_refuses_a_method_before_checkout_only_if_it_is_known_to_lac
     let config = OrdersConfig::default();
     config.shop.set(shop_settings::Shop { live: true, ..Default::default() });
     let shop = Shop::closed(config).await;
-    let [live_app, test_app, unknown_app] = [(); 3].map(|()| events::payment_method::of_app(events::AppId::new()));
+    let [live_app, test_app, unknown_app] = [(); 3].map(|()| domain::payment_method::of_app(domain::AppId::new()));
     let app = |method: &str, test| PaymentApp { payment_method: method.to_owned(), name: "Wallet".to_owned(), test };
     let without =
         ProviderStatus { apps: vec![app(&live_app, false), app(&test_app, true)], ..ProviderStatus::default() };

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::OrderStatus;
+use domain::OrderStatus;
 use orders::OrdersConfig;
 use orders::checkout::saga::MAX_ASKED;
 use orders_client::{OrdersApi, SagaFilter, ShipOrder};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::CorrelationId;
+use domain::CorrelationId;
 use orders::OrdersConfig;
 use orders::after_sale::withdrawals::Withdrawals;
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};

@@ -1,7 +1,7 @@
 //! The account of an order that has several payments or a balance due. See ADR 59.
 
 use chrono::{DateTime, Utc};
-use events::{Address, Language, Money, OrderId, RefundId};
+use domain::{Address, Language, Money, OrderId, RefundId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use chrono::{DateTime, Utc};
-use events::Money;
+use domain::Money;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ use crate::{Payment, RefundStatus, UnknownStatus};
 
 /// Where a refund started.
 #[derive(
-    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum RefundOrigin {
@@ -33,7 +33,7 @@ impl FromStr for RefundOrigin {
 
 /// The status of a dispute.
 // In the order in which a dispute can pass through them, which `ALL` keeps.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum DisputeStatus {
     /// The bank asks for information. No money has been withdrawn.

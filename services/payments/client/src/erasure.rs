@@ -1,6 +1,6 @@
 //! Erasure of the personal data in an order's payments.
 
-use events::OrderId;
+use domain::OrderId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{GiftCardId, GiftCardUse, Money, OrderId, UserId};
+use domain::{GiftCardId, GiftCardUse, Money, OrderId, UserId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};

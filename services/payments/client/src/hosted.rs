@@ -1,7 +1,7 @@
 //! Payments that wait for the shopper: hosted payment pages and bank transfers. Also the provider's status.
 
-use events::payment_method::{self, HOSTED, PAYPAL};
-use events::{Currency, Money, OrderId, PaymentId};
+use domain::payment_method::{self, HOSTED, PAYPAL};
+use domain::{Currency, Money, OrderId, PaymentId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

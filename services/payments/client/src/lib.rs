@@ -18,7 +18,7 @@ use axum::body::Bytes;
 use axum::http::HeaderName;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
-use events::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
+use domain::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
@@ -105,7 +105,7 @@ pub trait PaymentsApi: Send + Sync {
 }
 
 /// The status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
     /// Requested; the provider's response is not known yet.
@@ -230,7 +230,7 @@ pub struct Payment {
 }
 
 /// Status of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum RefundStatus {
     /// In progress; retried until the provider returns a result. For a bank transfer: due until staff record it.

@@ -1,6 +1,6 @@
 //! Seller protection: the delivery details that a provider needs, and the payments that need the merchant's attention.
 
-use events::{Address, OrderId, Tracking};
+use domain::{Address, OrderId, Tracking};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -1,6 +1,6 @@
 //! Stalled refunds: those whose outcome is still unknown after several attempts, and which an admin can resolve.
 
-use events::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::Transaction;
-use events::{OrderId, PaymentId, payment_method};
+use domain::{OrderId, PaymentId, payment_method};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::MarkPaid;
 use payments_client::{Payment, PaymentStatus, PaymentsClient};

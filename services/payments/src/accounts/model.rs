@@ -1,7 +1,8 @@
 //! The account of an order: its balance, and the decisions that involve all its payments. No I/O.
 
-use events::payment_method::{self, BANK_TRANSFER, GIFT_CARD};
-use events::{EventId, ItemRefundRequested, Money, MoneyError, PaymentId, RefundDestination, RefundId};
+use domain::payment_method::{self, BANK_TRANSFER, GIFT_CARD};
+use domain::{EventId, Money, MoneyError, PaymentId, RefundDestination, RefundId};
+use events::ItemRefundRequested;
 use payments_client::{PaymentStatus, RefundStatus};
 use uuid::Uuid;
 

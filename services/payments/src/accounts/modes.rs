@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::Transaction;
-use events::{GiftCardId, OrderId, payment_method};
+use domain::{GiftCardId, OrderId, payment_method};
 use service::Error;
 
 use super::repository::{self, Locked};

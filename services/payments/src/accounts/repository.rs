@@ -3,10 +3,8 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction, outbox};
-use events::{
-    BalanceChanged, Draft, Event, EventId, GiftCardLine, Language, Money, MoneyError, OrderId, PaymentFailed,
-    PaymentId, PaymentProcessed, PaymentRefunded, RefundId,
-};
+use domain::{EventId, GiftCardLine, Language, Money, MoneyError, OrderId, PaymentId, RefundId};
+use events::{BalanceChanged, Draft, Event, PaymentFailed, PaymentProcessed, PaymentRefunded};
 use json::Json;
 use payments_client::RefundStatus;
 use payments_client::accounts::{Credit, OrderAccount};

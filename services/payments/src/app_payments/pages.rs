@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use apps::protocol::{CreatePayment, GetPayment, PaymentState, VoidPayment};
-use events::OrderId;
+use domain::OrderId;
 
 use super::repository::{self, Entry};
 use super::{AppPayment, overtaken, storage_error};

@@ -2,7 +2,7 @@
 
 use apps::protocol::{self, ListedRefund, PaymentState, RefundPayment, RefundState};
 use chrono::DateTime;
-use events::{Money, RefundId};
+use domain::{Money, RefundId};
 use payments_client::{PaymentStatus, RefundStatus};
 use uuid::Uuid;
 

@@ -2,7 +2,7 @@
 
 use apps::App;
 use database::{Connection, Database, Error, Transaction};
-use events::{AppId, Money, PaymentId, RefundId, payment_method};
+use domain::{AppId, Money, PaymentId, RefundId, payment_method};
 use payments_client::PaymentStatus;
 use rust_decimal::Decimal;
 

@@ -9,7 +9,7 @@ use apps::{App, call_log};
 use chrono::Utc;
 use database::audit::{Action, Operator, Subject};
 use database::{BoxFuture, Transaction};
-use events::AppId;
+use domain::AppId;
 use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};

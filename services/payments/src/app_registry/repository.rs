@@ -2,7 +2,7 @@
 
 use apps::App;
 use database::{Connection, Error, Transaction};
-use events::AppId;
+use domain::AppId;
 
 database::statements! {
     LOCK_REGISTRY = "SELECT pg_advisory_xact_lock(hashtext('payments.apps'))";

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use chrono::{DateTime, TimeDelta, Utc};
 use database::Database;
-use events::PaymentId;
+use domain::PaymentId;
 use payments_client::Dispute;
 use service::Error;
 use service::jobs::Jobs;

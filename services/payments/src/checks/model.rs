@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use chrono::TimeDelta;
-use events::{Draft, Money, MoneyError, RefundId};
+use domain::{Money, MoneyError, RefundId};
+use events::Draft;
 use payments_client::{Dispute, DisputeStatus, RefundOrigin, RefundStatus};
 
 use crate::announce;

@@ -1,7 +1,7 @@
 //! SQL for payment checks and disputes.
 
 use database::{Command, Connection, Database, Row, Transaction};
-use events::{Currency, Money, PaymentId};
+use domain::{Currency, Money, PaymentId};
 use payments_client::{Dispute, DisputeStatus};
 
 use super::Queue;
@@ -9,7 +9,7 @@ use crate::repository::StoreError;
 
 /// The providers at which nothing happens that the shop did not start.
 pub(super) const BUILT_IN: &[&str] =
-    &[crate::test_provider::NAME, payments_client::hosted::MANUAL_PROVIDER, events::payment_method::GIFT_CARD];
+    &[crate::test_provider::NAME, payments_client::hosted::MANUAL_PROVIDER, domain::payment_method::GIFT_CARD];
 
 database::statements! {
     SCHEDULE = "INSERT INTO payment_checks (payment_id)

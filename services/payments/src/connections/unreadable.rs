@@ -1,7 +1,7 @@
 //! The stand-in for a live provider whose key this process cannot read. Its payments wait for the key or for another
 //! replica, instead of failing or going to the test provider.
 
-use events::{Currency, PaymentId};
+use domain::{Currency, PaymentId};
 use payments_client::protection::DeliveryReport;
 use service::async_methods;
 

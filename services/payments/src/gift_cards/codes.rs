@@ -1,7 +1,7 @@
 //! Gift card codes. A code follows from its card's seed and a secret that is not in the database, so an email can show
 //! it although only its hash is stored.
 
-use events::UserId;
+use domain::UserId;
 use hmac::{Hmac, KeyInit, Mac};
 use payments_client::gift_cards::GiftCardCode;
 use service::Token;

@@ -7,7 +7,8 @@ mod repository;
 use std::collections::BTreeMap;
 
 use database::Transaction;
-use events::{Currency, ItemRefundRequested, Money, MoneyError, OrderId};
+use domain::{Currency, Money, MoneyError, OrderId};
+use events::ItemRefundRequested;
 use payments_client::gift_cards::{GiftCardSource, GiftCardTransactionKind};
 use repository::Withdrawal;
 pub(crate) use repository::{ALL, save_excess};

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use database::audit::{Action, Operator, Subject};
 use database::{Connection, Transaction};
-use events::{GiftCardId, GiftCardUse, OrderId};
+use domain::{GiftCardId, GiftCardUse, OrderId};
 use payments_client::gift_cards::{
     CheckGiftCard, CreateGiftCard, GiftCard, GiftCardBalance, GiftCardCode, GiftCardFilter, GiftCardPeriod,
     GiftCardSource, GiftCardStatus, GiftCardTotals, GiftCardWithCode, GiftCardsApi, MAX_CODES, ResolveGiftCards,

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use database::audit::Operator;
 use database::{Database, Transaction};
-use events::Money;
+use domain::Money;
 use payments_client::gift_cards::{GiftCardImportsApi, GiftCardSource, ImportGiftCards, ImportedGiftCard};
 use service::imports::{Batch, Effect, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};

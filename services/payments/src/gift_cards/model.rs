@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use chrono::{DateTime, Datelike, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
-use events::rules::{length, lines};
-use events::{GiftCardId, GiftCardUse, Money, MoneyError, OrderId, ProductId, UserId};
+use domain::rules::{length, lines};
+use domain::{GiftCardId, GiftCardUse, Money, MoneyError, OrderId, ProductId, UserId};
 use payments_client::gift_cards::{GiftCard, GiftCardPeriod, GiftCardSource, GiftCardTransactionKind};
 use rust_decimal::Decimal;
 use service::Error;

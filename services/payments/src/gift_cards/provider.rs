@@ -1,8 +1,8 @@
 //! Gift cards as a payment provider. It only refunds: a card is debited when its payment is stored.
 
 use database::{Database, Transaction};
-use events::debit_share;
-use events::payment_method::GIFT_CARD;
+use domain::debit_share;
+use domain::payment_method::GIFT_CARD;
 use payments_client::gift_cards::GiftCardTransactionKind;
 use service::async_methods;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
-use events::{GiftCardId, Money, OrderId, PaymentId, UserId};
+use domain::{GiftCardId, Money, OrderId, PaymentId, UserId};
 use payments_client::UnknownStatus;
 use payments_client::gift_cards::{
     GiftCard, GiftCardCode, GiftCardSource, GiftCardTotals, GiftCardTransaction, GiftCardTransactionKind,

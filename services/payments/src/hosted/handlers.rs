@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use database::audit::{Action, Subject};
 use database::{Transaction, outbox};
-use events::{Currency, OrderId, PaymentId, payment_method};
+use domain::{Currency, OrderId, PaymentId, payment_method};
 use payments_client::hosted::{
     HostedPaymentsApi, MarkPaid, MinimumCharges, ProviderStatus, TestPage, check_token, test_page_not_found,
 };

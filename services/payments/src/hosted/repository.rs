@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Database, Error, Transaction};
-use events::{Address, Language, PaymentId};
+use domain::{Address, Language, PaymentId};
 use json::Json;
 use payments_client::hosted::BACK_TO_CART;
 use shop_settings::Shop;

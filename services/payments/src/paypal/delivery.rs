@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{Address, PaymentId, Tracking};
+use domain::{Address, PaymentId, Tracking};
 use payments_client::protection::DeliveryReport;
 use payments_client::protection::PaymentNotice::{self, AddressChanged, AddressRefused, TrackingRefused};
 use serde::de::IgnoredAny;

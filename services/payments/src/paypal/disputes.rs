@@ -1,7 +1,7 @@
 //! PayPal's disputes (Disputes v1), from webhooks and from its list.
 
 use chrono::{DateTime, SecondsFormat, Utc};
-use events::{Money, PaymentId};
+use domain::{Money, PaymentId};
 use payments_client::{Dispute, DisputeStatus};
 use reqwest::Url;
 use serde::Deserialize;

@@ -1,7 +1,7 @@
 //! PayPal's objects and errors, and their meaning. No I/O.
 
 use chrono::{DateTime, Utc};
-use events::{Currency, Money, RefundId};
+use domain::{Currency, Money, RefundId};
 use payments_client::RefundStatus;
 use payments_client::protection::PaymentNotice;
 use rust_decimal::Decimal;

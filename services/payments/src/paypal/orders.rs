@@ -1,6 +1,6 @@
 //! A payment's PayPal order, from its creation to its capture.
 
-use events::{Currency, Money, OrderId, PaymentId};
+use domain::{Currency, Money, OrderId, PaymentId};
 use payments_client::protection::PaymentNotice;
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -1,6 +1,6 @@
 //! PayPal refunds: sending the shop's own, and listing all refunds of a payment. PayPal lists them only in their order.
 
-use events::PaymentId;
+use domain::PaymentId;
 use serde::de::IgnoredAny;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! SQL for the PayPal provider. Each statement commits on its own.
 
 use database::{Database, Error, Row};
-use events::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 
 use super::model::Ending;
 

@@ -1,7 +1,7 @@
 //! The notices that providers leave on a payment. Each statement commits on its own.
 
 use database::{Database, Error, Row};
-use events::PaymentId;
+use domain::PaymentId;
 use payments_client::protection::PaymentNotice::{self, *};
 use serde_json::json;
 

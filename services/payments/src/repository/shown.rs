@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Row};
-use events::{Money, OrderId, PaymentId, RefundId, UserId};
+use domain::{Money, OrderId, PaymentId, RefundId, UserId};
 use payments_client::hosted::MAX_REFUNDS_DUE;
 use payments_client::protection::PaymentNotice;
 use payments_client::{Dispute, RefundStatus};

@@ -1,6 +1,6 @@
 //! Conversion to and from Stripe amounts: integers in a unit that is not always the currency's minor unit.
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use rust_decimal::Decimal;
 
 /// Zero-decimal currencies: 500 yen is 500.

@@ -21,8 +21,8 @@ use std::time::{Duration, SystemTime};
 
 use api::{Api, Fault, Fields, RawResponse, Reply};
 use database::Database;
-use events::payment_method::HOSTED;
-use events::{Currency, PaymentId};
+use domain::payment_method::HOSTED;
+use domain::{Currency, PaymentId};
 pub use movements::{Movement, MovementKind};
 use payments_client::hosted::{ProviderStatus, StripeStatus};
 pub(crate) use repository::ALL;
@@ -239,7 +239,7 @@ impl PaymentProvider for Stripe {
             .map_err(|untrusted| Error::bad_request("invalid_signature", untrusted.to_string()))
     }
 
-    fn amount_step(&self, currency: Currency) -> Option<events::Money> {
+    fn amount_step(&self, currency: Currency) -> Option<domain::Money> {
         amount::step(currency)
     }
 
@@ -248,7 +248,7 @@ impl PaymentProvider for Stripe {
             Some(StripeStatus { live_key: self.moves_real_money(), webhook_secret: self.webhook_secret.is_some() });
     }
 
-    fn minimum_charge(&self, currency: Currency) -> Option<events::Money> {
+    fn minimum_charge(&self, currency: Currency) -> Option<domain::Money> {
         amount::minimum(currency)
     }
 

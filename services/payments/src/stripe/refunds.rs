@@ -3,7 +3,7 @@
 //! A refund moves money in one request, and Stripe may complete a request later that it answered with a 500. So a refund
 //! keeps its idempotency key until an admin resends it. See ADR 26.
 
-use events::{Currency, PaymentId};
+use domain::{Currency, PaymentId};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

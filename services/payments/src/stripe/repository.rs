@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Database, Error};
-use events::PaymentId;
+use domain::PaymentId;
 
 use crate::provider::PageRequest;
 

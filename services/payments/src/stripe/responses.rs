@@ -1,7 +1,7 @@
 //! Interpretation of Stripe responses. Pure functions that map a response to the next action.
 
 use chrono::DateTime;
-use events::Currency;
+use domain::Currency;
 use serde::Deserialize;
 
 use super::amount;

@@ -3,8 +3,8 @@
 //! Creating a session moves no money, so duplicates are harmless: only the URL of the one in `stripe_sessions` is ever
 //! shown. A paid session's payment intent goes to `stripe_intents`, where refunds and disputes find it. See ADR 41.
 
-use events::payment_method::HOSTED;
-use events::{Currency, Money, OrderId, PaymentId};
+use domain::payment_method::HOSTED;
+use domain::{Currency, Money, OrderId, PaymentId};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;

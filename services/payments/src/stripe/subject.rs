@@ -6,7 +6,7 @@
 
 use std::str::FromStr;
 
-use events::PaymentId;
+use domain::PaymentId;
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -19,7 +19,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use database::Database;
-use events::PaymentId;
+use domain::PaymentId;
 use payments_client::hosted::test_page_path;
 pub(crate) use repository::{ALL, find_page, pay_page};
 use service::async_methods;
@@ -79,7 +79,7 @@ impl Method {
 }
 
 /// Status of a charge in the ledger.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, domain::Named)]
 enum Status {
     Captured,
     Declined,

@@ -1,7 +1,7 @@
 //! SQL for the test provider's ledger. Each statement commits on its own.
 
 use database::{Command, Database, Error, Row};
-use events::{Money, PaymentId};
+use domain::{Money, PaymentId};
 use payments_client::hosted::{TestPage, TestPageStatus};
 use tokio_postgres::error::SqlState;
 use uuid::Uuid;

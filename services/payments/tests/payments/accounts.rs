@@ -1,6 +1,7 @@
 //! Orders with several payments or a balance due.
 
-use events::{Draft, ItemRefundRequested, RefundId, UserId};
+use domain::{RefundId, UserId};
+use events::{Draft, ItemRefundRequested};
 use payments_client::accounts::{AccountsApi, PayBalance, account_of, refunds_of_sale};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{Payment, PaymentsApi, RefundStatus};

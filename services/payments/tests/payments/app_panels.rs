@@ -9,7 +9,7 @@ use apps::protocol::{PanelCustomer, PanelSubject, Place};
 use axum::Json;
 use axum::http::StatusCode;
 use database::audit;
-use events::{AppId, CorrelationId, CustomerId, UserId};
+use domain::{AppId, CorrelationId, CustomerId, UserId};
 use payments::AppPanels;
 use serde_json::{Value, json};
 use service::Permission::{self, *};

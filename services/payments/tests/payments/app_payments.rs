@@ -7,8 +7,8 @@ use std::time::Instant;
 
 use apps::api::{AppsApi, CreateApp, UpdateApp};
 use apps::{AppsConfig, Capability, Replica};
+use domain::{AppId, PaymentId, payment_method};
 use double::Double;
-use events::{AppId, PaymentId, payment_method};
 use payments::{AppRegistry, Payments, PaymentsConfig, Providers};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::HostedPaymentsApi;

@@ -7,7 +7,7 @@ use apps::protocol::{PaymentState, VoidPayment};
 use apps::{App, Apps, AppsConfig, CallError, Capability, Replica, call_log};
 use axum::routing::post;
 use database::Database;
-use events::{AppId, PaymentId};
+use domain::{AppId, PaymentId};
 use payments::{AppRegistry, Payments, PaymentsConfig, Providers};
 use secrets::Keyring;
 use service::guarded_client::Hosts;

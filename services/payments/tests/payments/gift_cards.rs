@@ -1,7 +1,8 @@
 //! Gift cards: codes, the limit on wrong ones, the ledger and the report.
 
 use chrono::{TimeDelta, Utc};
-use events::{Draft, GiftCardId, GiftCardUse, ItemRefundRequested, PaymentRequested, ProductId, RefundId, UserId};
+use domain::{GiftCardId, GiftCardUse, ProductId, RefundId, UserId};
+use events::{Draft, ItemRefundRequested, PaymentRequested};
 use futures_util::future::join_all;
 use payments::Providers;
 use payments_client::gift_cards::{

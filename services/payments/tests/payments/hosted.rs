@@ -23,7 +23,7 @@ async fn a_test_page_waits_quietly_and_is_paid_once() {
     assert_eq!((row.get::<_, i32>(0), row.get::<_, Option<&str>>(1)), (0, None));
     assert!(shop.events_of(&order).await.is_empty());
 
-    let stranger = caller(events::UserId::new(), Role::User);
+    let stranger = caller(domain::UserId::new(), Role::User);
     assert_eq!(shop.service.check_payment(&stranger, order.id).await.unwrap_err().code, "payment_not_found");
     for unknown in ["0123456789abcdef0123456789abcdef", "short"] {
         assert_eq!(shop.service.pay_test_page(&stranger, unknown).await.unwrap_err().code, "test_page_not_found");

@@ -1,4 +1,4 @@
-use events::{CorrelationId, PaymentId, RefundId, UserId};
+use domain::{CorrelationId, PaymentId, RefundId, UserId};
 use payments_client::{CreateRefund, PaymentsApi, PaymentsClient, TakeBackRefund};
 use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Claims, IdempotencyKey, Role, TokenKeys};
@@ -77,7 +77,7 @@ async fn a_batch_read_returns_only_the_callers_own_payments() {
         shop.request(order).await;
         shop.wait_for_event(order, response, 1).await;
     }
-    let ids = [orders[0].id, orders[1].id, events::OrderId::new()];
+    let ids = [orders[0].id, orders[1].id, domain::OrderId::new()];
     let admin = caller(UserId::new(), Role::Admin);
     let refund = CreateRefund { amount: Some(euro("3.00")), reason: "late".to_owned(), ..CreateRefund::default() };
     http.refund(&admin, shop.shown(&orders[0]).await.id, refund).await.unwrap();
@@ -96,7 +96,7 @@ async fn a_batch_read_returns_only_the_callers_own_payments() {
     assert!(http.payments_of_orders(&admin, &[]).await.unwrap().is_empty());
     let nobody = Caller::anonymous(CorrelationId::new());
     assert_eq!(http.payments_of_orders(&nobody, &ids).await.unwrap_err().status.as_u16(), 401);
-    let many: Vec<_> = (0..101).map(|_| events::OrderId::new()).collect();
+    let many: Vec<_> = (0..101).map(|_| domain::OrderId::new()).collect();
     assert_eq!(http.payments_of_orders(&admin, &many).await.unwrap_err().status.as_u16(), 422);
     shutdown.cancel();
     shop.close().await;

@@ -1,6 +1,7 @@
 //! Refunds by line item, which the orders service requests.
 
-use events::{Draft, ItemRefundRequested, RefundId, UserId};
+use domain::{RefundId, UserId};
+use events::{Draft, ItemRefundRequested};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{PaymentsApi, RefundStatus};
 use service::Role;

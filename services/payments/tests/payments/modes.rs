@@ -1,6 +1,7 @@
 //! Test and real money never share an order.
 
-use events::{Draft, GiftCardUse, PaymentRequested};
+use domain::GiftCardUse;
+use events::{Draft, PaymentRequested};
 use payments_client::PaymentsApi;
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::gift_cards::GiftCardsApi;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::{Address, Money, RefundId, Tracking};
+use domain::{Address, Money, RefundId, Tracking};
 use payments::{
     Charge, ChargeOutcome, PageRequest, PayPal, PayPalConfig, PaymentProvider, Providers, Reversal, ReversalOutcome,
     UnknownOutcome,
@@ -419,7 +419,7 @@ async fn a_page_that_was_closed_for_the_cart_takes_no_money() {
     control(&peer, "approve", &[("id", url.rsplit('=').next().unwrap()), ("outcome", "pay")]).await;
     let test = shop.close().await;
     let paypal = PayPal::new(&config(&peer), test.database("payments", "payments")).unwrap();
-    let late = Charge { key: events::PaymentId(order.id.uuid()), order_id: order.id, ..charge("paypal") };
+    let late = Charge { key: domain::PaymentId(order.id.uuid()), order_id: order.id, ..charge("paypal") };
     assert_eq!(paypal.hosted_page(&late, &page()).await, Ok(ChargeOutcome::Voided));
     assert_eq!(control(&peer, "books", &[]).await["net"], 0);
 }

@@ -6,9 +6,8 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use database::migrate::Migrations;
 use database::{Database, outbox};
-use events::{
-    CorrelationId, Currency, Draft, Event, Money, OrderId, PaymentId, PaymentRequested, RefundRequested, UserId,
-};
+use domain::{CorrelationId, Currency, Money, OrderId, PaymentId, UserId};
+use events::{Draft, Event, PaymentRequested, RefundRequested};
 use messaging::Relay;
 use payments::{
     Charge, ChargeOutcome, PageRequest, PaymentProvider, Payments, PaymentsConfig, Providers, TestProvider,
@@ -274,7 +273,7 @@ impl Order {
             amount: self.amount,
             payment_method: self.method.clone(),
             due_at: self.due_at,
-            order_number: events::payment_method::is_deferred(&self.method).then(|| "P-100001".to_owned()),
+            order_number: domain::payment_method::is_deferred(&self.method).then(|| "P-100001".to_owned()),
             email: self.email.clone(),
             language: None,
             received: false,

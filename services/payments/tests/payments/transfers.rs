@@ -1,6 +1,7 @@
 //! Bank transfers: marking them as paid, and refunds made by hand.
 
-use events::{Draft, ItemRefundRequested, PaymentRequested, RefundId, UserId};
+use domain::{RefundId, UserId};
+use events::{Draft, ItemRefundRequested, PaymentRequested};
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{
     CreateRefund, Payment, PaymentStatus, PaymentsApi, RefundResolution, RefundStatus, ResolveRefund,

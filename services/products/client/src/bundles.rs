@@ -1,6 +1,6 @@
 //! Bundles: variants whose stock is that of their components.
 
-use events::ProductId;
+use domain::ProductId;
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

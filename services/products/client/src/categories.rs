@@ -1,8 +1,8 @@
 //! Categories, and the requests that create or change one.
 
 use chrono::{DateTime, Utc};
-use events::rules::filled;
-use events::{CategoryId, ProductGroupId};
+use domain::rules::filled;
+use domain::{CategoryId, ProductGroupId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! The costs of variants. They are no part of a product, so that they reach no cache, event or public response.
 
 use chrono::{DateTime, Utc};
-use events::{Money, ProductId};
+use domain::{Money, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

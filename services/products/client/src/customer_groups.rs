@@ -1,7 +1,7 @@
 //! Customer groups, to which price lists can be limited.
 
-use events::rules::{filled, line};
-use events::{CustomerGroupId, UserId};
+use domain::rules::{filled, line};
+use domain::{CustomerGroupId, UserId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -2,8 +2,8 @@
 //!
 //! Absent fields are left out when serialised, because idempotency keys hash the request.
 
-use events::rules::filled;
-use events::{CategoryId, MetadataChange, Money, ProductGroupId};
+use domain::rules::filled;
+use domain::{CategoryId, MetadataChange, Money, ProductGroupId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
-use events::{FileUploadId, ProductFileId, ProductId};
+use domain::{FileUploadId, ProductFileId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

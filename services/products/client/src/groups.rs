@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use events::rules::line;
-use events::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
+use domain::rules::line;
+use domain::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

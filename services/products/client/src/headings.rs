@@ -1,6 +1,6 @@
 //! The product and the main category under which sales reports list a variant.
 
-use events::{CategoryId, ProductGroupId, ProductId};
+use domain::{CategoryId, ProductGroupId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -12,7 +12,7 @@ use std::str::FromStr;
 
 use axum::body::Bytes;
 use chrono::{DateTime, Utc};
-use events::{Currency, Money, OrderId};
+use domain::{Currency, Money, OrderId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -398,7 +398,7 @@ pub struct ImportFailure {
 }
 
 /// A section of an import's preview or report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 #[graphql(name = "ProductImportLineKind")]
 pub enum LineKind {

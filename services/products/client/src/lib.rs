@@ -32,8 +32,8 @@ pub use categories::{
     Category, CategoryCover, CategoryList, CategoryProducts, CategoryRules, CategorySort, CreateCategory,
     UpdateCategory,
 };
+use domain::{CategoryId, ProductId};
 pub use edits::{CreateProduct, UpdateProduct};
-use events::{CategoryId, ProductId};
 pub use groups::{
     AffectedVariants, BulkUpdate, DuplicateGroup, GroupOption, GroupsApi, ImageAlt, OptionChange, ProductGroup,
     SlugQuery, Swatch, UpdateGroup,

@@ -1,7 +1,7 @@
 //! The places that hold stock.
 
-use events::rules::{filled, line};
-use events::{Address, LocationId};
+use domain::rules::{filled, line};
+use domain::{Address, LocationId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! The stock of orders after their sale: edits, parcels and restocks. The orders service calls these operations.
 
-use events::{LocationId, OrderEditId, OrderId, OrderUnits, ProductId, SoldBundle};
+use domain::{LocationId, OrderEditId, OrderId, OrderUnits, ProductId, SoldBundle};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -5,8 +5,8 @@ use std::str::FromStr;
 
 use axum::body::Bytes;
 use chrono::{DateTime, Utc};
-use events::rules::{filled, line};
-use events::{CategoryId, Currency, CustomerGroupId, Money, Percent, PriceListId, ProductId};
+use domain::rules::{filled, line};
+use domain::{CategoryId, Currency, CustomerGroupId, Money, Percent, PriceListId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use rust_decimal::Decimal;

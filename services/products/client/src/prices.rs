@@ -1,7 +1,7 @@
 //! The prices that result from the price lists, for the services that sell.
 
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     CategoryId, Currency, CustomerGroupId, ExchangeRates, Market, Money, Percent, ProductGroupId, ProductId,
     SellerRate, UserId,
 };

@@ -1,7 +1,7 @@
 //! Redirects from paths that the shop does not have.
 
 use chrono::{DateTime, Utc};
-use events::rules::line;
+use domain::rules::line;
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! Product reviews. The orders service verifies a purchase before it stores one.
 
 use chrono::{DateTime, Utc};
-use events::rules::{line, lines};
-use events::{OrderId, ProductGroupId, ProductId, ReviewId, UserId};
+use domain::rules::{line, lines};
+use domain::{OrderId, ProductGroupId, ProductId, ReviewId, UserId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -40,7 +40,7 @@ pub trait ReviewsApi: Send + Sync {
 }
 
 /// The moderation status of a review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewStatus {
     /// It waits for staff.

@@ -1,6 +1,6 @@
 //! Limits of product data, and the validators that enforce them.
 
-use events::{MAX_TAX_CLASS_CHARS, Money};
+use domain::{MAX_TAX_CLASS_CHARS, Money};
 
 /// Maximum number of images of a product, not counting `image_url`.
 pub const MAX_IMAGES: usize = 250;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{CategoryId, Currency, MetadataItem, Money, ProductId};
+use domain::{CategoryId, Currency, MetadataItem, Money, ProductId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Error;

@@ -1,8 +1,8 @@
 //! The stock on hand: counts, adjustments, transfers, incoming stock and the history. See ADR 84.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::rules::{filled, lines};
-use events::{IncomingStockId, LocationId, OrderId, ProductId};
+use domain::rules::{filled, lines};
+use domain::{IncomingStockId, LocationId, OrderId, ProductId};
 use garde::Validate;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
@@ -245,7 +245,7 @@ pub struct StockMovement {
 }
 
 /// The cause of a change of the stock on hand.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named)]
 #[serde(rename_all = "snake_case")]
 pub enum StockMovementKind {
     /// A count found a difference.

@@ -1,7 +1,7 @@
 //! Synchronisation with other systems: lookup by SKU, bulk stock and prices, the change feed and private metadata.
 
-use events::rules::filled;
-use events::{LocationId, Metadata, Money, ProductId};
+use domain::rules::filled;
+use domain::{LocationId, Metadata, Money, ProductId};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

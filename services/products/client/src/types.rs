@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::rules::filled;
-use events::{BundleComponent, CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
+use domain::rules::filled;
+use domain::{BundleComponent, CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};

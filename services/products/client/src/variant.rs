@@ -1,7 +1,7 @@
 //! Value types of a variant: options, stock policy, net content and past prices.
 
 use chrono::{DateTime, Utc};
-use events::{Money, ProductId};
+use domain::{Money, ProductId};
 use openapi::ToSchema;
 use rust_decimal::{Decimal, RoundingStrategy};
 use serde::{Deserialize, Serialize};
@@ -60,7 +60,7 @@ pub enum Availability {
 
 /// Whether stock limits the sales of a variant.
 #[derive(
-    Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, events::Named,
+    Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::Enum, domain::Named,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum StockPolicy {

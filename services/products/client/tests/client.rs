@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use garde::Validate;
 use products_client::{
     ContentUnit, CreateProduct, MAX_DESCRIPTION_CHARS, MAX_IMAGES, NetContent, Precondition, ProductOption,

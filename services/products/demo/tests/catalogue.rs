@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use demo_catalogue::{DemoProduct, View, categories, groups, pictures, products};
-use events::{Currency, Money};
+use domain::{Currency, Money};
 
 /// Calls `check` with every image.
 fn each_image(mut check: impl FnMut(&DemoProduct, View, &str)) {

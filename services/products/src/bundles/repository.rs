@@ -1,7 +1,7 @@
 //! SQL for bundles.
 
 use database::{Connection, Row, Transaction};
-use events::{ProductGroupId, ProductId, StockLine};
+use domain::{ProductGroupId, ProductId, StockLine};
 use service::Error;
 
 database::statements! {
@@ -59,7 +59,7 @@ pub async fn queue_uses(tx: &Transaction, ids: &[ProductId]) -> Result<Vec<Use>,
         name: row.get("name"),
         is_unfit: row.get("is_unfit"),
     };
-    Ok(tx.query(USES_IN_BUNDLES, &[&ids, &events::GIFT_CARD_TAX_CLASS]).await?.iter().map(read).collect())
+    Ok(tx.query(USES_IN_BUNDLES, &[&ids, &domain::GIFT_CARD_TAX_CLASS]).await?.iter().map(read).collect())
 }
 
 pub async fn has_changed(db: &Connection) -> Result<bool, Error> {

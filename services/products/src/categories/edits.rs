@@ -2,7 +2,7 @@
 
 use cache::{Backend, Tag};
 use database::Transaction;
-use events::CategoryId;
+use domain::CategoryId;
 use products_client::{Category, CreateCategory, UpdateCategory};
 use service::Error;
 

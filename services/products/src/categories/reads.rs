@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use database::Connection;
-use events::{CategoryId, Currency};
+use domain::{CategoryId, Currency};
 use futures_util::future::try_join_all;
 use products_client::{Category, CategoryCover, CategorySort, Product, ProductFacets, ProductFilter};
 use service::{Error, Page, PageQuery};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Row, Transaction};
-use events::{CustomerGroupId, UserId};
+use domain::{CustomerGroupId, UserId};
 use products_client::customer_groups::{CustomerGroup, CustomerGroupFields, Membership};
 use service::{Error, OnConstraint, Page, PageQuery};
 use uuid::Uuid;

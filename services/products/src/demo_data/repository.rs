@@ -1,7 +1,7 @@
 //! SQL that finds the unedited parts of the demo catalogue.
 
 use database::{Connection, Transaction};
-use events::{CategoryId, ProductGroupId, ProductId};
+use domain::{CategoryId, ProductGroupId, ProductId};
 use service::Error;
 
 /// The product that the demo page adds with its samples.

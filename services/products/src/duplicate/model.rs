@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::ProductId;
+use domain::ProductId;
 use products_client::{MAX_LABEL_CHARS, Product};
 
 use crate::model::variants::{Group, variant_name};

@@ -1,6 +1,6 @@
 //! Rules for the parts of a file.
 
-use events::FileUploadId;
+use domain::FileUploadId;
 use products_client::files::{FileUpload, PART_BYTES};
 use service::Error;
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Connection, Row, Transaction};
-use events::{FileUploadId, ProductFileId, ProductId};
+use domain::{FileUploadId, ProductFileId, ProductId};
 use products_client::files::{CreateFileUpload, FileUpload, PART_BYTES, ProductFile};
 use service::{Error, PageQuery};
 

@@ -1,7 +1,7 @@
 //! SQL for locations.
 
 use database::{Command, Connection, Row, Transaction};
-use events::{LocationId, ProductId};
+use domain::{LocationId, ProductId};
 use json::Json;
 use products_client::locations::Location;
 use service::{Error, OnConstraint};

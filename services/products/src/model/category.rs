@@ -1,7 +1,7 @@
 //! Rules for creating, changing and deleting categories.
 
 use catalogue_values::limits::CATEGORY_DEPTH;
-use events::CategoryId;
+use domain::CategoryId;
 use products_client::{Category, CategoryRules, CreateCategory, UpdateCategory};
 use service::Error;
 

@@ -2,10 +2,8 @@
 
 use std::collections::HashSet;
 
-use events::{
-    CategoryId, CorrelationId, Draft, GIFT_CARD_TAX_CLASS, Money, ProductCreated, ProductCreatedV1, ProductId,
-    ProductUpdated, PurchaseRules, StockChanged, tax_class_key,
-};
+use domain::{CategoryId, CorrelationId, GIFT_CARD_TAX_CLASS, Money, ProductId, PurchaseRules, tax_class_key};
+use events::{Draft, ProductCreated, ProductCreatedV1, ProductUpdated, StockChanged};
 use products_client::{
     CreateProduct, Precondition, Product, StockAdjustment, UpdateProduct, product_changed, tariff_digits,
 };

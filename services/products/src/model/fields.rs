@@ -1,6 +1,6 @@
 //! Custom fields of products. Their values are the public metadata of each variant.
 
-use events::{FieldType, Metadata};
+use domain::{FieldType, Metadata};
 use products_client::Product;
 use shop_settings::{FieldDefinition, FieldOwner, Shop};
 

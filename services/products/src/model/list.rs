@@ -1,6 +1,6 @@
 //! Validated product list queries: filters, sort order and cursor.
 
-use events::{CategoryId, Currency, Language, MetadataItem, Money, ProductGroupId, ProductId};
+use domain::{CategoryId, Currency, Language, MetadataItem, Money, ProductGroupId, ProductId};
 use products_client::{Category, CategoryRules, CategorySort, Product, ProductFilter, ProductOption, ProductSort};
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products_client::{ImageAlt, Swatch, UpdateGroup};
 use serde::Serialize;
 use service::Error;

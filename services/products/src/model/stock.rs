@@ -13,11 +13,11 @@ pub mod bundles;
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{
-    CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, RestockRequested,
-    SoldBundle, StaffLine, StockLine, StockRefusal, StockReleased, StockReservationFailed, StockReserved,
-    StockRestocked, Surcharge,
+use domain::{
+    CartId, Money, OrderId, OrderLine, ProductId, ProductPrice, RefusedLine, ReservationId, SoldBundle, StaffLine,
+    StockLine, StockRefusal, Surcharge,
 };
+use events::{RestockRequested, StockReleased, StockReservationFailed, StockReserved, StockRestocked};
 use products_client::StockPolicy;
 
 pub use self::after_sale::{Correction, CorrectionKind, LaterUnits, restocked_totals};

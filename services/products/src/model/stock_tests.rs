@@ -1,6 +1,6 @@
 //! Unit and property tests of the stock reservation rules.
 
-use events::Currency;
+use domain::Currency;
 use proptest::prelude::*;
 use uuid::Uuid;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::{Money, ProductGroupId, ProductInput};
+use domain::{Money, ProductGroupId, ProductInput};
 use products_client::{
     BulkUpdate, MAX_CATEGORIES, MAX_HTML_CHARS, MAX_PRICE_MINOR, MAX_TAGS, OptionChange, Product, ProductOption,
     UpdateGroup, product_changed,
@@ -295,7 +295,7 @@ pub fn no_group() -> Error {
 
 #[cfg(test)]
 mod tests {
-    use events::{Currency, ProductId};
+    use domain::{Currency, ProductId};
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! Stock rules for order edits. No I/O.
 
-use events::{ProductId, StockLine};
+use domain::{ProductId, StockLine};
 use products_client::StockPolicy;
 use products_client::order_stock::AddedUnits;
 use service::Error;

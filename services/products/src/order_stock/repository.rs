@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use database::{Command, Connection, Error, Transaction};
-use events::{OrderEditId, OrderId, SoldBundle, StockLine};
+use domain::{OrderEditId, OrderId, SoldBundle, StockLine};
 use json::Json;
 use uuid::Uuid;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use database::{Command, Transaction};
-use events::{OrderId, OrderUnits, ProductId, ProductUnits};
+use domain::{OrderId, OrderUnits, ProductId, ProductUnits};
 use service::Error;
 
 use super::failure;

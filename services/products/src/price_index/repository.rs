@@ -1,7 +1,7 @@
 //! SQL for price indexes.
 
 use database::{Connection, Transaction};
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use service::Error;
 
 use crate::model::list::PriceIndex;

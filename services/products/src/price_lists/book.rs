@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::{CategoryId, Currency, CustomerGroupId, Market, PriceListId, SellerRate};
+use domain::{CategoryId, Currency, CustomerGroupId, Market, PriceListId, SellerRate};
 use products_client::price_lists::{Number, PriceListTerms};
 use products_client::prices::{ListMarket, PriceMarkets};
 use serde::Deserialize;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use events::{Currency, Money, ProductId};
+use domain::{Currency, Money, ProductId};
 use products_client::price_lists::{Number, PriceChange};
 use service::{Error, FieldError};
 use spreadsheets::{CsvWriter, Record, Table, quoted};

@@ -4,7 +4,7 @@ use axum::body::Bytes;
 use chrono::Utc;
 use database::audit::{Action, Operator, Subject};
 use database::{BoxFuture, Transaction};
-use events::{Currency, PriceListId};
+use domain::{Currency, PriceListId};
 use products_client::ProductsClient;
 use products_client::price_lists::{
     ListPrice, MAX_PRICE_LISTS, PriceExport, PriceExportQuery, PriceImport, PriceList, PriceListFields, PriceListTerms,

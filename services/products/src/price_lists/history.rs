@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{Money, PriceListId};
+use domain::{Money, PriceListId};
 use products_client::price_lists::Number;
 use serde::Deserialize;
 

@@ -2,7 +2,7 @@
 
 use database::Transaction;
 use database::audit::{Operator, Subject};
-use events::PriceListId;
+use domain::PriceListId;
 use products_client::price_lists::{PriceChange, PriceListTerms};
 use service::Error;
 

@@ -8,7 +8,8 @@ use std::time::Duration;
 use cache::{Backend, Cache, Limits};
 use chrono::{DateTime, Utc};
 use database::Connection;
-use events::{Currency, ExchangeRates, Market, Money, OrderPlaced, ProductId, UserId};
+use domain::{Currency, ExchangeRates, Market, Money, ProductId, UserId};
+use events::OrderPlaced;
 use products_client::customer_groups::Membership;
 use products_client::prices::{
     LinePrice, PriceLookup, PriceMarkets, PriceTier, PricesApi, RegularPrice, RegularPriceLookup, UnitPrices,

@@ -1,7 +1,7 @@
 //! The prices by which an order edit compares two variants.
 
 use database::Connection;
-use events::{Currency, Percent};
+use domain::{Currency, Percent};
 use products_client::prices::{LineToPrice, RegularPrice, RegularPriceLookup};
 use service::Error;
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use events::{CategoryId, Currency, Money, PriceListId};
+use domain::{CategoryId, Currency, Money, PriceListId};
 use products_client::prices::PriceTier;
 use rust_decimal::Decimal;
 

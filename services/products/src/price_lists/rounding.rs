@@ -1,6 +1,6 @@
 //! Rounding of computed prices to a list's step and ending. No I/O.
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use products_client::MAX_PRICE_MINOR;
 use products_client::price_lists::PriceListTerms;
 use rust_decimal::{Decimal, RoundingStrategy};

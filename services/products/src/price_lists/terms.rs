@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, Datelike, Utc};
-use events::{Currency, Money, Percent};
+use domain::{Currency, Money, Percent};
 use products_client::MAX_PRICE_MINOR;
 use products_client::price_lists::{Number, PriceChange, PriceListFields, PriceListTerms};
 use rust_decimal::Decimal;

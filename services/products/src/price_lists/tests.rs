@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{CategoryId, Currency, CustomerGroupId, Market, Money, PriceListId, ProductId};
+use domain::{CategoryId, Currency, CustomerGroupId, Market, Money, PriceListId, ProductId};
 use products_client::price_lists::PriceListTerms;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;

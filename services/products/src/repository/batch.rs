@@ -1,7 +1,7 @@
 //! Inserts and updates of products: any number in one statement.
 
 use database::{Row, Transaction};
-use events::{CategoryId, ProductGroupId, ProductId, PurchaseRules};
+use domain::{CategoryId, ProductGroupId, ProductId, PurchaseRules};
 use json::Json;
 use products_client::{NetContent, Product, ProductOption, StockPolicy};
 use serde::Serialize;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Transaction};
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use products_client::Product;
 use service::{Error, Page, PageQuery};
 use uuid::Uuid;

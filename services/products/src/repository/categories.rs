@@ -1,7 +1,7 @@
 //! SQL for categories. Products store their category's name too, for search.
 
 use database::{Connection, Row, Transaction};
-use events::CategoryId;
+use domain::CategoryId;
 use json::Json;
 use products_client::Category;
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction};
-use events::{Money, ProductId};
+use domain::{Money, ProductId};
 use products_client::costs::{CostKey, ProductCost};
 use service::Error;
 

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use database::{Connection, Row};
-use events::{CategoryId, Currency, Money};
+use domain::{CategoryId, Currency, Money};
 use products_client::{CategoryCount, ProductFacets, ProductSort};
 use rust_decimal::Decimal;
 use service::Error;

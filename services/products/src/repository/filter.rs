@@ -1,6 +1,6 @@
 //! The `FROM` and `WHERE` clauses of product lists and facets.
 
-use events::{Language, MetadataItem};
+use domain::{Language, MetadataItem};
 use json::Json;
 use sha2::{Digest, Sha256};
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use database::{Connection, Row, Transaction};
-use events::{Currency, Money, ProductGroupId, ProductId, PurchaseRules};
+use domain::{Currency, Money, ProductGroupId, ProductId, PurchaseRules};
 use json::Json;
 use products_client::{GroupOption, PastPrice, Product, ProductGroup, ProductOption, UpdateGroup};
 use service::{Error, OnConstraint};

@@ -1,7 +1,7 @@
 //! SQL for the product and main category of sold variants.
 
 use database::{Connection, Row};
-use events::ProductId;
+use domain::ProductId;
 use products_client::headings::VariantHeadings;
 use service::Error;
 

@@ -4,7 +4,7 @@
 use std::sync::LazyLock;
 
 use database::{Connection, Row};
-use events::{CategoryId, Currency, Language, Money, ProductId};
+use domain::{CategoryId, Currency, Language, Money, ProductId};
 use products_client::{ProductOption, ProductSort};
 use service::Error;
 use uuid::Uuid;

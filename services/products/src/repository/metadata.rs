@@ -1,7 +1,7 @@
 //! SQL for product metadata. Imports have their own statement; other edits leave it as it is.
 
 use database::{Command, Connection, Transaction};
-use events::{Metadata, ProductId};
+use domain::{Metadata, ProductId};
 use products_client::Product;
 use service::Error;
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::body::Bytes;
 use database::{Connection, Row, Transaction};
-use events::UserId;
+use domain::UserId;
 use product_images::Format;
 use products_client::{UPLOADS, UploadedPicture};
 use service::Error;

@@ -1,7 +1,7 @@
 //! SQL for seeding the demo catalogue in batches.
 
 use database::{Command, Connection, Row, Transaction};
-use events::{CategoryId, Currency, ProductId};
+use domain::{CategoryId, Currency, ProductId};
 use products_client::{CreateProduct, Product};
 use service::Error;
 use uuid::Uuid;

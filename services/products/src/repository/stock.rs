@@ -5,10 +5,8 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Row, Transaction};
-use events::{
-    OrderDeleted, OrderId, ProductGroupId, ProductId, PurchaseRules, RefusedLine, ReservationExtensionRequested,
-    SoldBundle, StockLine,
-};
+use domain::{OrderId, ProductGroupId, ProductId, PurchaseRules, RefusedLine, SoldBundle, StockLine};
+use events::{OrderDeleted, ReservationExtensionRequested};
 use json::Json;
 use messaging::HandlerError;
 use products_client::{StockEntry, StockHistory};

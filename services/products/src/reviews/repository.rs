@@ -1,7 +1,7 @@
 //! SQL for reviews.
 
 use database::{Connection, Row, Transaction};
-use events::{ProductGroupId, ProductId, ReviewId, UserId};
+use domain::{ProductGroupId, ProductId, ReviewId, UserId};
 use products_client::reviews::{EraseReviews, NewReview, Rating, Review, ReviewFilter, ReviewStatus};
 use service::{Error, Page, PageQuery};
 use shop_settings::Shop;

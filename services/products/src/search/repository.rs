@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use database::{AsSql, Connection, Row, Transaction};
-use events::Language;
+use domain::Language;
 use json::Json;
 use products_client::missed_searches::MissedSearch;
 use service::Error;

@@ -2,7 +2,7 @@
 
 use catalogue_values::number::escape_code;
 use database::Connection;
-use events::ProductId;
+use domain::ProductId;
 use products_client::stockroom::StockExport;
 use rust_decimal::Decimal;
 use service::{Error, pagination};

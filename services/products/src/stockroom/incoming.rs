@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::{Datelike, NaiveDate};
 use database::{Command, Connection, Row, Transaction};
-use events::{IncomingStockId, ProductId};
+use domain::{IncomingStockId, ProductId};
 use products_client::stockroom::{
     CreateIncomingStock, IncomingStock, ProductQuantity, ReceiveStock, StockMovementKind, UpdateIncomingStock,
 };

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use events::{LocationId, OrderId, ProductId};
+use domain::{LocationId, OrderId, ProductId};
 use products_client::StockPolicy;
 use products_client::locations::Location;
 use products_client::stockroom::{CountedUnits, MAX_UNITS, ShortOrder, Stock, StockLevel, StockMovementKind};

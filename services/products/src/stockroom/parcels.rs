@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{LocationId, OrderId, ProductUnits, StockLine};
+use domain::{LocationId, OrderId, ProductUnits, StockLine};
 use products_client::StockPolicy;
 use products_client::stockroom::StockMovementKind::{Restocked, Shipped, WrittenOff};
 use service::Error;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use database::{Command, Connection, Row, Transaction};
-use events::{OrderId, ProductId};
+use domain::{OrderId, ProductId};
 use json::Json;
 use products_client::stockroom::{StockMovement, StockMovementKind};
 use service::{Error, Page, PageQuery};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{LocationId, LocationUnits, OrderId, ProductId, ProductUnits, StockLine};
+use domain::{LocationId, LocationUnits, OrderId, ProductId, ProductUnits, StockLine};
 use products_client::locations::Location;
 use products_client::stockroom::CountedUnits;
 use uuid::Uuid;

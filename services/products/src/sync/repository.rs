@@ -1,7 +1,7 @@
 //! SQL for lookups and bulk updates by SKU, and for the change feed.
 
 use database::{Command, Connection, Row, Transaction};
-use events::ProductGroupId;
+use domain::ProductGroupId;
 use products_client::Product;
 use products_client::sync::ProductChange;
 use service::Error;

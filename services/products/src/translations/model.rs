@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use events::{ChoiceLabel, ProductInput};
+use domain::{ChoiceLabel, ProductInput};
 use products_client::{Category, Product, ProductGroup, ProductOption};
 use service::Error;
 use translation::{Markup, Texts, TranslatableKind, wording_key};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cache::{Backend, Cache, Limits};
-use events::Language;
+use domain::Language;
 use products_client::{AttributeFacets, Category, Product, ProductGroup};
 use service::Error;
 use translation::{Texts, repository};

@@ -1,8 +1,8 @@
 //! SQL that reads the catalogue's original texts.
 
 use database::{Connection, Row};
-use events::PurchaseRules;
-use events::{FieldType, Metadata};
+use domain::PurchaseRules;
+use domain::{FieldType, Metadata};
 use json::Json;
 use products_client::{ImageAlt, MAX_DESCRIPTION_CHARS};
 use service::Error;

@@ -46,7 +46,7 @@ fn by_stock() -> ProductFilter {
 }
 
 /// Reads the product's stock through one of the read paths.
-async fn read_stock(products: &Products, anyone: &Caller, id: events::ProductId, way: usize) -> i32 {
+async fn read_stock(products: &Products, anyone: &Caller, id: domain::ProductId, way: usize) -> i32 {
     let of = |items: &[Product]| items.iter().find(|product| product.id == id).map_or(0, |found| found.stock_quantity);
     let page = PageQuery::default();
     match way % 4 {
@@ -422,7 +422,7 @@ struct ResponseCache {
 }
 
 impl ResponseCache {
-    async fn stock(&self, shop: &Shop, id: events::ProductId, way: usize) -> i32 {
+    async fn stock(&self, shop: &Shop, id: domain::ProductId, way: usize) -> i32 {
         let version = shop.products.version();
         if let Some((of, dependencies, stock)) = &*self.entry.lock().unwrap()
             && Some(*of) == version

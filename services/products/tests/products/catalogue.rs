@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use events::{CategoryId, ProductCreated, ProductId, ProductUpdated, StockChanged};
+use domain::{CategoryId, ProductId};
+use events::{ProductCreated, ProductUpdated, StockChanged};
 use products_client::{
     CreateCategory, CreateProduct, Precondition, ProductFilter, ProductsApi, StockAdjustment, UpdateCategory,
     UpdateProduct,

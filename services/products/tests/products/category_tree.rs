@@ -1,6 +1,6 @@
 //! Nested categories, and products in several of them.
 
-use events::CategoryId;
+use domain::CategoryId;
 use products_client::{CreateCategory, CreateProduct, ProductFilter, ProductsApi, UpdateCategory, UpdateProduct};
 use service::{Error, PageQuery};
 

@@ -1,6 +1,7 @@
 //! Duplicating a product.
 
-use events::{MetadataChange, ProductCreated};
+use domain::MetadataChange;
+use events::ProductCreated;
 use products_client::{DuplicateGroup, GroupsApi, Product, UpdateGroup, UpdateProduct};
 use service::IdempotencyKey;
 

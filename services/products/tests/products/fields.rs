@@ -1,6 +1,6 @@
 //! Custom fields of products: validation, filters and translations.
 
-use events::{FieldType, Language, Metadata, MetadataChange};
+use domain::{FieldType, Language, Metadata, MetadataChange};
 use products_client::translations::TranslationsApi;
 use products_client::{
     CreateProduct, GroupsApi, ProductFilter, ProductOption, ProductsApi, UpdateGroup, UpdateProduct,
@@ -62,7 +62,7 @@ async fn values_are_filtered_counted_and_translated() {
         shop.update(product.id, UpdateProduct { metadata, ..Default::default() }).await.unwrap();
     }
     let chosen = [("material", "Wool"), ("material", "Clay"), ("width", "2")];
-    let chosen = chosen.map(|(key, value)| events::MetadataItem { key: key.into(), value: value.into() });
+    let chosen = chosen.map(|(key, value)| domain::MetadataItem { key: key.into(), value: value.into() });
     let filter = ProductFilter { fields: Some(chosen.into()), ..Default::default() };
     assert_eq!(shop.listed(&filter).await, ["Cap - L / Red"]);
     assert!(shop.products.attribute_facets(&shop.anyone, &filter).await.unwrap().fields.is_empty());
@@ -90,7 +90,7 @@ async fn each_item_of_a_list_is_a_value_of_the_filter() {
         shop.update(product.id, UpdateProduct { metadata, ..Default::default() }).await.unwrap();
     }
     for (value, count) in [("Wool", 2), ("Silk", 1), ("Wool; Silk", 1)] {
-        let chosen = events::MetadataItem { key: "material".into(), value: value.into() };
+        let chosen = domain::MetadataItem { key: "material".into(), value: value.into() };
         assert_eq!(shop.listed(&ProductFilter { fields: Some(vec![chosen]), ..Default::default() }).await.len(), count);
     }
     let facets = shop.products.attribute_facets(&shop.anyone, &ProductFilter::default()).await.unwrap().fields;

@@ -1,7 +1,7 @@
 //! The files of variants.
 
 use axum::body::Bytes;
-use events::{ProductFileId, ProductId};
+use domain::{ProductFileId, ProductId};
 use products_client::files::{CreateFileUpload, FileUpload, FilesApi, PART_BYTES};
 use products_client::{DuplicateGroup, GroupsApi, ProductsApi};
 use service::jobs::Jobs;

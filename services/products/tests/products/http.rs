@@ -3,7 +3,7 @@
 use axum::Router;
 use axum::body::Body;
 use axum::http::{Method, Request, StatusCode};
-use events::{CategoryId, ProductId};
+use domain::{CategoryId, ProductId};
 use http_body_util::BodyExt;
 use products_client::{
     CreateCategory, CreateProduct, NewPicture, Precondition, Product, ProductFilter, ProductSort, ProductsApi,

@@ -273,7 +273,7 @@ async fn tax_classes_and_shipping_change_only_if_the_file_says_so() {
 async fn an_import_keeps_metadata() {
     let importer = Importer::new().await;
     importer.import("sku,name,price\nA,Book,5\n").await.has([1, 0, 0, 0]);
-    let metadata = vec![events::MetadataChange::set("isbn", "1")];
+    let metadata = vec![domain::MetadataChange::set("isbn", "1")];
     let change = products_client::UpdateProduct { metadata, ..Default::default() };
     importer.shop.update(importer.variant("A").await.id, change).await.unwrap();
     importer.import("sku,price\nA,5\n").await.has([0, 0, 1, 0]);

@@ -1,6 +1,6 @@
 //! Tests of product lists: filters, sort orders and pages.
 
-use events::{CategoryId, Currency, Money, ProductId};
+use domain::{CategoryId, Currency, Money, ProductId};
 use products::{Products, ProductsConfig};
 use products_client::{CreateCategory, CreateProduct, Product, ProductFilter, ProductSort, ProductsApi};
 use service::PageQuery;

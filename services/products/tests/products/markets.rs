@@ -1,6 +1,6 @@
 //! Lists, facets and search in a market, a customer group and a language.
 
-use events::{Currency, Language, Market};
+use domain::{Currency, Language, Market};
 use products_client::customer_groups::{CustomerGroupsApi, SetMembership};
 use products_client::price_lists::PriceListsApi;
 use products_client::translations::TranslationsApi;

@@ -1,7 +1,8 @@
 //! Stock for order edits, and longer reservations. `stock_of` checks the stock invariant each time.
 
 use chrono::{TimeDelta, Utc};
-use events::{Draft, OrderEditId, ReservationExtensionRequested};
+use domain::OrderEditId;
+use events::{Draft, ReservationExtensionRequested};
 use products_client::order_stock::{AddedUnits, GiveBackStock, OrderStockApi, TakeStock};
 use products_client::{CreateProduct, Product, ProductsApi, StockPolicy, UpdateProduct};
 

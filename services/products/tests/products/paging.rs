@@ -1,7 +1,7 @@
 //! Tests of paging through every catalogue list while products are added and changed.
 
 use cache::Backend;
-use events::ProductId;
+use domain::ProductId;
 use products_client::{CreateCategory, CreateProduct, ProductFilter, ProductSort, ProductsApi};
 use serde_json::json;
 use service::{Page, PageQuery};

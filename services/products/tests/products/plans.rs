@@ -76,7 +76,7 @@ fn filters() -> Vec<ProductFilter> {
         ProductFilter { min_price: Some("890".into()), ..all() },
         ProductFilter { max_price: Some("5".into()), in_stock: Some(true), category, ..all() },
         ProductFilter { in_stock: Some(true), ..all() },
-        ProductFilter { fields: Some(vec![events::MetadataItem { key: "a".into(), value: "b".into() }]), ..all() },
+        ProductFilter { fields: Some(vec![domain::MetadataItem { key: "a".into(), value: "b".into() }]), ..all() },
         q("porter 4711"),
         q("SKU-815"),
         q("valley 77"),

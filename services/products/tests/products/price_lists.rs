@@ -1,6 +1,7 @@
 //! Tests of price lists and customer groups: storage, history, files and the reservation's price check.
 
-use events::{Market, Money, PriceListId, StockRefusal, StockReservationFailed, StockReserved, UserId};
+use domain::{Market, Money, PriceListId, StockRefusal, UserId};
+use events::{StockReservationFailed, StockReserved};
 use products_client::customer_groups::{CustomerGroupsApi, SetMembership};
 use products_client::price_lists::{PriceExportQuery, PriceListsApi};
 use products_client::prices::PricesApi;

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use events::{Draft, OrderId, StockRefusal, StockReleased, StockReservationFailed, StockReserved};
+use domain::{OrderId, StockRefusal};
+use events::{Draft, StockReleased, StockReservationFailed, StockReserved};
 use products_client::{Precondition, Product, ProductsApi, UpdateProduct};
 use service::jobs::Jobs;
 use testkit::{eventually, id_of_days_ago, publish_to_postgres};
@@ -99,7 +100,7 @@ async fn a_release_leaves_out_units_that_were_refunded_as_broken() {
     let (tea, order) = (shop.product("TEA", 10).await, Order::new());
     one_by_one(&shop, [order.placed(&[(&tea, 3)]), order.confirmed(), order.write_off(&tea, 1)]).await;
     assert_eq!(shop.stock_of(tea.id).await, stock(7, 0, 3));
-    let release = || order.release_except(vec![events::StockLine { product_id: tea.id, quantity: 1 }]);
+    let release = || order.release_except(vec![domain::StockLine { product_id: tea.id, quantity: 1 }]);
     one_by_one(&shop, [release(), release()]).await;
     assert_eq!(shop.stock_of(tea.id).await, stock(9, 0, 0));
 }

@@ -1,7 +1,7 @@
 //! Stored reviews. The end-to-end tests cover buyers and moderation.
 
 use database::lifecycle::Kept;
-use events::{OrderId, ProductId, UserId};
+use domain::{OrderId, ProductId, UserId};
 use products_client::reviews::{
     EraseReviews, ModerateReview, NewReview, ReviewFilter, ReviewStatus, ReviewedPurchase, ReviewsApi,
 };

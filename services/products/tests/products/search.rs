@@ -196,7 +196,7 @@ async fn translations_are_searched_like_stored_texts() {
         .map(|(id, text)| json!({"id": id, "key": "name", "text": text}));
     let input = serde_json::from_value(json!({"language": "de", "changes": changes})).unwrap();
     shop.products.save_translations(&shop.admin, input).await.unwrap();
-    let german = shop.anyone.in_market(events::Market::default(), Some(events::Language::German));
+    let german = shop.anyone.in_market(domain::Market::default(), Some(domain::Language::German));
     for text in ["Teekanne rot", "Kanne", "rote Kannen", "Tee-Kanne", "Teeknane", "rot", "teapot"] {
         let found = shop.products.products(&german, &text_filter(text), &PageQuery::default()).await.unwrap();
         assert_eq!(names(found.items), ["Teekanne - Rot"], "{text}");
@@ -333,7 +333,7 @@ fn without_trigrams() -> migrate::Migrations {
     migrate::Migrations::checked(products::SERVICE, products::SCHEMA, list).unwrap()
 }
 
-async fn category(shop: &Shop, name: &str) -> events::CategoryId {
+async fn category(shop: &Shop, name: &str) -> domain::CategoryId {
     let new = CreateCategory { name: name.into(), ..Default::default() };
     shop.products.create_category(&shop.admin, new).await.unwrap().id
 }
@@ -445,7 +445,7 @@ async fn related_products_come_from_the_same_category_with_sold_out_ones_last() 
         ids.push(shop.products.create_product(&shop.admin, new).await.unwrap().id);
     }
     let alone = shop.product("alone", 1).await.id;
-    ids.extend([alone, events::ProductId::new()]);
+    ids.extend([alone, domain::ProductId::new()]);
     let related = async |limit| {
         let query = RelatedQuery { ids: ids.clone(), limit: Some(limit) };
         let found = shop.products.related_products(&shop.anyone, &query).await.unwrap();

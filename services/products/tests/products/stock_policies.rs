@@ -1,6 +1,7 @@
 //! Orders for untracked variants, backorders and drafts. `stock_of` checks the stock invariant each time.
 
-use events::{StockRefusal, StockReleased, StockReservationFailed, StockReserved};
+use domain::StockRefusal;
+use events::{StockReleased, StockReservationFailed, StockReserved};
 use products_client::{CreateProduct, Product, ProductsApi, StockPolicy, UpdateProduct};
 
 use crate::support::{Order, Shop, new_product, stock};

@@ -1,6 +1,7 @@
 //! The stock on hand, locations, incoming stock and bundles.
 
-use events::{Draft, LocationId, OrderEditId, OrderUnits, ProductUnits, QuantityRule, StockReservationFailed};
+use domain::{LocationId, OrderEditId, OrderUnits, ProductUnits, QuantityRule};
+use events::{Draft, StockReservationFailed};
 use products_client::bundles::{BundlesApi, NewComponent, SetBundle};
 use products_client::locations::{LocationFields, LocationsApi};
 use products_client::order_stock::{AddedUnits, GiveBackStock, OrderStockApi, TakeStock, UnitsReport};

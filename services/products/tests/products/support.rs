@@ -5,10 +5,8 @@ use std::time::{Duration, Instant};
 
 use cache::Backend;
 use database::{Database, outbox};
-use events::{
-    CartId, CorrelationId, Currency, Draft, Event, Money, OrderConfirmed, OrderDeleted, OrderId, OrderLine,
-    OrderPlaced, ProductId, ReleaseRequested, UserId,
-};
+use domain::{CartId, CorrelationId, Currency, Money, OrderId, OrderLine, ProductId, UserId};
+use events::{Draft, Event, OrderConfirmed, OrderDeleted, OrderPlaced, ReleaseRequested};
 use messaging::{Relay, Transport};
 use products::{Products, ProductsConfig};
 use products_client::{
@@ -232,10 +230,10 @@ impl Order {
     }
 
     pub fn placed(&self, lines: &[(&Product, u32)]) -> Draft {
-        self.placed_in(events::Market::default(), lines)
+        self.placed_in(domain::Market::default(), lines)
     }
 
-    pub fn placed_in(&self, market: events::Market, lines: &[(&Product, u32)]) -> Draft {
+    pub fn placed_in(&self, market: domain::Market, lines: &[(&Product, u32)]) -> Draft {
         let line = |(product, quantity): &(&Product, u32)| OrderLine {
             product_id: product.id,
             line_key: None,
@@ -279,7 +277,7 @@ impl Order {
         self.release_except(Vec::new())
     }
 
-    pub fn release_except(&self, written_off: Vec<events::StockLine>) -> Draft {
+    pub fn release_except(&self, written_off: Vec<domain::StockLine>) -> Draft {
         self.draft(&ReleaseRequested {
             written_off,
             order_id: self.id,
@@ -290,12 +288,12 @@ impl Order {
     }
 
     pub fn restock(&self, product: &Product, total: u32) -> Draft {
-        let lines = vec![events::StockLine { product_id: product.id, quantity: total }];
+        let lines = vec![domain::StockLine { product_id: product.id, quantity: total }];
         self.draft(&events::RestockRequested { order_id: self.id, lines, written_off: Vec::new(), units: None })
     }
 
     pub fn write_off(&self, product: &Product, total: u32) -> Draft {
-        let written_off = vec![events::StockLine { product_id: product.id, quantity: total }];
+        let written_off = vec![domain::StockLine { product_id: product.id, quantity: total }];
         self.draft(&events::RestockRequested { order_id: self.id, lines: Vec::new(), written_off, units: None })
     }
 

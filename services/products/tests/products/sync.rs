@@ -1,6 +1,7 @@
 //! Metadata, lookups and bulk updates by SKU, and the change feed.
 
-use events::{Metadata, MetadataChange, ProductUpdated, StockChanged};
+use domain::{Metadata, MetadataChange};
+use events::{ProductUpdated, StockChanged};
 use products_client::sync::{ProductSyncApi, SkuLookup, SkuResult, SkuUpdate, SkuUpdates};
 use products_client::{CreateProduct, GroupsApi, ProductsApi, StockPolicy, UpdateGroup, UpdateProduct};
 use service::changes::ChangeQuery;

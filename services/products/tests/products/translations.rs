@@ -1,6 +1,6 @@
 //! Translations of products, categories and options.
 
-use events::Language;
+use domain::Language;
 use products_client::translations::TranslationsApi;
 use products_client::{GroupsApi, ProductsApi, UpdateProduct};
 use service::{Caller, Error, PageQuery};

@@ -1,7 +1,7 @@
 //! Products of release 0.1.0 open after the migrations, and its processes can still write them.
 
 use database::migrate::{self, Migrations};
-use events::{CorrelationId, ProductId};
+use domain::{CorrelationId, ProductId};
 use products::{Products, ProductsConfig};
 use products_client::{GroupsApi, ProductFilter, ProductsApi, StockPolicy};
 use service::{Caller, PageQuery};

@@ -241,7 +241,7 @@ pub fn text_of_sanitized(clean: &str) -> String {
             }
         }
     }
-    if events::rules::is_blank(&text) { String::new() } else { text }
+    if domain::rules::is_blank(&text) { String::new() } else { text }
 }
 
 /// Whether a text has an HTML tag. `a < b` and `<info@example.com>` are not tags.

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::Currency;
+use domain::Currency;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use spreadsheets::{Cell, CellKind};

@@ -1,6 +1,6 @@
 //! Customers' address books.
 
-use events::{Address, SavedAddressId};
+use domain::{Address, SavedAddressId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

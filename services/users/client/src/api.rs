@@ -2,7 +2,7 @@
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use events::UserId;
+use domain::UserId;
 use service::api::Incoming;
 use service::{Caller, Error, Page, PageQuery};
 

@@ -1,6 +1,6 @@
 //! The change feed of users, which the customer records follow.
 
-use events::UserId;
+use domain::UserId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;

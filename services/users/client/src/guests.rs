@@ -1,6 +1,6 @@
 //! The limit on guests who have not ordered.
 
-use events::UserId;
+use domain::UserId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -1,6 +1,6 @@
 //! Customers and passwords from another shop (ADR 64).
 
-use events::{Address, UserId};
+use domain::{Address, UserId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};

@@ -1,6 +1,6 @@
 //! Metadata of customers.
 
-use events::{Metadata, UpdateMetadata, UserId};
+use domain::{Metadata, UpdateMetadata, UserId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::UserId;
+use domain::UserId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

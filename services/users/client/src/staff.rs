@@ -1,7 +1,7 @@
 //! Staff: roles, members and invitations.
 
 use chrono::{DateTime, Utc};
-use events::{Language, UserId};
+use domain::{Language, UserId};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Permission, Permissions};

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use chrono::{DateTime, Utc};
-use events::{Language, UserId};
+use domain::{Language, UserId};
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Permissions, Role};
@@ -312,8 +312,8 @@ pub struct Export {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub identities: Vec<crate::openid::Identity>,
     /// Public metadata; absent if empty.
-    #[serde(default, skip_serializing_if = "events::Metadata::is_empty")]
-    pub metadata: events::Metadata,
+    #[serde(default, skip_serializing_if = "domain::Metadata::is_empty")]
+    pub metadata: domain::Metadata,
 }
 
 /// A login session, including all of its token refreshes.

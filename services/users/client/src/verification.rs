@@ -1,6 +1,6 @@
 //! Email verification: a user proves their address by a link that is sent to it.
 
-use events::Language;
+use domain::Language;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};

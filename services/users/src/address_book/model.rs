@@ -1,6 +1,6 @@
 //! Rules of an address book: no duplicates, a size limit, and one default, which comes first. No I/O.
 
-use events::{Address, SavedAddressId};
+use domain::{Address, SavedAddressId};
 use service::{Error, FieldError};
 use users_client::address_book::{SaveAddress, SavedAddress};
 

@@ -1,7 +1,7 @@
 //! SQL for address books.
 
 use database::{Connection, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::Error;
 use users_client::address_book::SavedAddress;
 

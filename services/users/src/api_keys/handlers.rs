@@ -5,7 +5,7 @@ use std::time::Duration;
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{ApiKeyId, UserId};
+use domain::{ApiKeyId, UserId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Claims, Error, Page, PageQuery, async_methods};
 use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey, invalid_key};

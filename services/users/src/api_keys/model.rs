@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use events::UserId;
+use domain::UserId;
 use service::{API_KEY_PREFIX, Claims, Error, FieldError, Permission, Permissions, Role, TokenKeys};
 use users_client::Secret;
 use users_client::api_keys::{ApiKey, CreateApiKey, token_expiry};
@@ -89,7 +89,7 @@ pub(super) fn claims(key: &ApiKey, now: DateTime<Utc>) -> Result<Claims, Error> 
 #[cfg(test)]
 mod tests {
     use chrono::TimeDelta;
-    use events::ApiKeyId;
+    use domain::ApiKeyId;
 
     use super::*;
 

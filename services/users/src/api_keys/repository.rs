@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
-use events::{ApiKeyId, UserId};
+use domain::{ApiKeyId, UserId};
 use service::{Error, Permissions};
 use users_client::Secret;
 use users_client::api_keys::ApiKey;

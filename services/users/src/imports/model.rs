@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use events::{Address, SavedAddressId, UserId};
+use domain::{Address, SavedAddressId, UserId};
 use service::email_address;
 use service::imports::{Effect, Outcome};
 use sha2::{Digest, Sha256};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::{Error, OnConstraint};
 use users_client::address_book::SavedAddress;
 use uuid::Uuid;

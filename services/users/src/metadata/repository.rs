@@ -1,7 +1,7 @@
 //! SQL for the metadata of accounts.
 
 use database::{Connection, Row, Transaction};
-use events::{Metadata, UserId};
+use domain::{Metadata, UserId};
 use service::Error;
 
 database::statements! {

@@ -3,7 +3,7 @@
 //! A verified address opens the same accounts as a password reset email, under the same rules.
 
 use database::Transaction;
-use events::UserId;
+use domain::UserId;
 use service::{Caller, Error, Role};
 use users_client::{LoginAnswer, Secret, User};
 

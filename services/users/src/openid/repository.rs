@@ -1,7 +1,7 @@
 //! SQL for identities: the users of providers, and their accounts.
 
 use database::{Connection, Row, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::Error;
 use users_client::User;
 use users_client::openid::Identity;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use database::{Command, Connection, Database, Transaction};
-use events::{NetworkId, UserId};
+use domain::{NetworkId, UserId};
 use service::{Error, NetworkLimit};
 use users_client::User;
 use uuid::Uuid;

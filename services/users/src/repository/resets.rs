@@ -1,7 +1,7 @@
 //! SQL for password resets and email verification.
 
 use database::{Connection, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::Error;
 use users_client::User;
 

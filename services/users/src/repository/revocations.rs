@@ -3,7 +3,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::{Error, MAX_REVOCATIONS, Revocation};
 
 database::statements! {

@@ -1,7 +1,7 @@
 //! SQL for account roles.
 
 use database::Transaction;
-use events::UserId;
+use domain::UserId;
 use service::{Error, Role};
 use users_client::User;
 

@@ -1,6 +1,6 @@
 //! Implementation of [`SetupApi`].
 
-use events::UserId;
+use domain::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Role, async_methods, validate};
 use users_client::setup::{EmailPreview, FirstAdmin, PreviewEmail, SetupApi, SetupStatus, TestEmail};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Connection, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::Error;
 
 use super::Mode;

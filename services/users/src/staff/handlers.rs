@@ -2,7 +2,7 @@
 
 use database::Transaction;
 use database::audit::Action;
-use events::UserId;
+use domain::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 use users_client::staff::{

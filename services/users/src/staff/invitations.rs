@@ -4,7 +4,7 @@
 
 use database::Transaction;
 use database::audit::Action;
-use events::UserId;
+use domain::UserId;
 use mail::{Due, Mail};
 use serde_json::{Value, json};
 use service::idempotency::{self, Operation};

@@ -2,7 +2,7 @@
 
 use chrono::DateTime;
 use database::{Connection, Row, Transaction};
-use events::UserId;
+use domain::UserId;
 use service::{Error, OnConstraint, Permissions};
 use users_client::User;
 use users_client::staff::{MAX_LISTED, StaffInvitation, StaffMember, StaffRole};

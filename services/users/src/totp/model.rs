@@ -4,7 +4,7 @@
 //! The `totp-rs` crate would add its own versions of the hash crates for these few lines.
 
 use data_encoding::BASE32_NOPAD;
-use events::UserId;
+use domain::UserId;
 use hmac::{Hmac, KeyInit, Mac};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::TokenKeys;

@@ -1,7 +1,7 @@
 //! SQL for two-factor authentication, whose state is on the account's row.
 
 use database::{Connection, Transaction};
-use events::UserId;
+use domain::UserId;
 use secrets::{Column, Format};
 use service::Error;
 use users_client::totp::TwoFactorStatus;

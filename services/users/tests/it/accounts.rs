@@ -117,7 +117,7 @@ async fn only_the_owner_and_admins_access_a_profile() {
     let refused = world.users.update_profile(&as_ada, ada.user.id, taken).await;
     assert_eq!(code(refused), is(409, "email_already_exists"));
 
-    let ids = [ada.user.id, bob.user.id, events::UserId::new()];
+    let ids = [ada.user.id, bob.user.id, domain::UserId::new()];
     assert_eq!(world.users.users_by_ids(&as_ada, &ids).await.unwrap(), [changed]);
     assert_eq!(world.users.users_by_ids(&admin, &ids).await.unwrap().len(), 2);
 }

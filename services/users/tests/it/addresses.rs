@@ -1,6 +1,6 @@
 //! Tests of the spellings of an email address, wherever one is entered.
 
-use events::Language;
+use domain::Language;
 use service::PageQuery;
 use users::UsersConfig;
 use users_client::{ForgottenPassword, Guest, Login, Register, Secret, UpdateProfile, UserFilter, UsersApi};

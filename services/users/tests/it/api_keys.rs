@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::{ApiKeyId, UserId};
+use domain::{ApiKeyId, UserId};
 use futures_util::future::join_all;
 use service::{Caller, Claims, PageQuery, Permission, Role, TokenKeys};
 use users::api_keys::ApiKeys;

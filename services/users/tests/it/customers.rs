@@ -57,7 +57,7 @@ async fn a_role_change_applies_to_the_next_token_and_is_audited() {
     let entry = &entries[0];
     assert_eq!((entry.action.as_str(), entry.actor.as_str()), ("user.set_role", admin.actor().unwrap().as_str()));
     assert_eq!(entry.reason.as_deref(), Some("from user to admin"));
-    let nobody = world.users.set_role(&admin, events::UserId::new(), ADMIN).await;
+    let nobody = world.users.set_role(&admin, domain::UserId::new(), ADMIN).await;
     assert_eq!(code(nobody), is(404, "user_not_found"));
 }
 
@@ -184,7 +184,7 @@ async fn the_customer_permission_does_not_change_the_accounts_of_admins_and_staf
     let hire = "UPDATE users.users SET staff_role_id = (SELECT id FROM users.staff_roles LIMIT 1) WHERE id = $1";
     world.db.owner().await.execute(hire, &[&bob.uuid()]).await.unwrap();
     let scopes = [Permission::CustomersWrite].into_iter().collect();
-    let claims = Claims { scopes, api_key: true, ..Claims::new(events::UserId::new(), "", "CRM", Role::User) };
+    let claims = Claims { scopes, api_key: true, ..Claims::new(domain::UserId::new(), "", "CRM", Role::User) };
     let key = world.caller(world.keys.sign(&claims).unwrap().reveal());
     let email = |name: &str| UpdateProfile {
         email: Some(format!("{name}@example.org")),

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::UserId;
+use domain::UserId;
 use futures_util::future::{join, join_all};
 use service::jobs::Jobs;
 use service::{Caller, Quota, Role};

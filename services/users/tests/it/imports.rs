@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use events::Address;
+use domain::Address;
 use futures_util::future::join_all;
 use serde_json::json;
 use service::imports::Effect::{self, Created, Refused, Skipped, Unchanged};

@@ -1,6 +1,6 @@
 //! Metadata of customers: who reads and changes each list, the export, and erasure.
 
-use events::{Metadata, MetadataChange, UpdateMetadata, UserId};
+use domain::{Metadata, MetadataChange, UpdateMetadata, UserId};
 use service::{Claims, Permission, Role};
 use users_client::UsersApi;
 use users_client::metadata::CustomerMetadataApi;

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use events::Language;
+use domain::Language;
 use futures_util::future::join_all;
 use mail::{Due, MailConfig, Recipients};
 use service::{Caller, Env, Error};

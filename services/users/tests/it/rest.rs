@@ -94,7 +94,7 @@ async fn a_logout_with_a_refresh_token_needs_no_valid_bearer_token() {
 async fn authentication_is_checked_before_the_body() {
     let world = World::new().await;
     let router = router(&world);
-    let profile = format!("/profile/{}", events::UserId::new());
+    let profile = format!("/profile/{}", domain::UserId::new());
     let role = format!("{profile}/role");
     let signed_in = [("PATCH", profile.as_str()), ("POST", "/password"), ("POST", "/close-account"), ("POST", &role)];
     for (method, path) in signed_in.into_iter().chain([("GET", "/users"), ("GET", "/users/by-ids")]) {
@@ -123,7 +123,7 @@ async fn the_http_client_behaves_like_the_service() {
     let refreshed = client.refresh(&anonymous(), Refresh { refresh_token: response.refresh_token }).await.unwrap();
     assert_eq!(client.profile(&caller, ada.user.id).await.unwrap(), ada.user);
     assert_eq!(
-        client.users_by_ids(&caller, &[ada.user.id, events::UserId::new()]).await.unwrap(),
+        client.users_by_ids(&caller, &[ada.user.id, domain::UserId::new()]).await.unwrap(),
         std::slice::from_ref(&ada.user)
     );
     let rename = UpdateProfile { email: None, username: Some("Ada L.".into()), ..UpdateProfile::default() };
@@ -134,10 +134,10 @@ async fn the_http_client_behaves_like_the_service() {
     assert_eq!(code(over), is(401, "invalid_refresh_token"));
     client.change_password(&caller, change(PASSWORD, "a new password")).await.unwrap();
     assert!(!client.reset_offer(&anonymous()).await.unwrap().by_mail);
-    let forgotten = ForgottenPassword { email: "ada@example.com".into(), language: events::Language::English };
+    let forgotten = ForgottenPassword { email: "ada@example.com".into(), language: domain::Language::English };
     assert_eq!(code(client.request_password_reset(&anonymous(), forgotten).await), is(409, "no_mail"));
     let (token, new_password) = (Secret::new("no token"), Secret::new("a new password"));
-    let reset = ResetPassword { token, new_password, language: events::Language::English, totp_code: None };
+    let reset = ResetPassword { token, new_password, language: domain::Language::English, totp_code: None };
     assert_eq!(code(client.reset_password(&anonymous(), reset).await), is(422, "invalid_reset_token"));
     let guest = client.continue_as_guest(&anonymous(), guest("ada")).await.unwrap();
     let keep = KeepAccount { username: Some("guest".into()), password: Secret::new(PASSWORD) };

@@ -1,6 +1,6 @@
 //! Tests of staff roles, members and invitations.
 
-use events::Language;
+use domain::Language;
 use mail::{Due, Recipients};
 use service::Permission::{self, *};
 use service::{Caller, Claims, Error, Permissions, Role};
@@ -151,7 +151,7 @@ async fn nobody_grants_or_touches_more_than_they_have() {
     let pending = world.invite(&admin, "rita", &refunders).await.unwrap().invitation.id;
     let readers = world.staff_role(&manager, "Reader", &[OrdersRead]).await.unwrap();
     let to = |role: &StaffRole| SetStaffRole { role_id: role.id };
-    let claims = Claims::new(events::UserId::new(), "", "key", Role::User);
+    let claims = Claims::new(domain::UserId::new(), "", "key", Role::User);
     let key =
         world.caller(world.keys.sign(&Claims { scopes: Permissions::ALL, api_key: true, ..claims }).unwrap().reveal());
 

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use events::CorrelationId;
+use domain::CorrelationId;
 use service::{Caller, Error, IdempotencyKey, TokenKeys};
 use testkit::TestDatabase;
 use users::{Users, UsersConfig};
@@ -99,7 +99,7 @@ pub fn guest(name: &str) -> Guest {
 
 pub fn change(current: &str, new: &str) -> ChangePassword {
     let (current_password, new_password) = (Secret::new(current), Secret::new(new));
-    ChangePassword { current_password, new_password, language: events::Language::English }
+    ChangePassword { current_password, new_password, language: domain::Language::English }
 }
 
 pub fn login(name: &str, password: &str) -> Login {

@@ -1,6 +1,6 @@
 //! Tests of two-factor authentication.
 
-use events::Language;
+use domain::Language;
 use futures_util::future::join_all;
 use hmac::{Hmac, KeyInit, Mac};
 use mail::{Due, Recipients};

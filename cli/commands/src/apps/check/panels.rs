@@ -3,7 +3,7 @@
 use apps::protocol::{
     GetPanel, ListPanels, PanelCustomer, PanelOrder, PanelProduct, PanelSubject, Place, RunAction, Staff,
 };
-use events::{CustomerId, Language, OrderId, ProductGroupId, UserId};
+use domain::{CustomerId, Language, OrderId, ProductGroupId, UserId};
 use serde_json::json;
 use uuid::Uuid;
 

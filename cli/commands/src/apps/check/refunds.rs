@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use apps::protocol::{ListedRefund, PaymentState, RefundPayment, RefundState};
-use events::{Money, RefundId};
+use domain::{Money, RefundId};
 
 use super::{
     payments::{Page, status},

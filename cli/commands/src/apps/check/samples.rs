@@ -7,7 +7,7 @@ use apps::protocol::{
     Source, ValidateCheckout,
 };
 use chrono::{TimeDelta, Utc};
-use events::{CategoryId, Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
+use domain::{CategoryId, Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
 
 /// The amount of every sample payment, in minor units.
 pub const PAYMENT_MINOR: u16 = 5000;

@@ -82,7 +82,7 @@ impl App {
                 json!({"lines": lines.collect::<Vec<_>>(), "shipping": shipping})
             }
             ("discounts.list", _) if self.has(HasDiscounts) => {
-                let key = if self.has(ChangesItsKey) { events::OrderId::new().to_string() } else { "ada:0".to_owned() };
+                let key = if self.has(ChangesItsKey) { domain::OrderId::new().to_string() } else { "ada:0".to_owned() };
                 json!({"discounts": [{"id": "points", "name": "Points", "amount": data["subtotal"], "key": key}]})
             }
             ("payment.create", _) => self.create(data),

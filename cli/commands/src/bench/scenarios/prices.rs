@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use events::{AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Money, Percent, ProductId};
+use domain::{AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Money, Percent, ProductId};
 use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
 
 use super::loops::Used;

@@ -6,8 +6,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use database::{Database, Transaction, outbox};
+use domain::{CorrelationId, OrderId};
 use events::topology::{Exchange, QUEUES};
-use events::{CorrelationId, Draft, Envelope, OrderId, StockReleased};
+use events::{Draft, Envelope, StockReleased};
 use messaging::{Consumer, Handler, HandlerError, Relay};
 use service::async_methods;
 use testkit::{TestDatabase, eventually, foundation_with};

@@ -1,7 +1,7 @@
 //! Random price lists and shoppers, against the manual's rules in whole cents.
 
 use chrono::{TimeDelta, Utc};
-use events::UserId;
+use domain::UserId;
 use futures_util::future::join_all;
 use rand::rngs::SmallRng;
 use rand::seq::IndexedRandom;

@@ -96,7 +96,7 @@ const COUNTED: &str = concat!(
 pub async fn agrees_with_api(shop: &Shop, owner: &Client) -> Result<(), String> {
     let keys = TokenKeys::new(shop.setting("JWT_SECRET"), None).expect("a valid secret");
     let token =
-        keys.sign(&Claims::new(events::UserId::new(), "oracle@example.com", "oracle", Role::Admin)).expect("sign");
+        keys.sign(&Claims::new(domain::UserId::new(), "oracle@example.com", "oracle", Role::Admin)).expect("sign");
     let (http, books) = (http(), owner.query(COUNTED, &[]).await.map_err(|error| format!("the books: {error:?}"))?);
     for rows in books.chunks(100) {
         let ids: Vec<&str> = rows.iter().map(|row| row.get("id")).collect();

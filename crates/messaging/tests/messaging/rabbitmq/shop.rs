@@ -5,8 +5,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use database::{Database, Error, Transaction, outbox};
+use domain::{CorrelationId, EventId, OrderId};
 use events::topology::{Exchange, QUEUES, Queue};
-use events::{CorrelationId, Draft, Envelope, EventId, OrderId, PaymentFailed};
+use events::{Draft, Envelope, PaymentFailed};
 use messaging::{Consumer, Handler, HandlerError, Relay, Transport};
 use service_macros::async_methods;
 use testkit::{TestDatabase, eventually, foundation_with};
@@ -130,7 +131,7 @@ pub fn drafts(count: usize) -> Vec<Draft> {
         .map(|_| {
             let event = PaymentFailed {
                 order_id: OrderId::new(),
-                payment_id: events::PaymentId::new(),
+                payment_id: domain::PaymentId::new(),
                 code: "PAYMENT_DECLINED".to_owned(),
                 reason: "The card was declined.".to_owned(),
                 test: false,

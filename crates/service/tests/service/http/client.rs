@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use axum::http::{Method, StatusCode};
-use events::{CorrelationId, ProductId};
+use domain::{CorrelationId, ProductId};
 use serde_json::{Value, json};
 use service::server::{app, serve};
 use service::{Caller, Error, Found, HttpClient, IdempotencyKey, Page, PageQuery, Role, Shutdown};

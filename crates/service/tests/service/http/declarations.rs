@@ -1,6 +1,6 @@
 //! Tests of `#[service::api]`: the routes and the client that follow from a declaration.
 
-use events::{CorrelationId, ProductId, UserId};
+use domain::{CorrelationId, ProductId, UserId};
 use service::server::{DRAIN_TIMEOUT, app, serve};
 use service::{Api, Caller, Claims, Error, Permission, Permissions, Role};
 use tokio::net::TcpListener;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::http::Method;
 use axum::routing::get;
 use axum::{Json, Router};
-use events::CorrelationId;
+use domain::CorrelationId;
 use serde_json::Value;
 use service::server::{AppConfig, app, serve};
 use service::{Caller, Error, HttpClient, Shutdown, TokenKeys};

@@ -195,7 +195,7 @@ async fn the_api_documentation_needs_no_external_resources() {
 async fn metrics_count_by_route_and_not_by_path() {
     let shutdown = Shutdown::new();
     let router = standard(&shutdown, vec![]);
-    let id = events::ProductId::new();
+    let id = domain::ProductId::new();
     call(router.clone(), request(Method::GET, &format!("/things/{id}"), &[], "")).await;
     call(router.clone(), request(Method::GET, "/nowhere/at/all", &[], "")).await;
     let text = service::telemetry::metrics().render();

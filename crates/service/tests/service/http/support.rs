@@ -6,7 +6,7 @@ use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Method, Request, StatusCode};
 use axum::routing::get;
-use events::{CorrelationId, UserId};
+use domain::{CorrelationId, UserId};
 use http_body_util::BodyExt;
 use serde_json::{Value, json};
 use service::server::{AppConfig, app};

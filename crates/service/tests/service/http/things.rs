@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use events::{ProductId, UserId};
+use domain::{ProductId, UserId};
 use serde::{Deserialize, Serialize};
 use service::{Api, Caller, Error, Page, PageQuery, async_methods};
 

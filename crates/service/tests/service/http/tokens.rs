@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use events::UserId;
+use domain::UserId;
 use serde_json::{Value, json};
 use service::{Claims, Role, TokenKeys};
 use testkit::{HmacAlgorithm as Algorithm, signed_token as signed};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::http::Request;
 use database::{Command, Database};
-use events::CorrelationId;
+use domain::CorrelationId;
 use service::idempotency::{self, Operation, Requests};
 use service::server::{AppConfig, app};
 use service::{Api, Caller, Error, IdempotencyKey, TokenKeys, async_methods};

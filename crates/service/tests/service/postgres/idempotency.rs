@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use axum::http::StatusCode;
 use database::{Attempt, BoxFuture, Database, Transaction};
-use events::{CartId, CorrelationId, UserId};
+use domain::{CartId, CorrelationId, UserId};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use service::idempotency::{self, Operation};

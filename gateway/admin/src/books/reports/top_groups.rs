@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
 use analytics_client::ProductSales;
-use events::Money;
+use domain::Money;
 use gateway_shop::scope::Scope;
 use graphql::{ID, SimpleObject};
 use products_client::{GroupsApi, ProductsApi};

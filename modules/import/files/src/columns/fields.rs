@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use catalogue_values::html::has_markup;
-use events::{FieldLimits, FieldType};
+use domain::{FieldLimits, FieldType};
 use serde_json::{from_value, json};
 use shop_settings::{FieldDefinition, FieldOwner};
 use spreadsheets::Record;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use events::Currency;
+use domain::Currency;
 
 use super::group::{self, Group, Membership, OptionNames};
 use crate::columns::{Column, WeightUnit};

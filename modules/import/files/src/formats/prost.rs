@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use events::Currency;
+use domain::Currency;
 
 use super::group::{self, Group, Membership, OptionNames};
 use crate::columns::Column;

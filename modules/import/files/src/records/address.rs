@@ -1,7 +1,7 @@
 //! The addresses of customers and orders. They can be incomplete.
 
 use addresses::Country;
-use events::Address;
+use domain::Address;
 
 use crate::IssueCode;
 use crate::columns::{Column, Part, Side};

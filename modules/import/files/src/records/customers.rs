@@ -1,6 +1,6 @@
 //! Shopify's customers, with the old or the new headings.
 
-use events::Address;
+use domain::Address;
 use orders_client::imported::CustomerRecord;
 
 use super::address;

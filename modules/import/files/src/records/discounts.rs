@@ -2,7 +2,7 @@
 
 use cart_client::discounts::{DiscountTerms, MAX_CODE_CHARS};
 use cart_client::imports::ImportedDiscount;
-use events::{DiscountTarget, Money, Percent};
+use domain::{DiscountTarget, Money, Percent};
 
 use crate::IssueCode;
 use crate::columns::Column;

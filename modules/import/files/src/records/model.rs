@@ -4,7 +4,7 @@ use std::fmt;
 
 use cart_client::imports::ImportedDiscount;
 use chrono::{DateTime, Utc};
-use events::Money;
+use domain::Money;
 use orders_client::imported::{CustomerRecord, OrderRecord};
 use payments_client::gift_cards::ImportedGiftCard;
 use products_client::reviews::ReviewStatus;

@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use orders_client::imported::{ImportedFulfillment, ImportedItem, ImportedPayment, OrderRecord};
 
 use super::{Fault, address, at, repeated};

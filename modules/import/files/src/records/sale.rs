@@ -2,7 +2,7 @@
 
 use cart_client::taxes::Place;
 use chrono::{DateTime, Utc};
-use events::{Money, Percent, ZERO_TAX_CLASS};
+use domain::{Money, Percent, ZERO_TAX_CLASS};
 use orders_client::imported::{ImportedItem, OrderRecord};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Values of custom fields.
 
 use catalogue_values::number::DecimalSeparator;
-use events::{FieldType, MetadataChange};
+use domain::{FieldType, MetadataChange};
 
 use super::time::Written;
 use super::{labels, parse_flag};

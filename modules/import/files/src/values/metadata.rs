@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::MetadataChange;
+use domain::MetadataChange;
 
 use super::json_cell;
 use crate::columns::Column;

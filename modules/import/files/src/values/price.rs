@@ -2,7 +2,7 @@
 
 use catalogue_values::limits;
 use catalogue_values::number::is_sign_of;
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use rust_decimal::{Decimal, RoundingStrategy};
 
 use super::{date, describe, ignore, invalid, number};

@@ -1,6 +1,6 @@
 //! Rules for selling a product: whether it is listed, its quantities, inputs and related products.
 
-use events::ProductInput;
+use domain::ProductInput;
 
 use super::{ignore, is_any, json_cell, parse_flag};
 use crate::columns::Column;

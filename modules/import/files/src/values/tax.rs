@@ -1,6 +1,6 @@
 //! Tax class and tax status.
 
-use events::{MAX_TAX_CLASS_CHARS, STANDARD_TAX_CLASS, ZERO_TAX_CLASS};
+use domain::{MAX_TAX_CLASS_CHARS, STANDARD_TAX_CLASS, ZERO_TAX_CLASS};
 
 use super::{ignore, is_any, parse_flag, text};
 use crate::columns::Column;

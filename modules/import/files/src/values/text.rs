@@ -65,7 +65,7 @@ pub(crate) fn country(row: Row<'_>, column: Column) -> Option<&'static Country> 
 /// The shipping class of a row.
 pub(crate) fn shipping_class(row: Row<'_>) -> Field<String> {
     match row.field(Column::ShippingClass) {
-        Field::Value(class) => line(row, class, events::MAX_TAX_CLASS_CHARS).into(),
+        Field::Value(class) => line(row, class, domain::MAX_TAX_CLASS_CHARS).into(),
         other => other.map(str::to_owned),
     }
 }

@@ -5,7 +5,7 @@ use catalogue_files::{
 };
 use catalogue_values::number::DecimalSeparator;
 use catalogue_values::{html, limits};
-use events::{MetadataChange, Money};
+use domain::{MetadataChange, Money};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;

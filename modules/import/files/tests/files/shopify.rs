@@ -98,7 +98,7 @@ fn metafields_define_fields_and_apply_to_every_variant() {
     let fields: Vec<_> =
         catalogue.fields.iter().map(|one| format!("{} {:?} {}", one.label, one.kind, one.visible)).collect();
     assert_eq!(fields, ["Size (cm) Text true"]);
-    let values = [events::MetadataChange::set("custom.size", "21"), events::MetadataChange::set("app.synced", "true")];
+    let values = [domain::MetadataChange::set("custom.size", "21"), domain::MetadataChange::set("app.synced", "true")];
     assert_eq!(variants(&catalogue)[1].fields, values[..1]);
     assert_eq!(variants(&catalogue)[1].private_fields, values[1..]);
     assert_eq!((catalogue.products[0].unlisted, variants(&catalogue)[1].draft), (Some(true), Some(false)));
@@ -153,6 +153,6 @@ fn columns_of_markets_are_explained_and_metafields_are_read_in_any_case() {
     );
     let messages = Vec::from_iter(catalogue.issues.iter().map(|issue| issue.message.as_str()));
     assert!(matches!(messages[..], [a, b] if a.contains("excludes") && b.contains("no currency")), "{messages:?}");
-    let colours = events::MetadataChange::set("shopify.color-pattern", "Rose gold; Orange");
+    let colours = domain::MetadataChange::set("shopify.color-pattern", "Rose gold; Orange");
     assert_eq!(variants(&catalogue)[0].fields, [colours]);
 }

@@ -2,7 +2,7 @@
 
 use catalogue_files::{Catalogue, Field, IssueCode, Product, ReadError, ReadOptions, Severity, Variant};
 use chrono::NaiveDate;
-use events::Currency;
+use domain::Currency;
 
 pub fn options() -> ReadOptions {
     ReadOptions::new(Currency::EUR, NaiveDate::from_ymd_opt(2026, 12, 25).expect("a date"))

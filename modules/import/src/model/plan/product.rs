@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
-use events::{CategoryId, ProductGroupId};
+use domain::{CategoryId, ProductGroupId};
 use products::model::entry;
 use products::model::variants::{Group, variant_name};
 use products_client::{MAX_VARIANTS, Product};

@@ -2,7 +2,7 @@
 
 use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
-use events::{Metadata, MetadataError, Money, ProductId, ProductInput};
+use domain::{Metadata, MetadataError, Money, ProductId, ProductInput};
 use products::model::entry::check_surcharges;
 use products::model::fields::inherited;
 use products::model::variants::MAX_NAME_CHARS;

@@ -6,7 +6,7 @@ use cart_client::Region;
 use cart_client::shipping::{MAX_METHODS, MAX_NAME_CHARS, ShippingTerms};
 use catalogue_files::PastSale;
 use chrono::{DateTime, Utc};
-use events::Money;
+use domain::Money;
 use rust_decimal::Decimal;
 
 use super::{LATEST, commonest, country_name, grouped, needs_shipping, present, share};

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use addresses::Country;
 use cart_client::taxes::SetTaxRate;
 use catalogue_files::{PastSale, PastSaleLine, PastTax};
-use events::{Percent, ZERO_TAX_CLASS};
+use domain::{Percent, ZERO_TAX_CLASS};
 use rust_decimal::Decimal;
 
 use super::{LATEST, commonest, grouped, present, share};

@@ -1,6 +1,6 @@
 use catalogue_files::{Contents, ReadOptions};
 use chrono::{NaiveDate, TimeDelta};
-use events::Money;
+use domain::Money;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 

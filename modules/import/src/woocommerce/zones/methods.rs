@@ -1,7 +1,7 @@
 //! The shipping methods of one zone.
 
 use cart_client::shipping::{ClassPrice, MAX_METHODS, ShippingTerms, Surcharges};
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use serde_json::Value;
 
 use super::{Area, formula};

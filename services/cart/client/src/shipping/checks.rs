@@ -1,6 +1,6 @@
 //! The rules for a method's terms. They are in the client so that an import can check terms before it saves any.
 
-use events::{Currency, MAX_TAX_CLASS_CHARS, Money, tax_class_key};
+use domain::{Currency, MAX_TAX_CLASS_CHARS, Money, tax_class_key};
 use service::Error;
 
 use super::{
@@ -63,7 +63,7 @@ fn check(terms: &ShippingTerms, currency: Currency) -> Result<(), Error> {
     ];
     for (field, text, max, allowed) in texts {
         let text = text.as_deref().unwrap_or_default();
-        if events::rules::length(text) > max {
+        if domain::rules::length(text) > max {
             return Err(Error::invalid(field, "too_long", format!("must be at most {max} characters")));
         }
         if text.contains(|character: char| character.is_control() && !allowed.contains(&character)) {

@@ -7,11 +7,13 @@ use std::sync::Arc;
 use cart_client::{AddItem, Cart, CartItem};
 use chrono::{NaiveDate, Utc};
 use database::{Attempt, BatchResults, Database, Transaction, outbox};
-use events::{CartId, CorrelationId, Draft, Money, ProductId, TraceParent, UserId};
+use domain::{CartId, CorrelationId, Money, ProductId, UserId};
+use events::Draft;
 use futures_util::try_join;
 use service::idempotency::{self, Requests};
 use service::{Caller, Error};
 use shop_settings::{CurrentShop, Shop};
+use traces::TraceParent;
 
 use crate::SERVICE;
 use crate::carts::model::{Sources, StoredCart, cart_not_found, codes, product_not_found};

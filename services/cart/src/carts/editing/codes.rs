@@ -3,7 +3,7 @@
 use cart_client::discounts::{CartCodesApi, EnteredCode};
 use cart_client::{Cart, CartClient};
 use database::Transaction;
-use events::CartId;
+use domain::CartId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods};
 

@@ -2,7 +2,7 @@
 
 use cart_client::markets::{CountryMarket, IncludedTax, MarketChoice, MarketsApi, TaxedProduct};
 use cart_client::{Cart, CartClient, Destination};
-use events::{CartId, Market};
+use domain::{CartId, Market};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 

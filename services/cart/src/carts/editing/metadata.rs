@@ -3,7 +3,7 @@
 use cart_client::metadata::{CartMetadataApi, CreateCart, PrivateCartMetadata, RefreshProducts, UpdateCartMetadata};
 use cart_client::{Cart, CartClient, MAX_CARTS};
 use chrono::Utc;
-use events::{CartId, Metadata};
+use domain::{CartId, Metadata};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 use shop_settings::FieldOwner;

@@ -5,9 +5,11 @@ use std::sync::Arc;
 
 use cart_client::{AddItem, Cart};
 use database::{Attempt, BatchResults, Database, Transaction};
-use events::{CorrelationId, Draft, TraceParent};
+use domain::CorrelationId;
+use events::Draft;
 use service::Error;
 use service::idempotency::{self, Requests};
+use traces::TraceParent;
 
 use crate::SERVICE;
 use crate::carts::model::{StoredCart, product_not_found};

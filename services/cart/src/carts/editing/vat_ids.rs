@@ -7,7 +7,7 @@ use cart_client::vat_ids::{SetVatId, VatIdsApi};
 use cart_client::{Cart, CartClient, CheckoutCart};
 use chrono::{TimeDelta, Utc};
 use database::Transaction;
-use events::{CartId, VatIdCheck};
+use domain::{CartId, VatIdCheck};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods};
 use shop_settings::VatId;

@@ -1,7 +1,7 @@
 //! The inputs that a cart's lines fill in, and their surcharges. No I/O.
 
 use cart_client::{CartItem, plain_metadata};
-use events::{CartItemId, ExchangeRates, LineInput, Money, OrderLine, ProductId, ProductInput};
+use domain::{CartItemId, ExchangeRates, LineInput, Money, OrderLine, ProductId, ProductInput};
 use service::Error;
 
 use super::{StoredCart, too_expensive};

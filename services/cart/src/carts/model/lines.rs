@@ -2,7 +2,7 @@
 //! key, and each further line has a key of its own.
 
 use cart_client::{AddItem, CartItem, MAX_QUANTITY, plain_metadata};
-use events::{CartItemId, Currency, ExchangeRates, Metadata, MetadataChange, Money, ProductId};
+use domain::{CartItemId, Currency, ExchangeRates, Metadata, MetadataChange, Money, ProductId};
 use service::Error;
 use uuid::Uuid;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cart_client::{Cart, CartItem};
-use events::{ExchangeRates, Market, Money, ProductId};
+use domain::{ExchangeRates, Market, Money, ProductId};
 use service::Error;
 
 use super::StoredCart;

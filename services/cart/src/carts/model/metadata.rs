@@ -2,7 +2,7 @@
 
 use cart_client::metadata::UpdateCartMetadata;
 use cart_client::{Cart, CartItem, plain_metadata};
-use events::{CartItemId, ExchangeRates, Metadata, MetadataChange, MetadataWithLines, UpdateMetadata};
+use domain::{CartItemId, ExchangeRates, Metadata, MetadataChange, MetadataWithLines, UpdateMetadata};
 use service::Error;
 use shop_settings::{FieldOwner, Shop};
 

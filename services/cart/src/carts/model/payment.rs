@@ -1,7 +1,8 @@
 //! The payment methods that checkout knows, and the limit on a shopper's unpaid orders.
 
-use events::payment_method::{app_of, has_page, is_manual};
-use events::{CartCheckoutInitiated, UserId};
+use domain::UserId;
+use domain::payment_method::{app_of, has_page, is_manual};
+use events::CartCheckoutInitiated;
 use service::{Error, email_address};
 use shop_settings::Shop;
 use uuid::Uuid;

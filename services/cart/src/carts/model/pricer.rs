@@ -9,9 +9,8 @@ use std::borrow::Cow;
 use apps::Capability;
 use cart_client::CheckoutCart;
 use cart_client::taxes::Place;
-use events::{
-    CartCheckoutInitiated, ExchangeRates, Language, PriceBreakdown, PricingContext, ShippingMethodId, UserId,
-};
+use domain::{ExchangeRates, Language, PriceBreakdown, PricingContext, ShippingMethodId, UserId};
+use events::CartCheckoutInitiated;
 use pricing::{Discount, Priced};
 use service::Error;
 use shop_settings::Shop;

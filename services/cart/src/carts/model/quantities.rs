@@ -1,7 +1,7 @@
 //! The minimum, maximum and step of a variant, counted over all its lines. Drafts and edits are exempt.
 
 use cart_client::CartItem;
-use events::{ProductId, QuantityRule};
+use domain::{ProductId, QuantityRule};
 use service::Error;
 
 use super::StoredCart;

@@ -1,10 +1,8 @@
 //! The price of a stored cart. Quotes and checkouts both get it from [`StoredCart::price`].
 
 use cart_client::{CartItem, ShippingTax};
-use events::{
-    AppliedRate, CartCheckoutInitiated, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS,
-    tax_class_key,
-};
+use domain::{AppliedRate, GrossPrice, Money, OrderLine, PriceBreakdown, ProductId, STANDARD_TAX_CLASS, tax_class_key};
+use events::CartCheckoutInitiated;
 use pricing::{Basket, Discount, Line, Priced, Skipped, Unavailable, gross_prices, reverse_charge};
 use service::Error;
 

@@ -2,8 +2,9 @@
 
 use cart_client::CheckoutCart;
 use cart_client::taxes::Place;
-use events::payment_method::GIFT_CARD;
-use events::{Address, CartCheckoutInitiated, ShippingMethodId};
+use domain::payment_method::GIFT_CARD;
+use domain::{Address, ShippingMethodId};
+use events::CartCheckoutInitiated;
 use service::Error;
 use shop_settings::VatId;
 

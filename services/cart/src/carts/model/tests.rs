@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use cart_client::payment_terms::with_payment_terms;
 use cart_client::shipping::ShippingMethod;
 use cart_client::{Destination, Rate, Region};
-use events::{Address, CartItemId, Percent};
+use domain::{Address, CartItemId, Percent};
 use proptest::prelude::*;
 use uuid::Uuid;
 
@@ -80,7 +80,7 @@ fn zone(country_code: Region, tax_percent: Percent, tax_included: bool) -> Zone 
 
 fn snapshot(cart: &StoredCart, zones: &[Zone]) -> Result<CartCheckoutInitiated, Error> {
     let (taxes, shop, rates) =
-        (&TaxTable::default(), &shop_settings::Shop::default(), &events::ExchangeRates::default());
+        (&TaxTable::default(), &shop_settings::Shop::default(), &domain::ExchangeRates::default());
     cart.snapshot(
         UserId::new(),
         to_london(),
@@ -357,7 +357,7 @@ fn with_details(mut cart: StoredCart, details: ProductDetails) -> StoredCart {
 }
 
 fn gift_card() -> ProductDetails {
-    ProductDetails { tax_class: Some(events::GIFT_CARD_TAX_CLASS.to_owned()), ..ProductDetails::default() }
+    ProductDetails { tax_class: Some(domain::GIFT_CARD_TAX_CLASS.to_owned()), ..ProductDetails::default() }
 }
 
 fn britain() -> Zone {
@@ -370,7 +370,7 @@ fn ordered(cart: &StoredCart, zone: Zone) -> Result<CartCheckoutInitiated, Error
 
 #[test]
 fn a_key_that_reads_like_an_input_is_refused() {
-    use events::{MetadataChange, ProductInput};
+    use domain::{MetadataChange, ProductInput};
     let mut mug = product(1, 1_200);
     let surcharge = Money::from_minor(300, Currency::EUR).ok();
     let input = ProductInput { key: "text_1".into(), label: "Engraving".into(), surcharge, ..Default::default() };
@@ -398,10 +398,10 @@ fn an_order_buys_up_to_twenty_gift_cards_without_tax_or_shipping() {
 #[test]
 fn a_gift_card_in_another_currency_is_debited_at_the_shops_rate_and_buys_no_cards() {
     let kronor = |minor| Money::from_minor(minor, "SEK".parse().unwrap()).unwrap();
-    let rate = events::SellerRate { currency: Currency::EUR, rate: 11.into() };
-    let rates = events::ExchangeRates::from_iter([(kronor(0).currency(), rate)]);
-    let (id, proof) = (events::GiftCardId::new(), uuid::Uuid::nil());
-    let card = events::GiftCardUse { id, proof, amount: kronor(220_000), debit: Some(kronor(1)) };
+    let rate = domain::SellerRate { currency: Currency::EUR, rate: 11.into() };
+    let rates = domain::ExchangeRates::from_iter([(kronor(0).currency(), rate)]);
+    let (id, proof) = (domain::GiftCardId::new(), uuid::Uuid::nil());
+    let card = domain::GiftCardUse { id, proof, amount: kronor(220_000), debit: Some(kronor(1)) };
     let pay = |cart: &StoredCart| {
         let checkout = CartCheckoutInitiated { gift_cards: vec![card], ..ordered(cart, britain()).unwrap() };
         with_payment_terms(checkout, &shop_settings::Shop::default(), None, &rates)
@@ -416,21 +416,21 @@ fn gift_cards_leave_nothing_or_the_minimum_charge_also_after_a_price_falls() {
     let cents = |minor| Money::from_minor(minor, Currency::EUR).unwrap();
     let unpaid = ordered(&cart_of(&[(1, 10_000, 1)]), britain()).unwrap();
     let pay = |balances: [i64; 2]| {
-        let card = |minor| events::GiftCardUse {
-            id: events::GiftCardId::new(),
+        let card = |minor| domain::GiftCardUse {
+            id: domain::GiftCardId::new(),
             proof: uuid::Uuid::nil(),
             amount: cents(minor),
             debit: None,
         };
         let (gift_cards, minimum_charge) = (balances.map(card).to_vec(), Some(cents(50)));
         let checkout = CartCheckoutInitiated { gift_cards, minimum_charge, ..unpaid.clone() };
-        with_payment_terms(checkout, &shop_settings::Shop::default(), None, &events::ExchangeRates::default()).unwrap()
+        with_payment_terms(checkout, &shop_settings::Shop::default(), None, &domain::ExchangeRates::default()).unwrap()
     };
     let shares = |checkout: CartCheckoutInitiated| [0, 1].map(|at| checkout.gift_cards[at].amount.minor());
     assert_eq!(shares(pay([9_000, 1_200])), [9_000, 1_000]);
     assert_eq!(shares(pay([9_000, 970])), [9_000, 950]);
     assert_eq!(shares(pay([9_980, 10])), [9_950, 0]);
-    let lower = events::ProductPrice {
+    let lower = domain::ProductPrice {
         product_id: unpaid.lines[0].product_id,
         unit_price: cents(9_510),
         surcharges: Vec::new(),
@@ -449,7 +449,7 @@ fn paying_later_depends_on_delivery_country_total_and_goods() {
         let checkout = ordered(cart, zone).unwrap();
         let passes = |method: &&str| {
             let checkout = CartCheckoutInitiated { payment_method: (*method).to_owned(), ..checkout.clone() };
-            with_payment_terms(checkout, &shop, None, &events::ExchangeRates::default()).is_ok()
+            with_payment_terms(checkout, &shop, None, &domain::ExchangeRates::default()).is_ok()
         };
         ["cash_on_delivery", "pay_at_pickup"].into_iter().filter(passes).collect::<String>()
     };

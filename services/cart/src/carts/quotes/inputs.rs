@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use database::{Connection, Database, Lookup};
-use events::{CartId, OrderId};
+use domain::{CartId, OrderId};
 use pricing::Discount;
 use service::Error;
 

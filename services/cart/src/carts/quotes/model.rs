@@ -5,7 +5,7 @@ use cart_client::Quote;
 use cart_client::quotes::{CartPrice, CartShippingOptions, CodeStatus, ShippingLimit, ShippingOption, unpaid_order};
 use cart_client::shipping::ShippingMethod;
 use cart_client::taxes::Place;
-use events::{DiscountTarget, ShippingMethodId};
+use domain::{DiscountTarget, ShippingMethodId};
 use pricing::{Discount, Priced, Skipped, Unavailable};
 use service::Error;
 

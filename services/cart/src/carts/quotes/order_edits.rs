@@ -10,7 +10,7 @@ use cart_client::order_checks::{OrderSummary, is_from_app};
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditShippingTerms, EditTerms, EditedVariant};
 use cart_client::taxes::Place;
 use chrono::Utc;
-use events::{Money, PricingContext, ShippingMethodId, ShippingPart};
+use domain::{Money, PricingContext, ShippingMethodId, ShippingPart};
 use products_client::prices::{LineToPrice, PriceLookup, RegularPriceLookup};
 use service::{Caller, Error, async_methods, validate};
 use shop_settings::Shop;

@@ -12,7 +12,7 @@ use cart_client::markets::MarketChoice;
 use cart_client::staff_orders::{OrderTerms, PriceDraft, PricedOrder, RedeemDiscounts, StaffOrdersApi};
 use cart_client::taxes::Place;
 use chrono::Utc;
-use events::{Market, Metadata, ProductId, UserId, VatIdCheck};
+use domain::{Market, Metadata, ProductId, UserId, VatIdCheck};
 use service::{Caller, Error, async_methods, validate};
 
 use crate::carts::Carts;

@@ -3,7 +3,7 @@
 use apps::Capability;
 use cart_client::shipping::ShippingMethod;
 use cart_client::trials::{PriceTrials, Trial, TrialPrice, TrialPrices, TrialsApi};
-use events::{CartId, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, PriceBreakdown, ProductId};
+use domain::{CartId, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, PriceBreakdown, ProductId};
 use pricing::{Discount, Selection};
 use service::{Caller, Error, async_methods, validate};
 

@@ -7,12 +7,12 @@ use cart_client::{Cart, CartItem};
 use chrono::{DateTime, Utc};
 use database::outbox::Recorded;
 use database::{Attempt, Command, Connection, ReadSql, Row, Transaction};
-use events::{
-    CartId, CartItemId, Currency, Draft, LineInput, Market, MetadataWithLines, Money, ProductId, TraceParent, UserId,
-};
+use domain::{CartId, CartItemId, Currency, LineInput, Market, MetadataWithLines, Money, ProductId, UserId};
+use events::Draft;
 use futures_util::try_join;
 use json::Json;
 use service::Error;
+use traces::TraceParent;
 use uuid::Uuid;
 
 use crate::carts::model::StoredCart;

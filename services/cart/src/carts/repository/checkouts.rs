@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction, WriteSql};
-use events::{CartCheckoutInitiated, CartId, DiscountId, EventId, OrderId, ProductId, ReservationId};
+use domain::{CartId, DiscountId, EventId, OrderId, ProductId, ReservationId};
+use events::CartCheckoutInitiated;
 use json::Json;
 use uuid::Uuid;
 

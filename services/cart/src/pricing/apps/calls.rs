@@ -8,7 +8,7 @@ use apps::Capability;
 use cache::{Bounds, MemoryCache, SyncCache};
 use cart_client::order_checks::is_from_app;
 use database::BoxFuture;
-use events::{AppId, CartId};
+use domain::{AppId, CartId};
 use futures_util::future::join_all;
 use service::Error;
 use tokio::sync::Semaphore;

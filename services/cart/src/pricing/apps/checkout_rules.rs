@@ -3,7 +3,7 @@
 use apps::Capability;
 use apps::protocol::{Purchase, ValidateCheckout};
 use cart_client::order_checks::OrderSummary;
-use events::Market;
+use domain::Market;
 use service::Error;
 
 use super::facts::Subject;

@@ -8,7 +8,7 @@ use apps::Apps;
 use apps::protocol::{Named, Source};
 use cache::{Bounds, SyncCache};
 use database::Database;
-use events::{CustomerId, ProductId, UserId};
+use domain::{CustomerId, ProductId, UserId};
 use orders_client::OrdersClient;
 use orders_client::customers::{CustomerFilter, CustomersApi};
 use products_client::customer_groups::CustomerGroupsApi;

@@ -2,7 +2,7 @@
 
 use apps::Capability;
 use apps::protocol::{Line, ListDiscounts, OfferedDiscount, Purchase, Reduced};
-use events::{
+use domain::{
     AppDiscount, AppId, AppliedDiscount, DiscountId, DiscountTarget, DiscountValue, GIFT_CARD_TAX_CLASS, Market,
     ProductId,
 };

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use apps::protocol::{Customer, Line, Named, Source};
-use events::{Market, ProductId, UserId};
+use domain::{Market, ProductId, UserId};
 use serde::Serialize;
 
 /// The buyer and the products of a purchase.

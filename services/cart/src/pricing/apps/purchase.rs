@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, HashMap};
 use apps::protocol::{Address, Customer, Line, Purchase, Shipping, Source};
 use cart_client::SendTo;
 use cart_client::order_checks::{LineSummary, OrderSummary, ShippingSummary};
-use events::{Currency, MetadataItem, Money, ProductId, STANDARD_TAX_CLASS, tax_class_key};
+use domain::{Currency, MetadataItem, Money, ProductId, STANDARD_TAX_CLASS, tax_class_key};
 use service::Error;
 use shop_settings::Shop;
 

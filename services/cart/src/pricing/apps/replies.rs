@@ -8,7 +8,7 @@ use std::sync::Arc;
 use apps::protocol::Request;
 use apps::{App, Capability};
 use database::BoxFuture;
-use events::AppId;
+use domain::AppId;
 use service::Error;
 use uuid::Uuid;
 

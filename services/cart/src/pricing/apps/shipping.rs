@@ -3,7 +3,7 @@
 use apps::Capability;
 use apps::protocol::{GetShippingRates, Purchase, ShopMethod};
 use cart_client::taxes::Place;
-use events::ShippingMethodId;
+use domain::ShippingMethodId;
 use service::Error;
 use uuid::Uuid;
 

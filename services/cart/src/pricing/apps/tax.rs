@@ -4,7 +4,7 @@ use apps::App;
 use apps::protocol::{Address, GetTaxRates, Line, Purchase, TaxRate};
 use cart_client::order_checks::ShippingSummary;
 use cart_client::taxes::Place;
-use events::{AppliedRate, GIFT_CARD_TAX_CLASS, Percent, TaxComponent};
+use domain::{AppliedRate, GIFT_CARD_TAX_CLASS, Percent, TaxComponent};
 use service::Error;
 
 use super::{Pending, Replies, purchase};

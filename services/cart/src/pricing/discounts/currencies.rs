@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use events::{Currency, DiscountValue, ExchangeRates};
+use domain::{Currency, DiscountValue, ExchangeRates};
 use pricing::Discount;
 
 /// Converts discounts to the currency `to`. An automatic discount keeps its currency, so that pricing skips it, if that
@@ -35,7 +35,7 @@ fn is_same_offer(one: &Discount, other: &Discount) -> bool {
 #[cfg(test)]
 mod tests {
     use cart_client::discounts::DiscountTerms;
-    use events::{DiscountId, DiscountTarget, Money, SellerRate};
+    use domain::{DiscountId, DiscountTarget, Money, SellerRate};
 
     use super::*;
     use crate::pricing::discounts::Rule;

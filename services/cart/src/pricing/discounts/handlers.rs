@@ -8,7 +8,7 @@ use cart_client::discounts::{
 use chrono::{NaiveDate, Utc};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{CategoryId, DiscountId};
+use domain::{CategoryId, DiscountId};
 use products_client::Category;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, pagination, validate};

@@ -5,7 +5,7 @@ pub(crate) mod repository;
 
 use cart_client::imports::{DiscountImportsApi, ImportCodeUses, ImportDiscounts};
 use database::Transaction;
-use events::DiscountId;
+use domain::DiscountId;
 use service::imports::{Batch, Outcome, Outcomes, check_size};
 use service::{Caller, Error, async_methods};
 

@@ -6,7 +6,7 @@ use cart_client::quotes::held_by_order;
 use cart_client::staff_orders::DiscountUse;
 use chrono::NaiveDate;
 use database::{Command, Connection, Transaction};
-use events::{DiscountId, Money, OrderId};
+use domain::{DiscountId, Money, OrderId};
 use pricing::Discount;
 use service::Error;
 

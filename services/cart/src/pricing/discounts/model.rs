@@ -3,7 +3,7 @@
 use cart_client::discounts::{DiscountStatus, DiscountTerms, MAX_CODE_CHARS};
 use cart_client::quotes::{below_quantity, below_subtotal};
 use chrono::NaiveDate;
-use events::{CategoryId, DiscountId, DiscountValue, ProductGroupId, ProductId, UserId};
+use domain::{CategoryId, DiscountId, DiscountValue, ProductGroupId, ProductId, UserId};
 use pricing::{BuyXGetY, Discount, Selection, Skipped};
 use service::{Error, email_address};
 
@@ -56,7 +56,7 @@ pub fn check_limits(limits: Limits, uses: Uses) -> Result<(), Refusal> {
 }
 
 /// The state of one order's use of one discount. Checkout creates it as `Held`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, events::Named)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, domain::Named)]
 pub enum Redemption {
     /// The order is pending.
     Held,
@@ -265,7 +265,7 @@ pub fn skipped_error(code: &str, skipped: Skipped) -> Error {
 
 #[cfg(test)]
 mod tests {
-    use events::DiscountTarget;
+    use domain::DiscountTarget;
 
     use super::*;
 

@@ -5,7 +5,7 @@ pub(crate) mod redemptions;
 use cart_client::discounts::{Discount, DiscountTerms, SingleUseCode};
 use chrono::NaiveDate;
 use database::{Connection, Row, Transaction};
-use events::{Currency, DiscountId, Money};
+use domain::{Currency, DiscountId, Money};
 use json::Json;
 use rust_decimal::Decimal;
 use service::{Error, OnConstraint};

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use cart_client::staff_orders::{DiscountUse, RedeemDiscounts};
 use chrono::NaiveDate;
 use database::Transaction;
-use events::DiscountId;
+use domain::DiscountId;
 use service::{Error, OnConstraint};
 
 use super::repository::redemptions;

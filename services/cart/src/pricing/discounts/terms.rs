@@ -2,7 +2,7 @@
 
 use cart_client::discounts::{DiscountTerms, UpdateDiscount};
 use chrono::Datelike;
-use events::{CategoryId, DiscountTarget, Percent};
+use domain::{CategoryId, DiscountTarget, Percent};
 use products_client::Category;
 use service::{Error, validate};
 
@@ -104,7 +104,7 @@ pub fn random_code(prefix: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use events::{Currency, DiscountTarget, Money};
+    use domain::{Currency, DiscountTarget, Money};
 
     use super::*;
 

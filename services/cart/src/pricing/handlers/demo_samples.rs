@@ -3,7 +3,7 @@
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{DiscountTerms, DiscountsApi, UpdateDiscount};
 use cart_client::shipping::ShippingApi;
-use events::{Currency, DiscountTarget, Money};
+use domain::{Currency, DiscountTarget, Money};
 use service::{Caller, Error, async_methods};
 
 use crate::pricing::Pricing;

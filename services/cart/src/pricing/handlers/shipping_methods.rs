@@ -5,7 +5,7 @@ use cart_client::CartClient;
 use cart_client::shipping::{CreateShippingMethod, ShippingApi, ShippingMethod, UpdateShippingMethod};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{LocationId, ShippingMethodId};
+use domain::{LocationId, ShippingMethodId};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Found, async_methods};
 

@@ -10,7 +10,7 @@ use cart_client::taxes::{
 use cart_client::{CartClient, Region};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::{AppliedRate, STANDARD_TAX_CLASS, TaxRateId, TaxRegion, ZERO_TAX_CLASS};
+use domain::{AppliedRate, STANDARD_TAX_CLASS, TaxRateId, TaxRegion, ZERO_TAX_CLASS};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 use uuid::Uuid;

@@ -4,7 +4,7 @@ use cart_client::zones::{SetZone, ZonesApi};
 use cart_client::{CartClient, Destination, Rate, Region};
 use database::Transaction;
 use database::audit::{Action, Operator, Subject};
-use events::Currency;
+use domain::Currency;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 use uuid::Uuid;

@@ -1,6 +1,7 @@
 //! The prices that price lists give some products. No I/O.
 
-use events::{CartCheckoutInitiated, Currency, ExchangeRates, LineInput, Market, Money, ProductId, SellerRate, UserId};
+use domain::{Currency, ExchangeRates, LineInput, Market, Money, ProductId, SellerRate, UserId};
+use events::CartCheckoutInitiated;
 use products_client::prices::{LinePrice, UnitPrices};
 
 use crate::catalogue::{CatalogueProduct, ProductDetails};

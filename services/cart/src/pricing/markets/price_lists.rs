@@ -5,7 +5,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use chrono::Utc;
-use events::{ExchangeRates, Market, PricingContext, ProductId, UserId};
+use domain::{ExchangeRates, Market, PricingContext, ProductId, UserId};
 use products_client::prices::{LineToPrice, PriceLookup, PriceMarkets, PricesApi, RegularPrice, RegularPriceLookup};
 use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};

@@ -5,7 +5,7 @@ pub mod repository;
 use cart_client::Region;
 use cart_client::shipping::{CreateShippingMethod, MAX_METHODS, ShippingMethod, ShippingTerms, UpdateShippingMethod};
 use cart_client::taxes::Place;
-use events::{Currency, ShippingMethodId};
+use domain::{Currency, ShippingMethodId};
 use service::Error;
 
 use super::zones::{Zone, destination_not_found};

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use cart_client::shipping::{ShippingMethod, Surcharges};
 use cart_client::taxes::Place;
 use cart_client::{Destination, Region};
-use events::{Currency, ExchangeRates, Money, ProductId, ShippingMethodId};
+use domain::{Currency, ExchangeRates, Money, ProductId, ShippingMethodId};
 use shop_settings::Shop;
 
 use super::zones::Zone;

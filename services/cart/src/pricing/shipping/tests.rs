@@ -7,7 +7,7 @@ use serde_json::{Value, from_value, json};
 use service::Error;
 
 fn terms(zone: &str, mut places: Value) -> Result<ShippingTerms, Error> {
-    (places["pickup"], places["price"]) = (json!(false), json!(events::Money::zero("EUR".parse().unwrap())));
+    (places["pickup"], places["price"]) = (json!(false), json!(domain::Money::zero("EUR".parse().unwrap())));
     let zone: Vec<Region> = zone.split(' ').map(|code| code.parse().unwrap()).collect();
     let checked = from_value::<ShippingTerms>(places).unwrap().with_checked_places(&zone, None)?;
     assert_eq!(checked.clone().with_checked_places(&zone, None).unwrap(), checked, "saving again changes nothing");

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use cart_client::shipping::{ShippingMethod, ShippingTerms};
 use cart_client::zones::SetZone;
 use cart_client::{Percent, Rate, Region, ShippingTax};
-use events::Currency;
+use domain::Currency;
 use service::{Error, validate};
 use uuid::Uuid;
 

@@ -8,7 +8,7 @@ use cart_client::shipping::{ShippingMethod, ShippingTerms};
 use cart_client::taxes::{self, Place};
 use cart_client::{Destination, Rate, Region};
 use chrono::DateTime;
-use events::{
+use domain::{
     AppliedRate, ChosenShipping, Currency, Money, Percent, ShippingMethodId, TaxCategory, TaxRate, TaxRegion,
     tax_class_key,
 };

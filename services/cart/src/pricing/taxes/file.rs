@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::slice;
 
 use cart_client::taxes::{MAX_TAX_RATES, SetTaxRate, TaxRate};
-use events::Percent;
+use domain::Percent;
 use layout::{Column, Layout};
 use rust_decimal::Decimal;
 use service::{Error, FieldError};

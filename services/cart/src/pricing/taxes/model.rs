@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use addresses::Country;
 use cart_client::places::{Pattern, letters_and_digits, region_key};
 use cart_client::taxes::{SetTaxRate, TaxRate};
-use events::{GIFT_CARD_TAX_CLASS, MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
+use domain::{GIFT_CARD_TAX_CLASS, MAX_TAX_CLASS_CHARS, Percent, TaxCategory, TaxRateId, tax_class_key};
 use service::FieldError;
 
 /// Maximum number of postal codes, and of cities, in one rate.

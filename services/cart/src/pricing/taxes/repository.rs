@@ -2,7 +2,7 @@
 
 use cart_client::taxes::TaxRate;
 use database::{Connection, Row, Transaction};
-use events::{Percent, TaxCategory, TaxRateId};
+use domain::{Percent, TaxCategory, TaxRateId};
 use rust_decimal::Decimal;
 use serde_json::{Value, json};
 use service::Error;

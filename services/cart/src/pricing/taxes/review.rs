@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use cart_client::Region;
 use cart_client::places::Pattern;
 use cart_client::taxes::{Place, TaxRate};
-use events::Percent;
+use domain::Percent;
 
 use super::TaxTable;
 use super::model::scope;

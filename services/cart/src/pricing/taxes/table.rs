@@ -7,7 +7,7 @@ use addresses::{Country, Field};
 use cart_client::Region;
 use cart_client::places::{Pattern, city_keys, postal_key, region_key};
 use cart_client::taxes::{Place, TaxRate};
-use events::{AppliedRate, Percent, STANDARD_TAX_CLASS, TaxCategory, TaxComponent, ZERO_TAX_CLASS, tax_class_key};
+use domain::{AppliedRate, Percent, STANDARD_TAX_CLASS, TaxCategory, TaxComponent, ZERO_TAX_CLASS, tax_class_key};
 
 /// All tax rates of the shop. A lookup reads only the rates filed under the address's postal code, city or region.
 #[derive(Debug, Default)]

@@ -1,7 +1,7 @@
 //! Tests of the file reader and the table, from CSV text to the applied rate.
 
 use cart_client::taxes::Place;
-use events::{AppliedRate, Percent, TaxCategory};
+use domain::{AppliedRate, Percent, TaxCategory};
 
 use super::{TaxTable, file, review};
 

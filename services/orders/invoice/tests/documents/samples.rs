@@ -1,6 +1,6 @@
 //! Sample documents, and random ones from the real pricing function.
 
-use events::{
+use domain::{
     AppliedRate, Currency, DiscountId, DiscountTarget, DiscountValue, Language, Money, Percent, PriceBreakdown,
     ProductId, ReverseCharge, SellerRate, TaxCategory,
 };
@@ -133,7 +133,7 @@ pub fn in_currency(code: &str, gross: i64, tax: i64) -> Invoice {
 /// Goods with GST and PST, a book with only GST, and a rate with four decimals.
 fn two_taxes() -> Invoice {
     let tax =
-        |name: &str, percent: &str| events::TaxComponent { name: Some(name.into()), percent: rate(percent).percent };
+        |name: &str, percent: &str| domain::TaxComponent { name: Some(name.into()), percent: rate(percent).percent };
     of(vec![
         line(
             "Teapot",

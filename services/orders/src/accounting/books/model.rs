@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
-use events::{Currency, Money, MoneyError, Percent, TaxLine, TaxRegion};
+use domain::{Currency, Money, MoneyError, Percent, TaxLine, TaxRegion};
 use orders_client::books::{DecimalSeparator, SalesSummary};
 use orders_client::tax_report::TaxPeriod;
 use rust_decimal::{Decimal, RoundingStrategy};

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use database::{Connection, Row};
-use events::{Currency, Money, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
+use domain::{Currency, Money, OrderId, Percent, ReverseCharge, TaxCategory, TaxLine};
 use invoice::{Invoice, Kind};
 use json::Json;
 use orders_client::OrderNumber;

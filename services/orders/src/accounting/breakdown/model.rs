@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
-use events::{Currency, Money, MoneyError};
+use domain::{Currency, Money, MoneyError};
 use orders_client::books::DecimalSeparator;
 use orders_client::breakdown::{SalesBreakdown, SalesDimension, SalesRow};
 use products_client::headings::VariantHeadings;

@@ -3,7 +3,7 @@
 use addresses::{EU_STATES, NORTHERN_IRELAND};
 use chrono::{Datelike, TimeZone, Utc};
 use database::{Connection, Row};
-use events::Currency;
+use domain::Currency;
 use rust_decimal::Decimal;
 use service::Error;
 use shop_settings::Shop;

@@ -1,7 +1,7 @@
 //! The content of invoices and credit notes.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use events::{
+use domain::{
     Address, AppliedRate, Language, LineDetail, LineInput, Money, OrderEditId, Percent, RefundDestination, TaxCategory,
     payment_method,
 };
@@ -359,7 +359,7 @@ mod tests {
 
     #[test]
     fn units_keep_their_price_after_a_partial_amount() {
-        let euros = |amount: i64| Money::from_minor(amount * 100, events::Currency::EUR).unwrap();
+        let euros = |amount: i64| Money::from_minor(amount * 100, domain::Currency::EUR).unwrap();
         let share = |quantity, gross: i64| Share { quantity, gross: euros(gross), tax: euros(gross / 5) };
         let line = serde_json::json!({"name": "Tea", "quantity": 4, "gross": euros(100), "tax": euros(20),
             "discount": euros(0), "rate": AppliedRate::plain("25".parse().unwrap())});

@@ -1,6 +1,6 @@
 //! Invoice emails. The queued row names the document, which is rendered and attached at send time.
 
-use events::{InvoiceId, Money};
+use domain::{InvoiceId, Money};
 use invoice::{Invoice, Kind, Settlement};
 use mail::{Attachment, Due, Mail};
 use orders_client::invoices::InvoiceFormat;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use events::CorrelationId;
+use domain::CorrelationId;
 use invoice::Logo;
 use products_client::{PictureQuery, ProductsApi, UPLOADS};
 use service::{Caller, Error};

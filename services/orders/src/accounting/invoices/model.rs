@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Datelike, NaiveDate, Utc};
-use events::{InvoiceId, OrderEditId, OrderId, RefundId, SellerRate, ShippingPart, UserId};
+use domain::{InvoiceId, OrderEditId, OrderId, RefundId, SellerRate, ShippingPart, UserId};
 use invoice::{Invoice, Kind, Reference};
 use orders_client::invoices::InvoiceFilter;
 use orders_client::{Order, OrderNumber};

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use chrono::NaiveDate;
 use database::{Command, Connection, Database, Row, Transaction};
-use events::{InvoiceId, OrderId, UserId};
+use domain::{InvoiceId, OrderId, UserId};
 use invoice::{Kind, Logo, Reference, Totals};
 use json::Json;
 use mail::Mail;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use database::{BoxFuture, Transaction};
-use events::OrderId;
+use domain::OrderId;
 use service::Error;
 use service::jobs::{Jobs, Next};
 use shop_settings::Shop;

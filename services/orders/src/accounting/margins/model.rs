@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
-use events::{Currency, Money, MoneyError, ProductId, SellerRate};
+use domain::{Currency, Money, MoneyError, ProductId, SellerRate};
 use orders_client::margins::{Margin, MarginReport, ProductMargin};
 use products_client::costs::CostKey;
 use rust_decimal::{Decimal, RoundingStrategy};

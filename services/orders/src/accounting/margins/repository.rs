@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Row};
-use events::Currency;
+use domain::Currency;
 use json::Json;
 use products_client::costs::CostKey;
 use service::Error;

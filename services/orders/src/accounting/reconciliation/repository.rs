@@ -1,7 +1,7 @@
 //! SQL for reconciliation: scans confirmed and finished orders by id.
 
 use database::{Connection, Error};
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 
 database::statements! {
     ENDED = "SELECT id, status FROM orders

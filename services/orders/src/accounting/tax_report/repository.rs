@@ -1,7 +1,7 @@
 //! SQL of the tax report.
 
 use database::{Connection, Row};
-use events::{Currency, Money, Percent, ReverseCharge, TaxCategory};
+use domain::{Currency, Money, Percent, ReverseCharge, TaxCategory};
 use orders_client::tax_report::TaxReportRow;
 use rust_decimal::Decimal;
 use service::Error;

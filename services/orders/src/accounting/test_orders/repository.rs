@@ -1,7 +1,8 @@
 //! SQL that marks test orders.
 
 use database::{Error, Transaction, outbox};
-use events::{Draft, OrderId, OrderMarkedAsTest};
+use domain::OrderId;
+use events::{Draft, OrderMarkedAsTest};
 
 use crate::SERVICE;
 

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use cart_client::taxes::{CompareTaxes, Place};
-use events::{Address, CartCheckoutInitiated, OrderStatus, STANDARD_TAX_CLASS};
+use domain::{Address, OrderStatus, STANDARD_TAX_CLASS};
+use events::CartCheckoutInitiated;
 use orders_client::{Order, is_cancellable};
 use service::Error;
 

@@ -1,7 +1,8 @@
 //! SQL for address corrections.
 
 use database::{Connection, Error, Row, Transaction};
-use events::{Address, CartCheckoutInitiated, EventId, OrderId};
+use domain::{Address, EventId, OrderId};
+use events::CartCheckoutInitiated;
 use json::Json;
 
 database::statements! {
@@ -43,7 +44,7 @@ pub async fn service_tax_classes(db: &Connection, id: OrderId) -> Result<Vec<Str
 }
 
 fn class(row: &Row) -> String {
-    row.get::<_, Option<&str>>("class").unwrap_or(events::STANDARD_TAX_CLASS).to_owned()
+    row.get::<_, Option<&str>>("class").unwrap_or(domain::STANDARD_TAX_CLASS).to_owned()
 }
 
 /// Changes an order's shipping address, and its billing address if one is given.

@@ -1,7 +1,8 @@
 //! The description of an existing order for apps. No I/O.
 
 use cart_client::order_checks::{LineSummary, OrderSummary, ShippingSummary};
-use events::{CartCheckoutInitiated, Money, MoneyError};
+use domain::{Money, MoneyError};
+use events::CartCheckoutInitiated;
 use service::Error;
 
 use crate::after_sale::sale::Sale;

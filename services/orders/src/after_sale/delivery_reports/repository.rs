@@ -1,7 +1,7 @@
 //! SQL for the queue of delivery reports. Each statement commits on its own.
 
 use database::{Database, Error};
-use events::OrderId;
+use domain::OrderId;
 use uuid::Uuid;
 
 database::statements! {

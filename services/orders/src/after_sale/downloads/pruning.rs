@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use database::Database;
-use events::ProductId;
+use domain::ProductId;
 use products_client::files::FilesApi;
 use service::jobs::Jobs;
 use service::{Caller, Error, Found, PageQuery, TokenKeys};

@@ -1,7 +1,7 @@
 //! SQL for the download consent, and for the pruning of files.
 
 use database::{Connection, Error, Transaction};
-use events::{OrderId, ProductId};
+use domain::{OrderId, ProductId};
 use orders_client::downloads::SetDownloadConsent;
 
 database::statements! {

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use cart_client::order_checks::OrderSummary;
-use events::{AppliedDiscount, DiscountId, GIFT_CARD_TAX_CLASS, Money, MoneyError};
+use domain::{AppliedDiscount, DiscountId, GIFT_CARD_TAX_CLASS, Money, MoneyError};
 use orders_client::edits::AddedItem;
 use pricing::{allocate, share};
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use cart_client::MAX_QUANTITY;
 use cart_client::order_edits::{EditPrices, VariantPrice};
-use events::{Money, OrderEditId, OrderId, ProductId, RefundDestination, SoldBundle, UserId};
+use domain::{Money, OrderEditId, OrderId, ProductId, RefundDestination, SoldBundle, UserId};
 use mail::Mail;
 use orders_client::Order;
 use orders_client::edits::{AddedItem, EditOrder, OrderEditLine, OrderEditPreview};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use cart_client::order_edits::{EditPrices, VariantOffer, VariantPrice};
-use events::{
+use domain::{
     AppliedDiscount, GIFT_CARD_TAX_CLASS, LineInput, Metadata, MetadataWithLines, Money, MoneyError, OrderLine,
     Percent, PricedLine, ProductId, ProductInput, StaffLine,
 };

@@ -1,7 +1,7 @@
 //! SQL for edits. A row in `pending_edits` is either deleted with the edit's transaction or marked abandoned, never both.
 
 use database::{Command, Connection, Error, Transaction};
-use events::{Money, MoneyError, OrderEditId, OrderId, UserId};
+use domain::{Money, MoneyError, OrderEditId, OrderId, UserId};
 use json::Json;
 use orders_client::edits::OrderEdit;
 use orders_client::{Order, OrderItem};

@@ -3,7 +3,7 @@
 use cart_client::SendTo;
 use cart_client::order_checks::OrderSummary;
 use cart_client::order_edits::{EditShipping, EditShippingTerms};
-use events::{DiscountTarget, Money, MoneyError, PricingContext, ShippingPart};
+use domain::{DiscountTarget, Money, MoneyError, PricingContext, ShippingPart};
 use orders_client::Order;
 use orders_client::edits::EditOrder;
 use pricing::{allocate, tax_on};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::BoxFuture;
-use events::{OrderEditId, SoldBundle};
+use domain::{OrderEditId, SoldBundle};
 use products_client::order_stock::{GiveBackStock, TakeStock};
 use service::jobs::Jobs;
 use service::{Caller, Error};

@@ -1,7 +1,7 @@
 //! Swaps: added units that replace removed units of the same product. No I/O.
 
 use cart_client::order_edits::VariantPrice;
-use events::{AppliedDiscount, DiscountId, DiscountTarget, LineInput, Metadata, Money, MoneyError, Percent};
+use domain::{AppliedDiscount, DiscountId, DiscountTarget, LineInput, Metadata, Money, MoneyError, Percent};
 use orders_client::edits::AddedItem;
 use orders_client::{Order, OrderItem};
 use pricing::refunds::{Balance, Share};

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use cart_client::order_edits::{EditTerms, EditedVariant, FilledInput, OrderTax};
 use cart_client::taxes::Place;
-use events::{CartCheckoutInitiated, FieldType};
+use domain::FieldType;
+use events::CartCheckoutInitiated;
 use orders_client::Order;
 use orders_client::edits::AddedItem;
 use service::Error;

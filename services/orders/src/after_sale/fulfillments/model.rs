@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use events::{FulfillmentId, Money, OrderId};
+use domain::{FulfillmentId, Money, OrderId};
 use mail::Mail;
 use orders_client::fulfillments::{CreateFulfillment, Fulfillment, FulfillmentItem, MAX_FULFILLMENTS};
 use orders_client::{ItemQuantity, Order, OrderItem};

@@ -3,7 +3,7 @@
 //! An order that the previous release shipped has no row here. It reads as one implicit fulfilment with the order's id.
 
 use database::{Command, Connection, Error, Row, Transaction};
-use events::{FulfillmentId, Money, OrderId, OrderItemId, Tracking, UserId};
+use domain::{FulfillmentId, Money, OrderId, OrderItemId, Tracking, UserId};
 use json::Json;
 use orders_client::fulfillments::{Fulfillment, FulfillmentItem};
 use orders_client::labels::DeliveryStatus;

@@ -2,7 +2,7 @@
 
 use apps::protocol::{Progress, TrackingReport};
 use chrono::{DateTime, Utc};
-use events::{AppId, FulfillmentId, LabelId, LocationId, Money, OrderId, Tracking};
+use domain::{AppId, FulfillmentId, LabelId, LocationId, Money, OrderId, Tracking};
 use orders_client::ItemQuantity;
 use orders_client::fulfillments::CreateFulfillment;
 use orders_client::labels::{DeliveryStatus, Label, LabelStatus};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use addresses::VatArea;
 use apps::api::AppDetails;
 use apps::protocol::{Address, BuyLabel, LabelItem};
-use events::{LabelId, Language, Money, UserId};
+use domain::{LabelId, Language, Money, UserId};
 use orders_client::fulfillments::CreateFulfillment;
 use orders_client::labels::{LabelStatus, OrderToLabel};
 use orders_client::{ItemQuantity, OrderItem};
@@ -30,7 +30,7 @@ pub struct Facts {
 }
 
 /// Returns the address of the parcels' location, or else the seller's.
-pub fn sender(location: Option<&events::Address>, shop: &Shop) -> Result<Address, Error> {
+pub fn sender(location: Option<&domain::Address>, shop: &Shop) -> Result<Address, Error> {
     let seller = shop.seller.clone();
     match (location, seller.country_code) {
         (Some(address), _) => Ok(address.into()),

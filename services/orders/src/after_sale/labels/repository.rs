@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use apps::protocol::BuyLabel;
 use database::{Command, Connection, Database, Row, Transaction};
-use events::{AppId, LabelId, OrderId};
+use domain::{AppId, LabelId, OrderId};
 use json::Json;
 use orders_client::labels::{DeliveryStatus, PrintLabels};
 use service::Error;

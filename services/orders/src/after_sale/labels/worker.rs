@@ -8,7 +8,7 @@ use apps::protocol::{BuyLabel, LabelPurchase, LabelVoid, ReadTracking, Standalon
 use apps::relay::{RelayedCall, RelayedReply, RelayedType};
 use axum::http::StatusCode;
 use database::{BoxFuture, Transaction};
-use events::OrderId;
+use domain::OrderId;
 use futures_util::future::join_all;
 use orders_client::labels::LabelStatus;
 use serde_json::{Value, json};
@@ -221,7 +221,7 @@ async fn create_parcel(
     sale: Sale,
     label: &Stored,
     checks: Result<Checks, Error>,
-) -> Result<events::FulfillmentId, Error> {
+) -> Result<domain::FulfillmentId, Error> {
     let mut config = config.clone();
     if label.is_restored {
         config.sends_email = false.into();

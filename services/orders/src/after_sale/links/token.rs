@@ -2,7 +2,7 @@
 //! address, so correcting a mistyped address revokes the links that went to it.
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::OrderId;
+use domain::OrderId;
 use service::TokenKeys;
 
 /// How long a link works after its email was sent.

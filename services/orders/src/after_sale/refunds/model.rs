@@ -1,6 +1,6 @@
 //! Decisions about refunds by line item, and their API types and email. No I/O.
 
-use events::{Money, OrderItemId, RefundDestination};
+use domain::{Money, OrderItemId, RefundDestination};
 use mail::Mail;
 use orders_client::refunds::{OrderRefund, OrderRefundItem, OrderRefundStatus, PreviewRefund, RefundPreview};
 use orders_client::{ItemQuantity, Order};
@@ -47,7 +47,7 @@ pub(super) struct Applied {
 }
 
 pub(super) fn check_reason(reason: Option<&str>) -> Result<(), Error> {
-    if reason.is_some_and(|reason| events::rules::length(reason) > MAX_REASON_CHARS) {
+    if reason.is_some_and(|reason| domain::rules::length(reason) > MAX_REASON_CHARS) {
         return Err(Error::invalid("reason", "too_long", "reason must be at most 500 characters"));
     }
     Ok(())

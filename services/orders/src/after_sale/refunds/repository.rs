@@ -1,7 +1,7 @@
 //! SQL for the queue of orders that must be compared with their payments.
 
 use database::{Connection, Transaction};
-use events::OrderId;
+use domain::OrderId;
 
 database::statements! {
     /// The lease is also the delay until the next check: 2 s, doubling up to 30 s.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use database::{BoxFuture, Transaction};
-use events::OrderId;
+use domain::OrderId;
 use service::jobs::Jobs;
 use service::{Caller, Error};
 

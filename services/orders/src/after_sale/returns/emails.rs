@@ -1,6 +1,6 @@
 //! Emails about returns. A queued email stores ids and an amount; its texts are read when it is sent.
 
-use events::ReturnId;
+use domain::ReturnId;
 use mail::{Due, MUST_MENTION, Mail};
 use orders_client::returns::Return;
 use serde_json::{Value, json};

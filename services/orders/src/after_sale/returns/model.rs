@@ -1,7 +1,7 @@
 //! The state machine of a return, the return period, and the effect of each step on the order. No I/O.
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{ReturnId, UserId};
+use domain::{ReturnId, UserId};
 use orders_client::returns::{
     ReceiveReturn, RequestedExchange, Return, ReturnItem, ReturnReason, ReturnStatus, ReturnStep,
 };

@@ -1,7 +1,7 @@
 //! SQL for returns.
 
 use database::{Command, Connection, Error, OldRows, Row, Transaction};
-use events::{OrderId, OrderItemId, ProductId, ReturnId, UserId};
+use domain::{OrderId, OrderItemId, ProductId, ReturnId, UserId};
 use json::Json;
 use orders_client::returns::{OrderReturns, Return, ReturnItem, ReturnStatus};
 use orders_client::{Order, OrderItem};
@@ -117,7 +117,7 @@ pub async fn of_orders(
     ids: &[OrderId],
     owner: Option<UserId>,
 ) -> Result<Vec<OrderReturns>, Error> {
-    let orders = db.query(RETURN_ELIGIBILITY, &[&ids, &owner, &events::GIFT_CARD_TAX_CLASS]).await?;
+    let orders = db.query(RETURN_ELIGIBILITY, &[&ids, &owner, &domain::GIFT_CARD_TAX_CLASS]).await?;
     let ids: Vec<OrderId> = orders.iter().map(|order| order.get("id")).collect();
     let mut all: Vec<Return> = db.query(RETURNS_OF_ORDERS, &[&ids]).await?.iter().map(return_from).collect();
     let with_returns = |order: &Row| {

@@ -1,6 +1,6 @@
 //! Decides which lines of a sale give access to files, and which the shopper can no longer withdraw from. No I/O.
 
-use events::Money;
+use domain::Money;
 use mail::Mail;
 use orders_client::{ItemQuantity, OrderItem};
 use payments_client::RefundStatus;

@@ -1,9 +1,10 @@
 //! The effect of an edit on a sale: new lines and shipping, and one refund for what it takes out. No I/O.
 
-use events::{
-    AppliedDiscount, Metadata, Money, MoneyError, OrderEditId, OrderEdited, OrderLine, Percent, PricedLine,
-    ShippingPart, TaxLine, UserId,
+use domain::{
+    AppliedDiscount, Metadata, Money, MoneyError, OrderEditId, OrderLine, Percent, PricedLine, ShippingPart, TaxLine,
+    UserId,
 };
+use events::OrderEdited;
 use orders_client::ItemQuantity;
 use service::Error;
 

@@ -3,10 +3,11 @@
 use std::cmp::Reverse;
 
 use chrono::{DateTime, Utc};
-use events::{
-    AppliedRate, ItemRefundRequested, LocationId, Money, OrderEditId, OrderItemsRefunded, ProductId, RefundDestination,
-    RefundId, RefundedGiftCards, RefundedLine, ReturnId, UserId,
+use domain::{
+    AppliedRate, LocationId, Money, OrderEditId, ProductId, RefundDestination, RefundId, RefundedGiftCards,
+    RefundedLine, ReturnId, UserId,
 };
+use events::{ItemRefundRequested, OrderItemsRefunded};
 use orders_client::refunds::ItemAmount;
 use orders_client::{ItemQuantity, OrderItem, PaymentMethodKind};
 use payments_client::RefundStatus;

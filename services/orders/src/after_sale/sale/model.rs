@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
-use events::{
-    Draft, Event, EventId, Language, LocationId, Money, OrderEditId, OrderUpdated, ProductId, RefundId,
-    RestockRequested, ShippingPart, StockLine, Tracking,
+use domain::{
+    EventId, Language, LocationId, Money, OrderEditId, ProductId, RefundId, ShippingPart, StockLine, Tracking,
 };
+use events::{Draft, Event, OrderUpdated, RestockRequested};
 use orders_client::{ItemQuantity, Order};
 use service::Error;
 use uuid::Uuid;

@@ -3,7 +3,8 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Row, Transaction, outbox};
-use events::{Charges, Money, OrderId, OrderLine, RestockRequested, ShippingPart, StockRestocked};
+use domain::{Charges, Money, OrderId, OrderLine, ShippingPart};
+use events::{RestockRequested, StockRestocked};
 use json::Json;
 use mail::Mail;
 use orders_client::{Order, OrderItem};
@@ -271,7 +272,7 @@ impl Sale {
                 self.rate_at(part.position).map(|rate| rate.percent.decimal())
             })
             .set_column("tax_category", &refund.parts, |part| {
-                self.rate_at(part.position).map(events::AppliedRate::code)
+                self.rate_at(part.position).map(domain::AppliedRate::code)
             })
             .set("record_later", refund.record_later)
             .set_column("tax_rate", &refund.parts, |part| {

@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use database::Database;
-use events::{Money, OrderId, payment_method};
+use domain::{Money, OrderId, payment_method};
 use orders_client::PaymentMethodKind;
 use payments_client::accounts::{OrderAccount, account_of, refunds_of_sale};
 use payments_client::{PaymentsApi, RefundOrigin, RefundStatus};

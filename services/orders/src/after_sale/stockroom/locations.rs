@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use events::{LocationId, OrderId};
+use domain::{LocationId, OrderId};
 use orders_client::{ItemQuantity, Order, OrderItem};
 use products_client::order_stock::{ParcelCheck, PlannedParcel, ShortParcel};
 use service::{Error, Found};

@@ -1,7 +1,7 @@
 //! SQL for the units of orders, and for the queue of their reports.
 
 use database::{Command, Connection, Database, Error};
-use events::{LocationId, OrderId, OrderUnits, ProductId};
+use domain::{LocationId, OrderId, OrderUnits, ProductId};
 use json::Json;
 use uuid::Uuid;
 

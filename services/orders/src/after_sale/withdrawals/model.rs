@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::Language;
+use domain::Language;
 use mail::Mail;
 use orders_client::withdrawals::Withdrawal;
 use serde_json::json;

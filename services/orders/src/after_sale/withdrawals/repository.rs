@@ -1,7 +1,7 @@
 //! SQL for withdrawals.
 
 use database::{Connection, Error, OldRows, Row, ToSql, Transaction};
-use events::{OrderId, ReturnId, UserId};
+use domain::{OrderId, ReturnId, UserId};
 use orders_client::OrderNumber;
 use orders_client::withdrawals::{SubmitWithdrawal, Withdrawal, WithdrawalStatus};
 use shop_settings::Shop;

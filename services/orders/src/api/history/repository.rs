@@ -1,7 +1,7 @@
 //! SQL for an order's history.
 
 use database::{Connection, Error, Row, Transaction};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use orders_client::history::HistoryEntry;
 use rust_decimal::Decimal;
 use uuid::Uuid;

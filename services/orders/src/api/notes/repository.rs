@@ -1,7 +1,7 @@
 //! SQL for order notes.
 
 use database::{Connection, Error, Row, Transaction};
-use events::OrderId;
+use domain::OrderId;
 use orders_client::notes::OrderNote;
 use uuid::Uuid;
 

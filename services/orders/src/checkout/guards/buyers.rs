@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use database::BoxFuture;
-use events::UserId;
+use domain::UserId;
 use service::jobs::Jobs;
 use service::{Caller, Error, Found, TokenKeys};
 use users_client::guests::{GuestLimitApi, MAX_BUYERS, RecordBuyers};

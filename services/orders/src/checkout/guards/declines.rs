@@ -3,7 +3,7 @@
 pub(crate) mod repository;
 
 use database::Command;
-use events::OrderId;
+use domain::OrderId;
 use orders_client::{PaymentMethodKind, PlaceOrder};
 use service::jobs::{HOUR, Jobs};
 use service::{Caller, Error};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use database::{Command, Connection, Error, Transaction};
-use events::{Metadata, MetadataWithLines, OrderId, ProductId};
+use domain::{Metadata, MetadataWithLines, OrderId, ProductId};
 
 database::statements! {
     PRIVATE_METADATA = "SELECT id AS order_id, NULL::uuid AS product_id, private_metadata FROM orders

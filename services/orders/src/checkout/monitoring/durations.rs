@@ -2,7 +2,7 @@
 //! generated at checkout.
 
 use chrono::Utc;
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 
 use crate::checkout::saga::State;
 

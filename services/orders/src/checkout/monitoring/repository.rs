@@ -1,7 +1,7 @@
 //! SQL for the admin views and metrics of sagas.
 
 use database::{Connection, Error, Row};
-use events::OrderId;
+use domain::OrderId;
 use orders_client::{Compensation, Saga, SagaFilter};
 use uuid::Uuid;
 

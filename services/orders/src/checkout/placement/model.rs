@@ -1,7 +1,8 @@
 //! The order that a checkout becomes. No I/O.
 
 use chrono::{DateTime, Utc};
-use events::{CartCheckoutInitiated, Charges, Money, OrderStatus};
+use domain::{Charges, Money, OrderStatus};
+use events::CartCheckoutInitiated;
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::{Order, PaymentMethodKind, is_cancellable};
 

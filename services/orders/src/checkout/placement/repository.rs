@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use database::{Command, Error, Row, Transaction};
-use events::{CartCheckoutInitiated, Money, OrderId, OrderLine, PricedLine};
+use domain::{Money, OrderId, OrderLine, PricedLine};
+use events::CartCheckoutInitiated;
 use json::Json;
 use uuid::Uuid;
 

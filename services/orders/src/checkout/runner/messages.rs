@@ -1,10 +1,11 @@
 //! The events that a saga's transition publishes. No I/O.
 
-use events::payment_method::{BANK_TRANSFER, PAID};
+use domain::OrderStatus;
+use domain::payment_method::{BANK_TRANSFER, PAID};
 use events::{
     CartCheckoutInitiated, DiscountReleaseRequested, Draft, OrderCancelled, OrderConfirmed, OrderDelivered,
-    OrderFailed, OrderPlaced, OrderRolledBack, OrderShipped, OrderStatus, PaymentRequested, RefundRequested,
-    ReleaseRequested, ReopenRequested, ReservationExtensionRequested,
+    OrderFailed, OrderPlaced, OrderRolledBack, OrderShipped, PaymentRequested, RefundRequested, ReleaseRequested,
+    ReopenRequested, ReservationExtensionRequested,
 };
 
 use crate::checkout::model::{Failure, PaymentUpdate, Step, Stored, failure_of, gift_cards_sold, payment_timeout};
@@ -51,7 +52,7 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     order_number: saga.number.clone(),
                     email: saga.snapshot.email.clone(),
                     shipping_address: protected_address(&saga.snapshot),
-                    language: saga.snapshot.language.filter(|_| events::payment_method::has_page(payment_method)),
+                    language: saga.snapshot.language.filter(|_| domain::payment_method::has_page(payment_method)),
                     gift_cards: saga.snapshot.gift_cards.clone(),
                     gift_cards_sold: gift_cards_sold(&saga.snapshot),
                 }),
@@ -133,10 +134,10 @@ fn refund_reason(to: &State) -> String {
 }
 
 /// Returns the address that the payment's provider needs for its seller protection.
-fn protected_address(checkout: &CartCheckoutInitiated) -> Option<Box<events::Address>> {
+fn protected_address(checkout: &CartCheckoutInitiated) -> Option<Box<domain::Address>> {
     let is_shipped = checkout.breakdown.as_ref().is_none_or(|breakdown| {
         breakdown.requires_shipping() && !breakdown.shipping_method.as_ref().is_some_and(|method| method.pickup)
     });
-    (is_shipped && events::payment_method::protects_sellers(&checkout.payment_method))
+    (is_shipped && domain::payment_method::protects_sellers(&checkout.payment_method))
         .then(|| Box::new(checkout.shipping_address.clone()))
 }

@@ -1,7 +1,7 @@
 //! The implementation of [`ImportedApi`].
 
 use chrono::Datelike;
-use events::ImportedOrderId;
+use domain::ImportedOrderId;
 use orders_client::imported::{ImportedApi, ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedReport};
 use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validate};
 

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{Address, UserId};
+use domain::{Address, UserId};
 use orders_client::imported::{CustomerRecord, ImportedPayment, OrderRecord};
 use service::imports::{Effect, Outcome, Outcomes, Source};
 use sha2::{Digest, Sha256};

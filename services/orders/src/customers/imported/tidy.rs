@@ -1,7 +1,7 @@
 //! Fits imported records to Prost's limits. Each function returns its notices, or why the record is refused.
 
 use chrono::{DateTime, Datelike, TimeDelta, Utc};
-use events::Address;
+use domain::Address;
 use orders_client::imported::{CustomerRecord, OrderRecord};
 use orders_client::summaries::is_tag;
 use serde::Serialize;

@@ -4,7 +4,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Database, Error, Row, Transaction};
-use events::CustomerId;
+use domain::CustomerId;
 use orders_client::customers::{CustomerEvent, CustomerEventKind};
 use uuid::Uuid;
 

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use chrono::{DateTime, Utc};
 use database::{Command, Connection, Error, Transaction};
-use events::{CustomerId, UserId};
+use domain::{CustomerId, UserId};
 use service::Role;
 use users_client::User;
 use users_client::changes::UserChanges;

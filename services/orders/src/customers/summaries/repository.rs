@@ -2,7 +2,7 @@
 
 use database::audit::Subject;
 use database::{Connection, Error, Row, Transaction};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use json::Json;
 use orders_client::summaries::{OrderSummary, TagOrders};
 

@@ -1,7 +1,7 @@
 //! The queue of orders that need an invoice or a credit note. Other groups fill it, and accounting empties it.
 
 use database::Command;
-use events::OrderId;
+use domain::OrderId;
 
 use crate::OrdersConfig;
 use crate::record::invoicing::Reason;

@@ -1,7 +1,7 @@
 //! SQL for the reminders that an order schedules or concerns.
 
 use database::{Error, Transaction};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 
 database::statements! {
     /// A row lasts at least 30 days. An order that first shipped before then gets no new one: it may have had its email.

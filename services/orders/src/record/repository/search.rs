@@ -1,7 +1,7 @@
 //! SQL that finds orders by an id, a number, or the filters that staff have.
 
 use database::{Connection, Error, Row};
-use events::{OrderId, OrderStatus};
+use domain::{OrderId, OrderStatus};
 use orders_client::OrderFilter;
 use orders_client::fulfillments::FulfillmentStatus;
 use orders_client::summaries::{OrderPaymentStatus, OrderView};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Error, Row, Transaction};
-use events::{OrderId, UserId};
+use domain::{OrderId, UserId};
 use orders_client::{Timeline, TimelineEntry};
 
 database::statements! {

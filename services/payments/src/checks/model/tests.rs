@@ -1,5 +1,5 @@
 use chrono::{DateTime, TimeDelta, Utc};
-use events::{CorrelationId, Currency, OrderId, PaymentId, UserId};
+use domain::{CorrelationId, Currency, OrderId, PaymentId, UserId};
 use payments_client::PaymentStatus;
 use proptest::prelude::*;
 

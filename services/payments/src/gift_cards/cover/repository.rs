@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use database::{Connection, Error, Row, Transaction};
-use events::{GiftCardId, Money, OrderId, PaymentId};
+use domain::{GiftCardId, Money, OrderId, PaymentId};
 use rust_decimal::Decimal;
 
 use crate::gift_cards::model::{Cause, Funds};

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Row, Transaction};
-use events::GiftCardId;
+use domain::GiftCardId;
 use payments_client::gift_cards::{ImportedGiftCard, UnsentGiftCard, UnsentGiftCards};
 use rust_decimal::Decimal;
 use service::Error;

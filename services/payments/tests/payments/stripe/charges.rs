@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use events::{Currency, Money, PaymentId};
+use domain::{Currency, Money, PaymentId};
 use payments::{Charge, ChargeOutcome, PaymentProvider, Stripe};
 use testkit::eventually;
 use uuid::{NoContext, Timestamp, Uuid};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use events::{GiftCardUse, Money, RefundDestination};
+use domain::{GiftCardUse, Money, RefundDestination};
 use payments_client::{DisputeStatus, PaymentFlag, PaymentStatus, RefundOrigin, RefundStatus};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;

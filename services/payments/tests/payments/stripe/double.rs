@@ -1,6 +1,6 @@
 //! The fake Stripe and the built-in test provider refuse what Stripe refuses.
 
-use events::{OrderId, PaymentId, RefundId};
+use domain::{OrderId, PaymentId, RefundId};
 use payments::{Charge, Reversal, ReversalOutcome};
 use serde_json::Value;
 use testkit::{StripePeer, TestDatabase};

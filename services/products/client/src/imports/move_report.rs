@@ -1,7 +1,7 @@
 //! The report that ends the move of a shop.
 
 use chrono::{DateTime, Utc};
-use events::Money;
+use domain::Money;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 

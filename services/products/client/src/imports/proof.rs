@@ -1,6 +1,6 @@
 //! The proof of a move: whether the old shop's orders would cost the same.
 
-use events::Money;
+use domain::Money;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 

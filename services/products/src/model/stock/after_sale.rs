@@ -4,7 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use events::{OrderId, ProductId, RestockRequested, StockLine, StockRestocked};
+use domain::{OrderId, ProductId, StockLine};
+use events::{RestockRequested, StockRestocked};
 use products_client::StockPolicy;
 
 use super::bundles::goods_of_lines;

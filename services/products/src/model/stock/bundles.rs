@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use events::{LocationUnits, ProductId, ProductUnits, SoldBundle, StockLine};
+use domain::{LocationUnits, ProductId, ProductUnits, SoldBundle, StockLine};
 
 /// Returns the goods in one unit of a product, each with its quantity.
 pub fn parts(bundles: &[SoldBundle], id: ProductId) -> Vec<(ProductId, u32)> {

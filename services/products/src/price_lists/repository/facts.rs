@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use database::{Connection, Error, Row};
-use events::{CategoryId, GIFT_CARD_TAX_CLASS, PriceListId, ProductGroupId, ProductId};
+use domain::{CategoryId, GIFT_CARD_TAX_CLASS, PriceListId, ProductGroupId, ProductId};
 use json::Json;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
-use events::PriceListId;
+use domain::PriceListId;
 use json::Json;
 use products_client::price_lists::{PriceList, PriceListTerms};
 use service::{Error, OnConstraint};

@@ -1,7 +1,7 @@
 //! SQL for the fixed prices of a list.
 
 use database::{Connection, Row, Transaction};
-use events::{Currency, Money, PriceListId, ProductId};
+use domain::{Currency, Money, PriceListId, ProductId};
 use products_client::price_lists::{ListPrice, PriceChange};
 use rust_decimal::Decimal;
 use service::{Error, Page, PageQuery};

@@ -6,7 +6,7 @@ use cart_client::CartClient;
 use cart_client::pages::{Page, PageKind, PagesApi, SavePage};
 use cart_client::posts::{Post, PostFilter, PostsApi};
 use cart_client::storefront::{LayoutQuery, MenuHandle, SectionKind, StorefrontApi};
-use events::Language;
+use domain::Language;
 use products_client::imports::{
     ImportId, ImportOptions, ImportStatus, ImportSummary, ImportsApi, LineKind, RecordKind,
 };

@@ -1,6 +1,6 @@
 //! Columns of custom fields, costs and selling rules.
 
-use events::{MetadataChange, QuantityRule};
+use domain::{MetadataChange, QuantityRule};
 use products_client::imports::ImportOptions;
 use products_client::{GroupsApi, UpdateGroup};
 

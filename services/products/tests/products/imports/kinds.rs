@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 
 use cart_client::CartClient;
-use events::UserId;
+use domain::UserId;
 use orders_client::imported::{ImportCustomers, ImportOrders, ImportedAccounts, OrderImportApi};
 use products_client::imports::{ImportKind, ImportOptions, ImportStatus, ImportsApi, LineKind, MoveReportKind};
 use service::imports::{Effect, MAX_BYTES, Outcome, Outcomes};

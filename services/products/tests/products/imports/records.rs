@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 
 use cart_client::imports::{CodeUse, DiscountImportsApi, ImportCodeUses, ImportDiscounts, ImportedDiscount};
-use events::UserId;
+use domain::UserId;
 use orders_client::imported::OrderImportApi;
 use products_client::imports::{ImportOptions, ImportSummary, ImportsApi};
 use products_client::reviews::ReviewStatus::{Pending, Published, Rejected};

@@ -48,7 +48,7 @@ describe.each(folders)('the texts in %s', (folder) => {
 })
 
 it('the storefront has the same languages as the server', () => {
-  const names = readdirSync(join(import.meta.dirname, '../../../../../crates/events/languages'))
+  const names = readdirSync(join(import.meta.dirname, '../../../../../crates/domain/languages'))
   expect(LOCALES.map((locale) => `${locale}.json`).sort()).toEqual(names.sort())
 })
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use catalogue_values::{limits, slug};
-use events::{FieldType, MetadataChange};
+use domain::{FieldType, MetadataChange};
 use shop_settings::{FieldDefinition, FieldOwner};
 
 use crate::columns::Column;

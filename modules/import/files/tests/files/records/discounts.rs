@@ -1,7 +1,7 @@
 //! Shopify's discounts.
 
 use cart_client::imports::ImportedDiscount;
-use events::{DiscountTarget, Percent};
+use domain::{DiscountTarget, Percent};
 
 use super::*;
 

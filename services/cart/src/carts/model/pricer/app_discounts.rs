@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use apps::Capability;
 use apps::protocol::{ListDiscounts, Source};
 use cart_client::Region;
-use events::{DiscountId, DiscountTarget, UserId};
+use domain::{DiscountId, DiscountTarget, UserId};
 use pricing::Discount;
 use service::Error;
 

@@ -6,7 +6,7 @@ use cart_client::order_checks::{LineSummary, ShippingSummary};
 use cart_client::staff_orders::SavedDiscounts;
 use cart_client::taxes::Place;
 use cart_client::{CartItem, Region};
-use events::{PriceBreakdown, PricedLine, ShippingMethodId, UserId};
+use domain::{PriceBreakdown, PricedLine, ShippingMethodId, UserId};
 use service::Error;
 
 use super::Pricer;

@@ -1,6 +1,6 @@
 //! The zone and the tax of a checkout, by seller, buyer, address and currency.
 
-use events::{ExchangeRates, GIFT_CARD_TAX_CLASS, SellerRate, TaxCategory};
+use domain::{ExchangeRates, GIFT_CARD_TAX_CLASS, SellerRate, TaxCategory};
 use serde_json::{from_value, json};
 use shop_settings::Shop;
 
@@ -71,7 +71,7 @@ impl Sale {
         let ((country, postal_code), mut input) = (address.split_once(' ').unwrap(), to_london());
         (input.shipping_address.country_code, input.shipping_address.postal_code) =
             (country.into(), postal_code.into());
-        input.billing_address = billing.map(|it| events::Address {
+        input.billing_address = billing.map(|it| domain::Address {
             country_code: it[..2].into(),
             postal_code: it[3..].into(),
             ..input.shipping_address.clone()

@@ -10,7 +10,7 @@ use cart_client::order_edits::{
 };
 use cart_client::taxes::Place;
 use chrono::{DateTime, Utc};
-use events::{
+use domain::{
     AppliedDiscount, CartId, DiscountTarget, DiscountValue, Metadata, Money, Percent, PricedLine, ProductId,
     STANDARD_TAX_CLASS, VatIdCheck, tax_class_key,
 };

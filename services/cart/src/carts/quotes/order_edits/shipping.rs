@@ -4,7 +4,7 @@ use apps::protocol::Source;
 use cart_client::order_checks::OrderSummary;
 use cart_client::order_edits::EditShippingTerms;
 use chrono::{DateTime, Utc};
-use events::{CartId, DiscountTarget, Money, ProductId, ShippingMethodId, ShippingPart, VatIdCheck};
+use domain::{CartId, DiscountTarget, Money, ProductId, ShippingMethodId, ShippingPart, VatIdCheck};
 use pricing::{Discount, tax_on};
 use service::Error;
 

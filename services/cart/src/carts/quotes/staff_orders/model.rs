@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use cart_client::staff_orders::{ConsumerAmounts, EnteredItem, ManualDiscount, OrderTerms, PricedOrder};
 use cart_client::taxes::Place;
 use cart_client::{CheckoutCart, plain_metadata};
-use events::{
+use domain::{
     CartId, Currency, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, ProductId, ShippingMethodId,
     StaffLine, UserId,
 };

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use cart_client::discounts::{DiscountTerms, MAX_AUTOMATIC};
 use cart_client::imports::{CodeUse, ImportedDiscount};
 use chrono::{DateTime, Datelike, TimeDelta, TimeZone, Utc};
-use events::{DiscountId, Percent};
+use domain::{DiscountId, Percent};
 use service::email_address;
 use service::imports::{Effect, Outcome};
 use uuid::Uuid;

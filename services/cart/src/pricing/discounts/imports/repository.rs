@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use cart_client::imports::CodeUse;
 use database::{Command, Connection, Row, Transaction};
-use events::DiscountId;
+use domain::DiscountId;
 use json::Json;
 use service::Error;
 use uuid::Uuid;

@@ -7,7 +7,8 @@
 use std::collections::{BTreeSet, HashMap};
 
 use database::{Command, Connection, Row, Transaction};
-use events::{DiscountId, Money, OrderConfirmed, OrderId};
+use domain::{DiscountId, Money, OrderId};
+use events::OrderConfirmed;
 use service::Error;
 
 use crate::pricing::discounts::model::{Customer, Redemption, Rule, Settlement, code_key};

@@ -2,7 +2,7 @@
 
 use cart_client::shipping::ShippingMethod;
 use database::{Command, Transaction};
-use events::{Money, ShippingMethodId};
+use domain::{Money, ShippingMethodId};
 use json::Json;
 use service::Error;
 use uuid::Uuid;

@@ -3,7 +3,7 @@
 use cart_client::shipping::{ShippingMethod, ShippingTerms, Surcharges};
 use cart_client::{Destination, Percent, Rate, Region, ShippingTax};
 use database::{Command, Connection, Row, Transaction};
-use events::{Currency, Money, ShippingMethodId, TaxCategory};
+use domain::{Currency, Money, ShippingMethodId, TaxCategory};
 use json::Json;
 use rust_decimal::Decimal;
 use service::Error;

@@ -1,6 +1,6 @@
 //! The format of a tracking file.
 
-use events::Tracking;
+use domain::Tracking;
 use orders_client::OrderNumber;
 use orders_client::tracking_files::{TrackingRow, TrackingRowStatus};
 use service::{Error, validate};

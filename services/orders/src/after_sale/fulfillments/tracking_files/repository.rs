@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Connection, Error, Row};
-use events::OrderId;
+use domain::OrderId;
 
 database::statements! {
     TO_TRACK = "SELECT number, found.* FROM order_keys k, LATERAL (

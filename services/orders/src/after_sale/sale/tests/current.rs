@@ -1,6 +1,6 @@
 //! The current order of a simulated sale.
 
-use events::{Currency, Money};
+use domain::{Currency, Money};
 use orders_client::current::CurrentOrder;
 use payments_client::RefundStatus::{Failed, Succeeded};
 

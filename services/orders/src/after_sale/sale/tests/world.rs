@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::Utc;
+use domain::*;
 use events::*;
 use orders_client::ItemQuantity;
 use orders_client::refunds::ItemAmount;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use database::{Command, Connection, Database, Error};
-use events::{CartId, OrderId, UserId};
+use domain::{CartId, OrderId, UserId};
 use service::NetworkLimit;
 
 database::statements! {

@@ -2,7 +2,7 @@
 
 use chrono::{Datelike, NaiveDate, TimeZone, Utc};
 use database::{Connection, Row};
-use events::{ImportedOrderId, Money, MoneyError, UserId};
+use domain::{ImportedOrderId, Money, MoneyError, UserId};
 use json::Json;
 use orders_client::imported::{ImportedOrder, ImportedOrderFilter, ImportedPeriod, ImportedSales};
 use service::{Error, email_address};

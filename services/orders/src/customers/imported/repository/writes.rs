@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use database::{Command, Connection, Error, Row, Transaction};
-use events::CustomerId;
+use domain::CustomerId;
 use json::Json;
 use orders_client::imported::{CustomerRecord, OrderRecord};
 use service::imports::{Batch, Effect};

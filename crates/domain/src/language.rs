@@ -195,7 +195,7 @@ mod tests {
     fn every_language_translates_exactly_the_texts_in_use_with_their_placeholders() {
         let mut used = BTreeSet::new();
         for path in [
-            "crates/events/src/purchase_rules.rs",
+            "crates/domain/src/purchase_rules.rs",
             "crates/mail/src",
             "gateway/site/src",
             "gateway/src/routes/test_payments.rs",

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use chrono::{DateTime, Utc};
 use postgres_types::{FromSql, ToSql};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -132,5 +133,13 @@ impl OrderItemId {
     /// Returns the id of an order's line from its key.
     pub fn of(order: OrderId, line_key: ProductId) -> OrderItemId {
         OrderItemId(Uuid::new_v5(&order.0, line_key.0.as_bytes()))
+    }
+}
+
+impl OrderId {
+    /// Returns the checkout time encoded in the id, or `None` if the id has no timestamp.
+    pub fn placed_at(self) -> Option<DateTime<Utc>> {
+        let (seconds, nanos) = self.uuid().get_timestamp()?.to_unix();
+        DateTime::from_timestamp(seconds.cast_signed(), nanos)
     }
 }

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    AppliedDiscount, CartCheckoutInitiated, CategoryId, CustomerGroupId, DiscountId, DiscountTarget, Market, Percent,
-    ProductGroupId, ProductId, UserId,
+    AppliedDiscount, CategoryId, CustomerGroupId, DiscountId, DiscountTarget, Market, Percent, ProductGroupId,
+    ProductId, UserId,
 };
 
 /// The market, customer group and percentage discounts of an order.
@@ -89,37 +89,5 @@ impl PercentDiscount {
             category_ids: Vec::new(),
             exclude_sale_items: false,
         })
-    }
-}
-
-impl CartCheckoutInitiated {
-    /// Returns the order's pricing context, which is derived if none was recorded.
-    pub fn pricing_context(&self) -> PricingContext {
-        let recorded = self.pricing.as_deref();
-        // Without price lists, a checkout has no market and does not look up the group.
-        let knows_group = recorded.is_some() && !self.market.is_default();
-        let country = self.market.country_code.as_ref().unwrap_or(&self.shipping_address.country_code);
-        PricingContext {
-            market: Market { country_code: Some(country.clone()), currency: Some(self.total.currency()) },
-            customer_group_id: recorded.and_then(|context| context.customer_group_id),
-            group_of: (!knows_group).then_some(self.user_id),
-            home_vat: self.breakdown.iter().flat_map(|it| &it.tax_lines).any(|line| line.rate.home_vat),
-            same_net_prices: recorded.is_some_and(|context| context.same_net_prices),
-            discounts: recorded.map_or_else(|| self.derived_discounts(), |context| context.discounts.clone()),
-        }
-    }
-
-    /// A discount on the whole order covers all products. Any other covers the variants that it reduced.
-    fn derived_discounts(&self) -> Vec<PercentDiscount> {
-        let derived = |applied: &AppliedDiscount| {
-            let covers = |at: &u32| match applied.lines.is_empty() {
-                true => applied.target == DiscountTarget::Product,
-                false => applied.lines.contains(at),
-            };
-            let lines = self.lines.iter().zip(0..).filter(|(_, at)| covers(at));
-            let product_ids = lines.map(|(line, _)| line.product_id).collect();
-            Some(PercentDiscount { product_ids, ..PercentDiscount::on_everything(applied)? })
-        };
-        self.breakdown.iter().flat_map(|breakdown| &breakdown.discounts).filter_map(derived).collect()
     }
 }

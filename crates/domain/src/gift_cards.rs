@@ -1,11 +1,10 @@
-//! Gift cards in the events of an order: those that pay for it, and those that it sells.
+//! The gift cards of an order: those that pay for it, and those that it sells.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::envelope::event;
-use crate::{GiftCardId, Money, OrderId, ProductId, RefundId};
+use crate::{GiftCardId, Money, ProductId};
 
 /// The reserved tax class that makes a product a gift card. Its sale is neither taxed nor revenue.
 pub const GIFT_CARD_TAX_CLASS: &str = "prost-gift-card";
@@ -91,21 +90,3 @@ impl RefundedGiftCards {
         self.line_key.unwrap_or(self.product_id)
     }
 }
-
-/// A gift card was issued for an order: it was bought, or given as store credit.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct GiftCardIssued {
-    /// Id of the order.
-    pub order_id: OrderId,
-    /// Id of the gift card.
-    pub gift_card_id: GiftCardId,
-    /// Value of the card.
-    pub amount: Money,
-    /// The refund that it pays as store credit; absent if it was bought.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub refund_id: Option<RefundId>,
-    /// Key of the line that bought it; absent for store credit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub line_key: Option<ProductId>,
-}
-event!(GiftCardIssued, Payments, "payment.gift_card_issued", "order", order_id);
