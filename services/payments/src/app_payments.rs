@@ -4,6 +4,7 @@
 //! is ever shown, and its reference goes with every later call. A page that the app cannot cancel counts as voided, and
 //! is then read until it ends, so that late money is refunded.
 
+mod checks;
 mod pages;
 mod refunds;
 mod repository;
@@ -16,7 +17,7 @@ use database::{Connection, Database};
 use domain::{Currency, PaymentId};
 use payments_client::hosted::{PaymentApp, ProviderStatus};
 use repository::Entry;
-pub(crate) use repository::{ALL, has_unfinished, make_refunds_due};
+pub(crate) use repository::{ALL, make_refunds_due};
 use service::async_methods;
 
 use crate::provider::{

@@ -8,9 +8,7 @@
 #[doc(hidden)]
 pub mod accounts;
 mod announce;
-mod app_panels;
 mod app_payments;
-mod app_registry;
 mod checks;
 mod connections;
 mod consumers;
@@ -60,8 +58,6 @@ use tokio_util::sync::CancellationToken;
 use users_client::connections::ConfirmationApi;
 use worker::{ProviderResponse, Worker};
 
-pub use app_panels::AppPanels;
-pub use app_registry::AppRegistry;
 pub use connections::{Console, SECRETS};
 pub use consumers::consumers;
 pub use gift_cards::imports::GiftCardImports;
@@ -109,7 +105,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         repository::shown::ALL,
         accounts::ALL,
         app_payments::ALL,
-        app_registry::ALL,
+        app_registry::STATEMENTS,
         apps::call_log::ALL,
         apps::repository::ALL,
         checks::ALL,

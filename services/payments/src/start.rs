@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use admin_api::problems::{Kind, Source};
 use admin_api::{Host, Started};
+use app_registry::{AppPanels, AppRegistry};
 use apps::api::{AppReplicaClient, AppsApi};
 use apps::panels::AppPanelsApi;
 use service::{Error, Token};
 use users_client::UsersClient;
 
 use crate::problems::{action_needed, missing_method, refused_key, stalled_charges};
-use crate::{AppPanels, AppRegistry, Console, Payments, PaymentsConfig, Providers, api, background, consumers};
+use crate::{Console, Payments, PaymentsConfig, Providers, api, background, consumers};
 
 /// The services that payments calls.
 pub struct Clients {
@@ -32,7 +33,7 @@ pub async fn start(
     let config = PaymentsConfig { gift_card_secret: Token::new(hex::encode(keys.derive("gift card codes"))), ..config };
     let panels = AppPanels::new(database.clone(), config.apps.clone(), keys.clone());
     let payments = Payments::with_console(database.clone(), providers, config, console, clients.users).await?;
-    let registry = AppRegistry::new(payments.clone(), clients.cart, keys.clone());
+    let registry = payments.app_registry(clients.cart, keys.clone());
 
     tasks.spawn("payments", background(payments.clone(), jobs.clone()));
     tasks.spawn("apps", registry.clone().run(jobs.clone()));

@@ -18,6 +18,7 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "crates/erased",
             "crates/openapi",
             "crates/spreadsheets",
+            "modules/app-registry",
             "services/cart/client",
             "services/orders/client",
             "services/products/client",

@@ -55,6 +55,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
         allow(service, &format!("{service}-client"));
     }
     allow("users", "mail");
+    allow("app-registry", "apps database domain secrets service");
+    allow("payments", "app-registry");
     allow("payments payments-client", "users-client");
     allow("secrets", "database service");
     allow("users payments webhooks commands", "secrets");

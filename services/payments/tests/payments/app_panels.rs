@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
+use ::app_registry::AppPanels;
 use apps::Capability;
 use apps::api::{AppsApi, CreateApp, UpdateApp};
 use apps::panels::{ActionRequest, AppPanel, AppPanelsApi, SignedSubject};
@@ -10,7 +11,6 @@ use axum::Json;
 use axum::http::StatusCode;
 use database::audit;
 use domain::{AppId, CorrelationId, CustomerId, UserId};
-use payments::AppPanels;
 use serde_json::{Value, json};
 use service::Permission::{self, *};
 use service::{Caller, Claims, Role, TokenKeys};

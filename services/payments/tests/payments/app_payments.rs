@@ -5,11 +5,12 @@ mod double;
 use std::sync::Arc;
 use std::time::Instant;
 
+use ::app_registry::AppRegistry;
 use apps::api::{AppsApi, CreateApp, UpdateApp};
 use apps::{AppsConfig, Capability, Replica};
 use domain::{AppId, PaymentId, payment_method};
 use double::Double;
-use payments::{AppRegistry, Payments, PaymentsConfig, Providers};
+use payments::{Payments, PaymentsConfig, Providers};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::{CreateRefund, PaymentStatus, PaymentsApi, RefundOrigin};
@@ -46,7 +47,7 @@ impl Fixture {
         let other = Payments::new(database.clone(), Providers::new(test_provider(&database)), config);
         // It shares the registry's table, so it has every version already.
         let cart = Arc::new(Replica { database, keyring, revise: |_| Box::pin(async { Ok(()) }) });
-        let registry = AppRegistry::new(other, cart, TokenKeys::new(KEY, None).unwrap());
+        let registry = other.app_registry(cart, TokenKeys::new(KEY, None).unwrap());
         let (name, url, capabilities) = ("Wallet".to_owned(), app.url.clone(), vec![Capability::Payment]);
         let created =
             registry.create_app(&admin(), CreateApp { name, url, capabilities, ..CreateApp::default() }).await;

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use ::app_registry::AppRegistry;
 use apps::api::{AppReplicaApi, AppsApi, CreateApp, SealedApp, UpdateApp};
 use apps::protocol::{PaymentState, VoidPayment};
 use apps::{App, Apps, AppsConfig, CallError, Capability, Replica, call_log};
 use axum::routing::post;
 use database::Database;
 use domain::{AppId, PaymentId};
-use payments::{AppRegistry, Payments, PaymentsConfig, Providers};
+use payments::{Payments, PaymentsConfig, Providers};
 use secrets::Keyring;
 use service::guarded_client::Hosts;
 use service::jobs::Jobs;
@@ -47,7 +48,7 @@ impl Fixture {
     pub fn registry(&self, key_of_cart: &str) -> Arc<AppRegistry> {
         let config = PaymentsConfig { apps: config(), ..PaymentsConfig::default() };
         let payments = Payments::new(self.database.clone(), Providers::new(test_provider(&self.database)), config);
-        AppRegistry::new(payments, self.replica(key_of_cart), keys())
+        payments.app_registry(self.replica(key_of_cart), keys())
     }
 
     async fn in_cart(&self, id: AppId) -> Option<App> {

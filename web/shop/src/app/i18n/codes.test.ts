@@ -10,6 +10,7 @@ const SOURCES: Record<string, string[]> = {
   'crates/service/src': ['ui'],
   'crates/shop-settings/src': ['cart', 'checkout', 'console', 'sections'],
   'services/cart/src': ['cart', 'checkout', 'console', 'sections'],
+  'modules/app-registry/src': ['console'],
   'modules/content/src': ['cart', 'checkout', 'console', 'sections'],
   'services/orders/src': ['checkout', 'checkout.reminders', 'console', 'orders', 'pages', 'sections'],
   'services/payments/src': ['checkout', 'console', 'orders'],

@@ -1,5 +1,4 @@
-//! The registry of apps. It is here so that one transaction can check an app's payments and delete it. Each change is
-//! then sent to the cart service. See ADR 77.
+//! Registers, changes and deletes apps, and sends each change to the cart service.
 
 mod handlers;
 mod model;
@@ -8,23 +7,27 @@ mod repository;
 use std::sync::Arc;
 use std::time::Duration;
 
-use apps::Apps;
 use apps::api::{AppReplicaApi, SealedApp};
-use database::BoxFuture;
+use apps::{Apps, AppsConfig};
+use database::{BoxFuture, Database};
 use domain::AppId;
-pub(crate) use repository::ALL;
+pub use repository::ALL as STATEMENTS;
 use secrets::Keyring;
 use service::jobs::{HOUR, Jobs};
 use service::{Caller, Error, TokenKeys};
 use tokio::sync::Notify;
 
-use crate::{Payments, SERVICE, problems};
+use crate::PaymentChecks;
 
+/// The hosting service, in whose name the registry calls cart.
+const SERVICE: &str = "payments";
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// Manages apps. Implements [`apps::api::AppsApi`].
 pub struct AppRegistry {
-    payments: Arc<Payments>,
+    database: Database,
+    keyring: Keyring,
+    payments: Arc<dyn PaymentChecks>,
     cart: Arc<dyn AppReplicaApi>,
     client: Arc<Apps>,
     keys: TokenKeys,
@@ -33,9 +36,15 @@ pub struct AppRegistry {
 
 impl AppRegistry {
     /// Creates the registry. `keys` sign its calls of `cart`.
-    pub fn new(payments: Arc<Payments>, cart: Arc<dyn AppReplicaApi>, keys: TokenKeys) -> Arc<AppRegistry> {
-        let client = Apps::new(payments.database.clone(), payments.worker.config.apps.clone());
-        Arc::new(AppRegistry { payments, cart, client, keys, has_pending: Arc::default() })
+    pub fn new(
+        database: Database,
+        config: AppsConfig,
+        payments: Arc<dyn PaymentChecks>,
+        cart: Arc<dyn AppReplicaApi>,
+        keys: TokenKeys,
+    ) -> Arc<AppRegistry> {
+        let (keyring, client) = (config.keyring.clone(), Apps::new(database.clone(), config));
+        Arc::new(AppRegistry { database, keyring, payments, cart, client, keys, has_pending: Arc::default() })
     }
 
     /// Sends the changes that the cart service has missed, until shutdown.
@@ -49,7 +58,7 @@ impl AppRegistry {
     /// Names the apps whose changes are overdue, or a missing return URL, for the list of problems. Also takes those
     /// changes over from a crashed replica.
     pub async fn problem(self: Arc<Self>) -> Result<Option<String>, Error> {
-        let pending = repository::pending(&self.payments.database.read().await?).await?;
+        let pending = repository::pending(&self.database.read().await?).await?;
         if !pending.is_empty() {
             self.has_pending.notify_one();
         }
@@ -57,11 +66,11 @@ impl AppRegistry {
         let cause =
             "the last change has not reached the cart service, which is down, outdated or has another SECRETS_KEY";
         let overdue = (!names.is_empty()).then(|| format!("{}: {cause}", names.join(", ")));
-        Ok(overdue.or_else(|| problems::missing_return_url(&self.payments.worker)))
+        Ok(overdue.or_else(|| self.payments.missing_return_url()))
     }
 
     async fn replicate_pending(&self) -> Result<(), Error> {
-        let pending = repository::pending(&self.payments.database.read().await?).await?;
+        let pending = repository::pending(&self.database.read().await?).await?;
         for app in pending {
             self.replicate(app.id).await?;
         }
@@ -70,16 +79,12 @@ impl AppRegistry {
 
     /// Applies an app's present version in this process and in the cart service.
     async fn replicate(&self, id: AppId) -> Result<(), Error> {
-        let db = self.payments.database.read().await?;
-        self.payments.worker.connections.refresh(&db).await?;
+        let db = self.database.read().await?;
+        self.payments.refresh_providers(&db).await?;
         let Some(app) = apps::repository::find(&db, id).await? else { return Ok(()) };
         drop(db);
         let caller = Caller::of_service(SERVICE, &self.keys)?;
-        self.cart.replicate_app(&caller, id, SealedApp::new(&app, self.keyring())?).await?;
-        Ok(repository::mark_replicated(&self.payments.database.write_autocommit().await?, &app).await?)
-    }
-
-    fn keyring(&self) -> &Keyring {
-        &self.payments.worker.config.apps.keyring
+        self.cart.replicate_app(&caller, id, SealedApp::new(&app, &self.keyring)?).await?;
+        Ok(repository::mark_replicated(&self.database.write_autocommit().await?, &app).await?)
     }
 }

@@ -16,15 +16,14 @@ use service::{Caller, Error, async_methods};
 
 use super::model::{self, Change};
 use super::{AppRegistry, repository};
-use crate::app_payments::has_unfinished;
-use crate::hosted::shop_url;
-use crate::lifecycle::live;
-use crate::page::ascii_url;
 
 const CREATE: Action = Action::named("app.create");
 const UPDATE: Action = Action::named("app.update");
 const ROTATE_SECRET: Action = Action::named("app.rotate_secret");
 const DELETE: Action = Action::named("app.delete");
+
+/// Returns the app to store.
+type Decide = Box<dyn for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<App, Error>> + Send>;
 
 /// The result of a change. It has no secret, because the idempotency record stores it.
 #[derive(Serialize, Deserialize)]
@@ -36,7 +35,7 @@ struct Saved {
 #[async_methods]
 impl AppsApi for AppRegistry {
     async fn list_apps(&self, _: &Caller) -> Result<Vec<AppDetails>, Error> {
-        let db = self.payments.database.read().await?;
+        let db = self.database.read().await?;
         let (all, pending) = (apps::repository::all(&db).await?, repository::pending(&db).await?);
         let details =
             |app: App| AppDetails { pending: pending.iter().any(|it| it.id == app.id), ..model::details(app) };
@@ -45,29 +44,29 @@ impl AppsApi for AppRegistry {
 
     async fn create_app(&self, caller: &Caller, mut input: CreateApp) -> Result<AppWithSecret, Error> {
         let operation = Operation::new(AppsClient::CREATE_APP, caller, None, &input)?;
-        input.test_mode.get_or_insert(!live::is_live(&self.payments.worker).await?);
-        let app = model::create(input, self.keyring())?;
-        self.with_secret(self.save(caller, operation, CREATE, |_| Box::pin(async { Ok(app) })).await?).await
+        input.test_mode.get_or_insert(!self.payments.is_live().await?);
+        let app = model::create(input, &self.keyring)?;
+        self.with_secret(self.save(caller, operation, CREATE, Box::new(|_| Box::pin(async { Ok(app) }))).await?).await
     }
 
     async fn update_app(&self, caller: &Caller, id: AppId, input: UpdateApp) -> Result<AppDetails, Error> {
         let operation = Operation::new(AppsClient::UPDATE_APP, caller, None, &(id, &input))?;
-        Ok(self.save(caller, operation, UPDATE, move |tx| changed(tx, id, Change::Update(input))).await?.app)
+        Ok(self.save(caller, operation, UPDATE, self.changed(id, Change::Update(input))).await?.app)
     }
 
     async fn delete_app(&self, caller: &Caller, id: AppId) -> Result<(), Error> {
         let operation = Operation::new(AppsClient::DELETE_APP, caller, None, &id)?;
-        self.save(caller, operation, DELETE, move |tx| changed(tx, id, Change::Delete)).await.map(drop)
+        self.save(caller, operation, DELETE, self.changed(id, Change::Delete)).await.map(drop)
     }
 
     async fn rotate_app_secret(&self, caller: &Caller, id: AppId) -> Result<AppWithSecret, Error> {
         let operation = Operation::new(AppsClient::ROTATE_APP_SECRET, caller, None, &id)?;
-        let change = Change::RotateSecret(self.keyring().clone());
-        self.with_secret(self.save(caller, operation, ROTATE_SECRET, move |tx| changed(tx, id, change)).await?).await
+        let change = Change::RotateSecret(self.keyring.clone());
+        self.with_secret(self.save(caller, operation, ROTATE_SECRET, self.changed(id, change)).await?).await
     }
 
     async fn app_activity(&self, caller: &Caller, id: AppId) -> Result<AppActivity, Error> {
-        let db = self.payments.database.read().await?;
+        let db = self.database.read().await?;
         apps::repository::find(&db, id).await?.ok_or_else(app_not_found)?;
         let mut activity = call_log::activity(&db, id).await?;
         drop(db);
@@ -84,22 +83,23 @@ impl AppsApi for AppRegistry {
 
     async fn relay_call(&self, _: &Caller, id: AppId, input: RelayedCall) -> Result<RelayedReply, Error> {
         service::validate(&input)?;
-        let app = apps::repository::find(&self.payments.database.read().await?, id).await?;
+        let app = apps::repository::find(&self.database.read().await?, id).await?;
         let app = app.filter(|app| !app.deleted).ok_or_else(app_not_found)?;
-        let worker = &self.payments.worker;
-        let base = worker.config.backend_url.clone().unwrap_or_else(|| shop_url(worker, &app.payment_method()));
-        Box::pin(self.client.relay(&app, input, &ascii_url(&base, "/webhooks/labels/"))).await
+        Box::pin(self.client.relay(&app, input, &self.payments.callback_url(&app, "/webhooks/labels/"))).await
     }
 }
 
 impl AppRegistry {
     /// Stores the app that `decide` returns, once per idempotency key, and waits until the cart service has it.
-    async fn save<F>(&self, caller: &Caller, operation: Operation, action: Action, decide: F) -> Result<Saved, Error>
-    where
-        F: for<'a> FnOnce(&'a Transaction) -> BoxFuture<'a, Result<App, Error>> + Send + 'static,
-    {
+    async fn save(
+        &self,
+        caller: &Caller,
+        operation: Operation,
+        action: Action,
+        decide: Decide,
+    ) -> Result<Saved, Error> {
         let (actor, has_pending) = (caller.actor()?, Arc::clone(&self.has_pending));
-        let write = idempotency::write(&self.payments.database, operation, move |tx| {
+        let write = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
                 repository::lock_registry(tx).await?;
                 let app = decide(tx).await?;
@@ -121,24 +121,28 @@ impl AppRegistry {
     }
 
     async fn with_secret(&self, saved: Saved) -> Result<AppWithSecret, Error> {
-        let stored = apps::repository::find(&self.payments.database.read().await?, saved.app.id).await?;
-        let secrets = stored.filter(|it| it.version == saved.version).map(|it| it.secrets(self.keyring(), Utc::now()));
+        let stored = apps::repository::find(&self.database.read().await?, saved.app.id).await?;
+        let secrets = stored.filter(|it| it.version == saved.version).map(|it| it.secrets(&self.keyring, Utc::now()));
         let secret = secrets.unwrap_or_default().first().map(|secret| secret.reveal().to_owned());
         Ok(AppWithSecret { app: saved.app, secret })
     }
-}
 
-/// Locks an app and returns its next version. Payments and refunds take a shared lock before they call it, so each one
-/// either is found here or finds the change.
-fn changed(tx: &Transaction, id: AppId, change: Change) -> BoxFuture<'_, Result<App, Error>> {
-    Box::pin(async move {
-        let old = apps::repository::lock(tx, id).await?.ok_or_else(app_not_found)?;
-        let new = change.apply(&old)?;
-        // Test payments do not keep an app from going live: with a live key, they may never finish.
-        if (new.deleted || new.test_mode && !old.test_mode) && has_unfinished(tx, id).await? {
-            let message = "this app has unfinished payments or refunds; disable it, and try again when they have ended";
-            return Err(Error::conflict("app_has_open_payments", message));
-        }
-        Ok(new)
-    })
+    /// Locks an app and returns its next version. Payments and refunds take a shared lock before they call it, so each
+    /// one either is found here or finds the change.
+    fn changed(&self, id: AppId, change: Change) -> Decide {
+        let payments = Arc::clone(&self.payments);
+        Box::new(move |tx| {
+            Box::pin(async move {
+                let old = apps::repository::lock(tx, id).await?.ok_or_else(app_not_found)?;
+                let new = change.apply(&old)?;
+                // Test payments do not keep an app from going live: with a live key, they may never finish.
+                if (new.deleted || new.test_mode && !old.test_mode) && payments.has_unfinished(tx, id).await? {
+                    let message =
+                        "this app has unfinished payments or refunds; disable it, and try again when they have ended";
+                    return Err(Error::conflict("app_has_open_payments", message));
+                }
+                Ok(new)
+            })
+        })
+    }
 }

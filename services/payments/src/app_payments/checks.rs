@@ -1,0 +1,46 @@
+//! The checks that payments passes to the registry of apps.
+
+use std::sync::Arc;
+
+use app_registry::{AppRegistry, PaymentChecks};
+use apps::App;
+use apps::api::AppReplicaApi;
+use database::{Connection, Transaction};
+use domain::AppId;
+use service::{Error, TokenKeys, async_methods};
+
+use super::repository;
+use crate::hosted::shop_url;
+use crate::page::ascii_url;
+use crate::worker::Worker;
+use crate::{Payments, lifecycle, problems};
+
+impl Payments {
+    /// Creates the registry of apps on this service's database. `keys` sign its calls of `cart`.
+    pub fn app_registry(&self, cart: Arc<dyn AppReplicaApi>, keys: TokenKeys) -> Arc<AppRegistry> {
+        AppRegistry::new(self.database.clone(), self.worker.config.apps.clone(), self.worker.clone(), cart, keys)
+    }
+}
+
+#[async_methods]
+impl PaymentChecks for Worker {
+    async fn is_live(&self) -> Result<bool, Error> {
+        Ok(lifecycle::live::is_live(self).await?)
+    }
+
+    async fn has_unfinished(&self, tx: &Transaction, app: AppId) -> Result<bool, Error> {
+        Ok(repository::has_unfinished(tx, app).await?)
+    }
+
+    async fn refresh_providers(&self, db: &Connection) -> Result<(), Error> {
+        Ok(self.connections.refresh(db).await?)
+    }
+
+    fn callback_url(&self, app: &App, path: &str) -> String {
+        ascii_url(&self.config.backend_url.clone().unwrap_or_else(|| shop_url(self, &app.payment_method())), path)
+    }
+
+    fn missing_return_url(&self) -> Option<String> {
+        problems::missing_return_url(self)
+    }
+}
