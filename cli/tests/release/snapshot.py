@@ -23,16 +23,17 @@ import tempfile
 import threading
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
 import uuid
 import zipfile
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 BINARY, CHECKOUT, OUTPUT = (Path(argument).resolve() for argument in sys.argv[1:])
 SERVICES = ["gateway", "products", "cart", "users", "orders", "payments", "analytics"]
-CAPABILITIES = ["CHECKOUT_RULES", "SHIPPING_RATES", "TAX", "PAYMENT"]
+CAPABILITIES = ["CHECKOUT_RULES", "SHIPPING_RATES", "TAX", "PAYMENT", "DISCOUNTS", "LABELS", "PANELS"]
 PASSWORD = "an example password"
 SECRET = "an example secret of at least 32 bytes"
 PATH = {"PATH": os.environ["PATH"]}
@@ -52,6 +53,14 @@ def wait_for(description, condition):
     while not condition():
         assert time.monotonic() < deadline, f"timed out waiting for {description}"
         time.sleep(0.1)
+
+
+def now() -> str:
+    return datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+
+def day(days_ahead: int) -> str:
+    return str(datetime.datetime.now(datetime.timezone.utc).date() + datetime.timedelta(days=days_ahead))
 
 
 def wait_for_settings() -> None:
@@ -159,6 +168,7 @@ SETTING_VALUES = {
     "PRODUCTS_EVENT_VERSION": ["2"],
     "PRODUCTS_IMAGE_HOSTS": ["any"],
     "WEBHOOKS_ALLOW_PRIVATE": ["true"],
+    "LOGIN_ALLOW_PRIVATE": ["true"],
     "STRIPE_SECRET_KEY": ["sk_test_example", "rk_test_example"],
     "STRIPE_WEBHOOK_SECRET": ["whsec_example"],
     "STRIPE_API_BASE": ["https://stripe.invalid"],
@@ -185,14 +195,16 @@ SETTING_VALUES = {
 
 
 class AlwaysOk(http.server.BaseHTTPRequestHandler):
-    """Responds 200 to every request, with a body that passes as a VIES check, a PayPal token and a PayPal order."""
+    """Responds 200 to every request, by default with a body that passes as a VIES check."""
+
+    def reply(self, body: bytes) -> Any:
+        return {"valid": True, "name": "Example SARL"}
 
     def do_GET(self):
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        reply = self.reply(self.rfile.read(int(self.headers.get("Content-Length", 0))))
         self.send_response(200)
         self.end_headers()
-        order = {"id": "EXAMPLE", "status": "PAYER_ACTION_REQUIRED", "links": [{"rel": "payer-action", "href": "https://paypal.invalid/pay"}]}
-        self.wfile.write(json.dumps({"valid": True, "name": "Example SARL", "access_token": "example", "expires_in": 3600, **order}).encode())
+        self.wfile.write(json.dumps(reply).encode())
 
     do_POST = do_GET
 
@@ -203,20 +215,84 @@ class AlwaysOk(http.server.BaseHTTPRequestHandler):
 class App(AlwaysOk):
     """An app with every capability. Each payment is paid as soon as the shop asks about it."""
 
-    def do_POST(self) -> None:
-        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+    # The status of each parcel that the carrier has, by the label's reference.
+    parcels: ClassVar[dict[str, str]] = {}
+    # The URL that makes the shop read a label's tracking, by its reference.
+    callbacks: ClassVar[dict[str, str]] = {}
+
+    def reply(self, body: bytes) -> Any:
+        message = json.loads(body)
         data, tax = message["data"], {"rates": [{"name": "App tax", "percent": "10"}]}
         payment = {"reference": data.get("key"), "test": True}
+        label = {**payment, "tracking": {"carrier": "Example Post", "number": "EX3"}, "pdf": PDF, "cost": euros("4.19")}
+        points = {"id": "points", "name": "Loyalty points", "amount": euros("0.50"), "key": "points:1"}
+        if message["type"] == "label.buy":
+            self.callbacks[data["key"]] = data["callbackUrl"]
         replies = {
             "checkout.validate": {"errors": []},
+            "discounts.list": {"discounts": [points]},
             "shipping.rates": {"options": [{"id": "bike", "name": "Bike courier", "price": euros("3.50")}]},
             "tax.rates": {"lines": [{"id": line["id"], **tax} for line in data.get("lines", [])], "shipping": tax},
             "payment.create": {**payment, "status": "open", "url": "https://app.invalid/pay"},
             "payment.get": {**payment, "status": "paid", "amount": data.get("amount")},
+            "label.buy": {**label, "status": "bought"},
+            "label.void": {"status": "voided"},
+            "tracking.read": {"status": self.parcels.get(data.get("reference"), "pending"), "at": now()},
+            "panel.list": {"panels": [], "actions": [{"id": "call", "place": "order", "label": "Call the courier"}]},
+            "action.run": {"message": "The courier is on the way."},
         }
-        self.send_response(200)
-        self.end_headers()
-        self.wfile.write(json.dumps(replies[message["type"]]).encode())
+        return replies[message["type"]]
+
+
+class PayPal(AlwaysOk):
+    """Each order is captured as soon as the shop reads it. An order, its capture and its dispute have the payment's id."""
+
+    amounts: ClassVar[dict[str, Any]] = {}
+    # The fields that determine a dispute's status, by id.
+    disputes: ClassVar[dict[str, dict[str, Any]]] = {}
+
+    def reply(self, body: bytes) -> Any:
+        match urllib.parse.urlsplit(self.path).path.split("/")[2:]:
+            case ["checkout", "orders"]:
+                (unit,) = json.loads(body)["purchase_units"]
+                self.amounts[unit["custom_id"]] = unit["amount"]
+                return {"id": unit["custom_id"], "status": "PAYER_ACTION_REQUIRED", "links": [{"rel": "payer-action", "href": "https://paypal.invalid/pay"}]}
+            case ["checkout", "orders", key]:
+                capture = {"id": key, "status": "COMPLETED", "amount": self.amounts[key]}
+                return {"id": key, "status": "COMPLETED", "purchase_units": [{"payments": {"captures": [capture]}}]}
+            case ["customer", "disputes"]:
+                return {"items": [{"dispute_id": key} for key in self.disputes]}
+            case ["customer", "disputes", key]:
+                amount = self.amounts[key]
+                claim = {"dispute_id": key, "dispute_amount": amount, "reason": "UNAUTHORISED", "disputed_transactions": [{"seller_transaction_id": key}]}
+                return claim | self.disputes[key]
+            case _:
+                return {"access_token": "example", "expires_in": 3600}
+
+
+class LoginProvider(AlwaysOk):
+    """An OpenID Connect provider with one user. The authorisation code is the login's nonce."""
+
+    key: ClassVar[str]
+
+    def openssl(self, *arguments: str, data: bytes = b"") -> bytes:
+        return subprocess.run(["openssl", *arguments, self.key], input=data, check=True, stdout=subprocess.PIPE).stdout
+
+    def reply(self, body: bytes) -> Any:
+        issuer = f"http://{self.headers['Host']}"
+        encode = lambda data: base64.urlsafe_b64encode(data).decode().rstrip("=")
+        if self.path == "/keys":
+            modulus = self.openssl("rsa", "-noout", "-modulus", "-in").decode().removeprefix("Modulus=")
+            return {"keys": [{"kty": "RSA", "n": encode(bytes.fromhex(modulus)), "e": "AQAB"}]}
+        if self.path == "/token":
+            (nonce,) = urllib.parse.parse_qs(body.decode())["code"]
+            # The shop tests a connection with a code of zeros.
+            if not nonce.strip("0"):
+                return {"error": "invalid_grant"}
+            claims = {"iss": issuer, "aud": "example", "sub": "olga", "exp": time.time() + 60, "nonce": nonce, "email": "olga@example.com", "email_verified": True}
+            signed = ".".join(encode(json.dumps(part).encode()) for part in [{"alg": "RS256"}, claims])
+            return {"id_token": f"{signed}.{encode(self.openssl('dgst', '-sha256', '-sign', data=signed.encode()))}"}
+        return {"issuer": issuer, "authorization_endpoint": f"{issuer}/login", "token_endpoint": f"{issuer}/token", "jwks_uri": f"{issuer}/keys"}
 
 
 class MailSink(socketserver.StreamRequestHandler):
@@ -439,6 +515,7 @@ class Shop:
     def wait_until_idle(self):
         tables = ["messaging.messages", "orders.invoices_due", "orders.sale_checks", "orders.customer_changes", "payments.refunds WHERE status = 'pending'"]
         tables += ["orders.orders WHERE status IN ('CART_VALIDATED', 'INVENTORY_RESERVED', 'FAILED', 'CANCELLING')"]
+        tables += ["orders.stock_reports"]
         tables += [f"{schema}.outbox" for schema in ["catalog", "cart", "orders", "payments"]]
         self.wait_until(f"NOT EXISTS (SELECT FROM {' UNION ALL SELECT FROM '.join(tables)})")
 
@@ -448,6 +525,9 @@ ADDRESS = {"full_name": "Erika Example", "line1": "1 Example Street", "city": "E
 ADDRESS_INPUT = {"fullName": "Erika Example", "line1": "1 Example Street", "city": "Example", "postalCode": "12345", "countryCode": "DE"}
 METADATA = {"metadata": [{"key": "note", "value": "Happy birthday"}]}
 PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
+PDF = base64.b64encode(b"%PDF-1.4\n%%EOF\n").decode()
+# Only the header of a WOFF2 file.
+FONT = base64.b64encode(b"wOF2OTTO\0\0\0\x30".ljust(48, b"\0")).decode()
 SESSION = ["token", "expires_at", "refresh_token", "refresh_expires_at"]
 
 
@@ -563,8 +643,9 @@ def add_settings(shop, tin):
     """Sets up the shop, its pages, zones, taxes and discounts. Returns the id of a shipping method."""
     cart = functools.partial(shop.rest, "cart", ADMIN)
     seller = {"company": "Example GmbH", "line1": "2 Example Street", "city": "Example", "postalCode": "12345", "countryCode": "DE", "vatId": "DE123456789"}
-    transfer = {"enabled": True, "instructions": "Pay to Example Bank"}
-    shop.mutate(ADMIN, "updateShop", "shop { revision }", seller=seller, bankTransfer=transfer, withdrawalForm=True)
+    transfer = {"enabled": True, "days": 10, "instructions": "Pay to Example Bank, IBAN DE00 1234 5678 0000 0000 00"}
+    returns = {"days": 14, "instructions": "Send it to 2 Example Street"}
+    shop.mutate(ADMIN, "updateShop", "shop { revision }", seller=seller, bankTransfer=transfer, returns=returns, withdrawalForm=True)
     cart("PATCH /shop", {"home": {"headline": "Welcome"}})
     shop.mutate(ADMIN, "savePage", "page { version }", slug="terms", title="Terms", kind="TERMS", markdown="Be *kind*.", published=True)
     cart("PUT /pages/about", {"title": "About us", "kind": "other", "markdown": "Tea.", "published": False})
@@ -693,6 +774,53 @@ def add_product_options(shop: Shop) -> dict[str, str]:
     return {"SPOON": spoon, "BOOK": book, "STRAINER": strainer, "PRESENT": present, "parcel": parcel}
 
 
+def add_theme(shop: Shop) -> None:
+    """Adds a theme with a font, and the sections of product and category pages."""
+    admin = functools.partial(shop.mutate, ADMIN)
+    font = admin("uploadFont", "url", contentBase64=FONT)["url"]
+    light, dark = ({"background": back, "text": text, "accent": "#558855"} for back, text in [("#fffaf0", "#222222"), ("#111111", "#eeeeee")])
+    styles = {"spacing": "AIRY", "header": "CENTERED", "buttons": "PILL", "cards": "FRAMED"}
+    admin("updateShop", theme={"colors": light, "darkColors": dark, "darkMode": True, "headingFontUrl": font, **styles})
+    image = admin("uploadPicture", "url", contentBase64=PNG, contentType="image/png")["url"]
+    gallery = {"kind": "GALLERY", "images": [{"url": image, "alt": "A tea garden", "caption": "Our garden"}]}
+    hero = {"kind": "HERO", "heading": "All teas", "imageUrl": image, "imageAlt": "Leaves", "focalPoint": {"x": 30, "y": 70}}
+    admin("saveSections", page="@product", sections=[{"kind": "PAGE_CONTENT"}, gallery, {"kind": "LATEST_POSTS"}], publish=True)
+    admin("saveSections", page="@category", sections=[hero, {"kind": "PAGE_CONTENT"}], publish=True)
+
+
+def add_stock(shop: Shop) -> dict[str, str]:
+    """Adds locations with their stock, a bundle and expected deliveries. Returns the ids of the products by SKU, and of
+    the second location and its pickup method."""
+    admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
+    product = functools.partial(create, "createProduct", "product")
+    saucer = product(name="Saucer", sku="SAUCER", price=euros("2.00"), cost=euros("0.80"), weightGrams=120, tariffCode="691110", originCountry="PT")
+    sieve = product(name="Sieve", sku="SIEVE", price=euros("1.00"), stockQuantity=30, weightGrams=20, finalSale=True)
+    bundle = product(name="Tea set", sku="SET", price=euros("4.00"), weightGrams=260)
+    admin("setBundle", "product { id }", productId=bundle, components=[{"productId": saucer, "quantity": 2}, {"productId": sieve, "quantity": 1}])
+    admin("updateProduct", id=saucer, lowStockThreshold=60)
+
+    main = shop.graphql(ADMIN, "{ locations { id } }")["locations"][0]["id"]
+    store, unused = (create("createLocation", "location", name=name) for name in ["Store", "Unused"])
+    admin("updateLocation", id=store, sellsOnline=True, address=ADDRESS_INPUT | {"line1": "4 Example Street"})
+    admin("deleteLocation", id=unused)
+    reserve = create("createLocation", "location", name="Reserve", sellsOnline=False)
+    counts = [{"productId": saucer, "locationId": location, "onHand": units} for location, units in [(main, 40), (reserve, 7)]]
+    admin("countStock", "results { change }", items=counts, reason="Stocktaking")
+    admin("adjustOnHand", productId=saucer, locationId=main, change=-1, reason="Broken")
+    admin("transferStock", fromLocationId=main, toLocationId=store, items=[{"productId": one, "quantity": 10} for one in [saucer, sieve]])
+    with shop.unrecorded():
+        expected = admin("createIncomingStock", "incomingStock { id }", locationId=store, expectedOn=day(14), items=[{"productId": saucer, "quantity": 12}])
+        admin("receiveStock", items=[{"id": expected["incomingStock"][0]["id"], "quantity": 4}])
+
+    method = functools.partial(create, "createShippingMethod", "shippingMethod", price=euros("1.00"))
+    pickup = method(countryCode="DE", name="Store pickup", pickup=True, locationId=store)
+    method(countryCode="DK", name="City", postalCodes=["2*"], excludedPostalCodes=["2100"])
+    field = functools.partial(admin, "defineField", owner="ORDER", askAtCheckout=True)
+    field(key="reference", type="TEXT", label="Your reference", buyerReference=True)
+    field(key="delivery", type="DATE", label="Delivery date", leadDays=2, excludedWeekdays=["SUNDAY"])
+    return {"SAUCER": saucer, "SIEVE": sieve, "SET": bundle, "store": store, "store pickup": pickup}
+
+
 # Exports of Shopify, Judge.me and WordPress. The hash is that of "example-password".
 EXPORTS = {
     "customers": "Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Tags\n7001,Ines,Example,ines@example.com,yes,vip\n",
@@ -722,17 +850,33 @@ def add_customers(shop: Shop) -> None:
         run(BINARY, "import", "--yes", *Path(folder).iterdir(), env=shop.environment)
 
 
+def log_in_with_provider(shop: Shop) -> None:
+    """Connects a login provider, whose user gets an account without a password."""
+    with local_server(LoginProvider) as port, tempfile.NamedTemporaryFile() as key:
+        LoginProvider.key = key.name
+        run("openssl", "genrsa", "-out", key.name, "2048")
+        provider = {"name": "Example ID", "issuer": f"http://127.0.0.1:{port}", "clientId": "example", "clientSecret": "example"}
+        shop.mutate(ADMIN, "connectLogin", password=PASSWORD, shopUrl="https://shop.example.com", **provider)
+        begun = shop.graphql(None, "mutation { beginProviderLogin { url attempt } }")["beginProviderLogin"]
+        query = dict(urllib.parse.parse_qsl(urllib.parse.urlsplit(begun["url"]).query))
+        fields = f'attempt: "{begun["attempt"]}", state: "{query["state"]}", code: "{query["nonce"]}"'
+        login = shop.graphql(None, f"mutation {{ completeProviderLogin(input: {{{fields}}}) {{ token userErrors {{ message }} }} }}")
+        assert login["completeProviderLogin"]["token"], login
+
+
 @contextlib.contextmanager
 def connections(shop: Shop) -> Iterator[None]:
-    """Runs the shop with loopback servers for email, PayPal and VIES. The saved connections stay, but are then unused."""
-    with local_server() as port, local_server(MailSink) as mail_port:
-        url = f"http://127.0.0.1:{port}"
+    """Runs the shop with loopback servers for email, PayPal, VIES and logins. The saved connections stay, but are then
+    unused."""
+    with local_server() as vies_port, local_server(PayPal) as paypal_port, local_server(MailSink) as mail_port:
+        urls = {"PAYPAL_API_BASE": f"http://127.0.0.1:{paypal_port}", "CART_VIES_URL": f"http://127.0.0.1:{vies_port}"}
         shop.stop(*SERVICES)
-        shop.start(*SERVICES, CONSOLE_CONNECTIONS="local", PAYPAL_API_BASE=url, CART_VIES_URL=url)
+        shop.start(*SERVICES, CONSOLE_CONNECTIONS="local", LOGIN_ALLOW_PRIVATE="true", **urls)
         connect = functools.partial(shop.mutate, ADMIN, password=PASSWORD, shopUrl="https://shop.example.com")
         with shop.unrecorded():
             connect("connectPayPal", clientId="example", clientSecret="example")
             connect("connectEmail", host="127.0.0.1", port=mail_port, security="NONE", sender="orders@example.com")
+            log_in_with_provider(shop)
         shop.mutate(ADMIN, "encryptSecrets")
         wait_for_settings()
         yield
@@ -791,7 +935,7 @@ def sell_in_markets(shop: Shop, ids: dict[str, str]) -> list[str]:
     admin("deliverOrder", id=order)
 
     items = [red | {"unitPrice": euros("3.50")}, {"name": "Engraving", "quantity": 1, "unitPrice": euros("2.00")}]
-    draft = {"email": "cleo@example.com", "items": items, "shippingAddress": ADDRESS_INPUT}
+    draft = {"email": "cleo@example.com", "items": items, "shippingAddress": ADDRESS_INPUT, "metadata": entries(reference="PO-7")}
     completed, unused, still_open = (create("createDraftOrder", "draftOrder", **draft) for _ in range(3))
     admin("updateDraftOrder", id=still_open, discount={"percent": "10"}, **draft)
     admin("deleteDraftOrder", id=unused)
@@ -821,8 +965,75 @@ def reminders(shop: Shop, ids: dict[str, str]) -> Iterator[None]:
         abandon("jon@example.com")
 
 
-def sell_with_options(shop: Shop, ids: dict[str, str]) -> list[str]:
-    """Like `sell_in_markets`, for the products of `add_product_options`, reviews and apps."""
+def order_product(shop: Shop, product: str, quantity: int = 1, **fields: Any) -> str:
+    """Eve orders one product."""
+    cart = shop.create(EVE, "addToCart", "cart", productId=product, quantity=quantity)
+    return shop.create(EVE, "checkout", "order", cartId=cart, **{"paymentMethod": "pm_card_visa", "shippingAddress": ADDRESS_INPUT, **fields})
+
+
+@contextlib.contextmanager
+def disputes(shop: Shop, product: str) -> Iterator[list[str]]:
+    """Yields unshipped PayPal orders with a dispute in each of four statuses. The shop lists disputes every minute,
+    which passes meanwhile."""
+    orders = []
+    for status, outcome in {"inquiry": None, "open": None, "lost": "RESOLVED_BUYER_FAVOUR", "won": "RESOLVED_SELLER_FAVOUR"}.items():
+        with shop.unrecorded():
+            order = order_product(shop, product, paymentMethod="paypal")
+        orders.append(shop.settle(order, f"dispute-{status}"))
+        payment = shop.sql(f"SELECT id FROM payments.payments WHERE order_id = '{order}'")
+        PayPal.disputes[payment] = {
+            "create_time": now(),
+            "update_time": now(),
+            "status": "RESOLVED" if outcome else "WAITING_FOR_SELLER_RESPONSE",
+            "dispute_life_cycle_stage": "INQUIRY" if status == "inquiry" else "CHARGEBACK",
+            "dispute_outcome": {"outcome_code": outcome, "amount_refunded": PayPal.amounts[payment] if status == "lost" else None},
+        }
+    yield orders
+    shop.wait_until(f"count(DISTINCT status) = {len(orders)} FROM payments.disputes")
+    # An open dispute and a lost one are chargebacks.
+    shop.wait_until(f"count(*) = 2 FROM orders.order_refunds WHERE status = 'succeeded' AND order_id = ANY ('{{{','.join(orders)}}}')")
+
+
+def sell_from_stock(shop: Shop, ids: dict[str, str]) -> list[str]:
+    """Like `sell_in_markets`, for the products and locations of `add_stock`."""
+    admin = functools.partial(shop.mutate, ADMIN)
+
+    def unit(order: str) -> list[dict[str, Any]]:
+        return [{"itemId": shop.graphql(ADMIN, f'{{ order(id: "{order}") {{ items {{ id }} }} }}')["order"]["items"][0]["id"], "quantity": 1}]
+
+    bundles = shop.settle(order_product(shop, ids["SET"], 2), "bundles")
+    admin("createFulfillment", orderId=bundles, items=unit(bundles), locationId=ids["store"])
+    pickup = shop.settle(order_product(shop, ids["SAUCER"], shippingMethodId=ids["store pickup"]), "store-pickup")
+    admin("editOrder", "edit { id }", orderId=pickup, add=[{"productId": ids["SIEVE"], "quantity": 1}], shippingChange=euros("0.50"))
+
+    returned = shop.settle(order_product(shop, ids["SAUCER"], 2), "exchange-requested")
+    admin("shipOrder", id=returned)
+    admin("deliverOrder", id=returned)
+    (item,) = unit(returned)
+    admin("refundOrderItems", orderId=returned, items=[item], restock=True, locationId=ids["store"])
+    exchange = {"itemId": item["itemId"], "productId": ids["SAUCER"]}
+    shop.create(EVE, "requestReturn", "return", orderId=returned, items=[item], reason="DAMAGED", exchanges=[exchange])
+    return [bundles, pickup, returned]
+
+
+def buy_labels(shop: Shop, orders: dict[str, str]) -> None:
+    """Buys a label for each order, and gives it the status that is the order's key."""
+    with shop.unrecorded():
+        shop.mutate(ADMIN, "buyLabels", orders=[{"orderId": order} for order in orders.values()])
+        shop.wait_until(f"count(fulfillment_id) = {len(orders)} FROM orders.labels")
+        for status, order in orders.items():
+            label = shop.sql(f"SELECT id FROM orders.labels WHERE order_id = '{order}'")
+            if status == "voided":
+                shop.mutate(ADMIN, "voidLabel", id=label)
+            else:
+                App.parcels[label] = status
+                shop.request("gateway", urllib.parse.urlsplit(App.callbacks[label]).path, "POST")
+            shop.wait_until(f"'{status.upper()}' IN (status, delivery_status) FROM orders.labels WHERE id = '{label}'")
+
+
+def sell_with_options(shop: Shop, ids: dict[str, str], labelled: dict[str, str]) -> list[str]:
+    """Like `sell_in_markets`, for the products of `add_product_options`, reviews and apps. The app buys the labels of
+    the `labelled` orders."""
     admin, create = (functools.partial(method, ADMIN) for method in [shop.mutate, shop.create])
 
     def cart(sku: str = "SPOON", cart_id: str | None = None, caller: str = EVE, **values: str) -> str:
@@ -864,7 +1075,8 @@ def sell_with_options(shop: Shop, ids: dict[str, str]) -> list[str]:
         new = {"url": f"http://127.0.0.1:{port}/", "capabilities": CAPABILITIES}
         admin("deleteApp", id=create("createApp", "app", name="Unused", enabled=False, **new))
         app = create("createApp", "app", name="Courier", **new)
-        admin("rotateAppSecret", id=app)
+        for _ in range(2):
+            admin("rotateAppSecret", id=app)
         read = lambda: shop.graphql(ADMIN, f'{{ app(id: "{app}") {{ pending paymentMethod }} }}')["app"]
         wait_for("the app", lambda: not read()["pending"])
         wait_for_settings()
@@ -872,7 +1084,10 @@ def sell_with_options(shop: Shop, ids: dict[str, str]) -> list[str]:
         options = shop.graphql(EVE, f'{{ cart(id: "{cart_id}") {{ shippingOptions(countryCode: "DE") {{ id name }} }} }}')["cart"]["shippingOptions"]
         (bike,) = (option["id"] for option in options if option["name"] == "Bike courier")
         by_app = shop.settle(buy(cart_id, read()["paymentMethod"], shippingAddress=ADDRESS_INPUT, shippingMethodId=bike), "app")
-        admin("updateApp", id=app, enabled=False)
+        with shop.unrecorded():
+            admin("runAppAction", appId=app, place="ORDER", objectId=by_app, actionId="call")
+        buy_labels(shop, labelled)
+        admin("updateApp", id=app, enabled=False, hidesMethods=True)
         wait_for("the app", lambda: not read()["pending"])
 
     with shop.unrecorded():
@@ -960,11 +1175,12 @@ def webhook(shop):
     """Receives the orders that are confirmed meanwhile. Ends disabled and with no delivery pending."""
     analytics = functools.partial(shop.rest, "analytics", ADMIN)
     with local_server() as port:
-        new = {"url": f"http://127.0.0.1:{port}/hooks", "events": ["order.confirmed", "customer.created"]}
+        new = {"url": f"http://127.0.0.1:{port}/hooks", "events": ["order.confirmed", "customer.created", "order.failed", "draft_order.created"]}
         analytics("POST /webhooks", {**new, "enabled": False})
         # A retry returns a secret only while it is the webhook's current one, so these two do not select it.
         kept, unused = (shop.create(ADMIN, "createWebhook", "webhook", **new) for _ in range(2))
         analytics(f"DELETE /webhooks/{unused}")
+        shop.mutate(ADMIN, "rotateWebhookSecret", id=kept)
         analytics(f"POST /webhooks/{kept}/rotate-secret")
         delivery = analytics(f"POST /webhooks/{kept}/test")["id"]
         yield
@@ -1000,8 +1216,14 @@ def trade(shop):
     add_customers(shop)
     markets = add_markets(shop)
     options = add_product_options(shop)
-    with connections(shop), reminders(shop, options):
-        after_sale += sell_in_markets(shop, markets) + sell_with_options(shop, options)
+    add_theme(shop)
+    stock = add_stock(shop)
+    with connections(shop), reminders(shop, options), disputes(shop, stock["SAUCER"]) as disputed:
+        labelled = {status: shop.settle(order_product(shop, stock["SAUCER"]), f"label-{status}") for status in ["delivered", "problem", "voided"]}
+        after_sale += [*disputed, *labelled.values(), *sell_from_stock(shop, stock)]
+        after_sale += sell_in_markets(shop, markets) + sell_with_options(shop, options, labelled)
+    (ada,) = shop.graphql(ADMIN, f'{{ customers(q: "{ADA}") {{ edges {{ node {{ id }} }} }} }}')["customers"]["edges"]
+    shop.mutate(ADMIN, "updateCustomer", id=ada["node"]["id"], tags=["vip", "wholesale"])
 
     def cart(lines=None):
         cart_id = None
@@ -1094,6 +1316,8 @@ HISTORY = (
     f"giftCardTotal {MONEY} editable items {{ editId unshippedQuantity }} edits {{ added {{ name quantity }} removed {{ name quantity }} difference {MONEY} }} "
     f"paymentMethodName shippingMethod {{ appOptionId }} fields {{ label text }} downloadConsentAt downloads {{ name sizeBytes }} "
     f"items {{ download details {{ label text surcharge {MONEY} }} }} "
+    f"labels {{ status weightGrams cost {MONEY} needsAttention printable }} fulfillments {{ locationId deliveryStatus }} edits {{ shipping {MONEY} }} "
+    f"items {{ finalSale components {{ sku quantity }} }} returns {{ items {{ exchangeName }} }} payments {{ flags disputes {{ status reason amount {MONEY} }} }} "
     f"current {{ items {{ quantity total {MONEY} }} adjustment {MONEY} total {MONEY} paid {MONEY} refunded {MONEY} due {MONEY} }}"
 )
 USER = "id email username role isGuest createdAt"
@@ -1103,6 +1327,7 @@ PRODUCT = (
     f"basePrice {MONEY} compareAtPrice {MONEY} giftCard group {{ seoTitle swatches {{ value color }} }} "
     f"cost {MONEY} shippingClass download quantityRule {{ min max step }} fields {{ label text }}"
 )
+STOCK = "stock { onHand committed available incoming complete levels { locationId onHand incoming } }"
 GROUP = f"relatedGroups {{ slug }} rating {{ average count }} inputs {{ key label type maxLength surcharge {MONEY} }}"
 
 
@@ -1144,6 +1369,15 @@ def responses(shop, settled, in_flight):
         f"{{ discounts {{ edges {{ node {{ countryCodes excludeSaleItems }} }} }} shop {{ minimumOrderValue {MONEY} searchSynonyms backorderDays }} }}",
         "{ shop { reviews { enabled invite invitationDays } reminders { abandonedCheckout delayMinutes backInStock } emailTexts { template subject opening } } }",
         "{ shop { tracking { plausibleDomain } filters { limitTags tags hidden } theme { customCss } } }",
+        "{ shop { returns { days instructions } bankTransfer { days instructions } } customers { edges { node { email accountId tags } } } }",
+        "{ shop { theme { colors { background text accent } darkColors { background } darkMode spacing header buttons cards headingFontUrl } } }",
+        *(f'{{ sections(page: "{page}") {{ kind focalPoint {{ x y }} images {{ url alt caption }} }} }}' for page in ["@product", "@category"]),
+        "{ locations { id name sellsOnline isDefault address { line1 } } incomingStock { edges { node { productId locationId quantity expectedOn } } } }",
+        f"{{ products(sort: NAME) {{ edges {{ node {{ sku availability finalSale lowStockThreshold tariffCode originCountry components {{ sku quantity }} {STOCK} }} }} }} }}",
+        '{ products(filter: {q: "saucer"}) { edges { node { stockMovements { edges { node { locationName change kind reason orderId at } } } } } } }',
+        "{ shippingMethods { name locationId postalCodes excludedPostalCodes } fieldDefinitions { key buyerReference leadDays excludedWeekdays } }",
+        "{ apps { hidesMethods } draftOrders { edges { node { metadata { key value } } } } }",
+        f'{{ salesBreakdown(by: PRODUCT, from: "{day(-2)}", to: "{day(2)}") {{ rows {{ name units netSales {MONEY} }} }} }}',
         "{ reports { checkoutFunnel { checkouts stockReserved paid confirmed shipped delivered } } }",
         *(f'{{ order(id: "{order}") {{ {ORDER} {HISTORY} }} }}' for order in settled),
         *(f'{{ order(id: "{order}") {{ {ORDER} }} }}' for order in in_flight),
@@ -1170,7 +1404,7 @@ def changes(shop: Shop) -> list[dict[str, Any]]:
         return [{"itemId": orders[tag]["items"][-1]["id"], "quantity": 1}]
 
     made: list[dict[str, Any]] = []
-    orders = {tag: order for order in nodes("orders(first: 50)", "tags items { id productId }") for tag in order["tags"]}
+    orders = {tag: order for order in nodes("orders(first: 100)", "tags items { id productId } labels { id } returns { id }") for tag in order["tags"]}
     mug = orders["group"]["items"][0]["productId"]
     for tag in ["group", "francs", "reverse-charge", "free-unit", "gift-card", "edited", "draft"]:
         change("editOrder", orderId=orders[tag]["id"], add=[{"productId": mug, "quantity": 2}], remove=last_unit(tag))
@@ -1200,6 +1434,19 @@ def changes(shop: Shop) -> list[dict[str, Any]]:
     change("updateApp", id=shop.graphql(ADMIN, "{ apps { id } }")["apps"][0]["id"], name="Courier, renamed")
     cart = shop.sql(f"SELECT cart_id FROM cart.cart_items WHERE variant_id = '{first['productId']}' ORDER BY created_at DESC LIMIT 1")
     change("checkout", EVE, cartId=cart, paymentMethod="pm_card_visa", shippingAddress=ADDRESS_INPUT)
+
+    (expected,) = nodes("incomingStock", "productId locationId")
+    saucer, store = expected["productId"], expected["locationId"]
+    change("countStock", items=[{"productId": saucer, "locationId": store, "onHand": 15}])
+    change("receiveStock", items=[{"id": expected["id"]}])
+    change("createFulfillment", orderId=orders["bundles"]["id"], locationId=store)
+    for status in ["inquiry", "open", "lost"]:
+        made.append(call(shop, ADMIN, f'mutation {{ shipOrder(input: {{id: "{orders["dispute-" + status]["id"]}"}}) {{ userErrors {{ code }} }} }}'))
+        assert made[-1]["data"]["shipOrder"]["userErrors"] == [{"code": "PAYMENT_DISPUTED"}], made[-1]
+    change("shipOrder", id=orders["dispute-won"]["id"])
+    change("dismissLabelProblem", id=orders["label-problem"]["labels"][0]["id"])
+    change("approveReturn", id=orders["exchange-requested"]["returns"][0]["id"])
+    change("receiveReturn", id=orders["exchange-requested"]["returns"][0]["id"], restock=True)
     return made
 
 
@@ -1207,8 +1454,9 @@ OUTCOMES = [
     f"{{ giftCards {{ edges {{ node {{ balance {MONEY} }} }} }} draftOrders {{ edges {{ node {{ orderStatus }} }} }} priceLists {{ name priceCount }} }}",
     *(
         f'{{ orders(tag: "{tag}") {{ edges {{ node {{ status paymentStatus fulfillmentStatus edits {{ added {{ quantity }} }} }} }} }} }}'
-        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup", "engraved"]
+        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup", "engraved", "bundles", "dispute-won"]
     ),
+    f'{{ products(filter: {{q: "saucer"}}) {{ edges {{ node {{ sku {STOCK} }} }} }} orders(view: SHIPPING_PROBLEMS) {{ edges {{ node {{ id }} }} }} }}',
     '{ orders(tag: "download") { edges { node { downloads { name } } } } reviews { edges { node { rating status } } } }',
 ]
 
@@ -1240,7 +1488,7 @@ def record_shop(server):
         shop.start(*SERVICES)
         record_documents(shop)
         settled, in_flight = trade(shop)
-        dumped_at = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+        dumped_at = now()
         for name, url in shop.databases.items():
             write(f"{name}.sql", dump(url))
         (OUTPUT / "backup.zip").unlink(missing_ok=True)
