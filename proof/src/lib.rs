@@ -2,10 +2,10 @@
 //! steps interleave.
 //!
 //! Decisions are made by the production functions, called through the private module `rules`:
-//! `orders::checkout::saga::next`, `products::model::stock::Ledger`, `payments::model`, `cart::carts::model` and
-//! `cart::pricing::discounts`. Tables, outboxes, queues, leases, workers and the payment provider are modelled by their
-//! guarantees: a transaction is one step, and a crash can happen between any two steps. Tests on the real system check
-//! that PostgreSQL and RabbitMQ provide those guarantees.
+//! `orders::checkout::saga::next`, `products::stock::reservations::model::Ledger`, `payments::model`,
+//! `cart::carts::model` and `cart::pricing::discounts`. Tables, outboxes, queues, leases, workers and the payment
+//! provider are modelled by their guarantees: a transaction is one step, and a crash can happen between any two steps.
+//! Tests on the real system check that PostgreSQL and RabbitMQ provide those guarantees.
 //!
 //! - [`model`] explores every interleaving in small shops.
 //! - [`accounts`] does the same for one order with several payments.

@@ -1,7 +1,7 @@
 //! `prost images`: shows where the images are stored, and moves or deletes them.
 
-use products::image_store::{ImageStore, Place, StoreError, Usage};
 use products::lifecycle::{COMPACT_IMAGES, DELETE_IMAGE};
+use products::media::image_store::{ImageStore, Place, StoreError, Usage};
 use products_client::UPLOADS;
 use servers::Progress;
 

@@ -19,7 +19,7 @@ use cart_client::pages::{PageKind, PagesApi};
 use catalogue_files::{Issue, IssueCode, Redirect, Severity};
 use futures_util::{StreamExt, stream};
 use products::importing;
-use products::model::picture::uploads;
+use products::media::images::model::uploads;
 use products_client::imports::{ImportSummary, RecordKind};
 use products_client::{Category, ProductsApi};
 use serde::Serialize;

@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use database::Transaction;
 use futures_util::future::try_join_all;
-use products::model::picture::uploads;
-use products::model::variants::Group;
+use products::catalogue::model::variants::Group;
+use products::media::images::model::uploads;
 use products::{Products, importing};
 use products_client::imports::ImportStatus;
 use service::Error;

@@ -1,6 +1,6 @@
 //! Imports, and the export of products (ADR 64).
 //! This crate is a part of the products service, whose migrations create its tables. It uses [`products::importing`]
-//! and [`products::model`], and its SQL also reads and writes the catalogue's tables.
+//! and [`products::catalogue::model`], and its SQL also reads and writes the catalogue's tables.
 //!
 //! The console and `prost import` store a job and its file. A leased worker ([`work`]) reads the file with
 //! `catalogue_files` and goes through it in batches, first as a preview and then for real. Both passes use the same

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
 use domain::{CartId, Money, OrderId, OrderLine, ProductId, ReservationId, StockLine};
-use products::model::stock::{
+use products::stock::reservations::model::{
     Ledger, OnShelf, OrderStock, Placement, Request, Reservation, ReservationState, Shelf, StockReply,
 };
 use products_client::StockPolicy;

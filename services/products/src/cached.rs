@@ -17,9 +17,9 @@ use products_client::{
 use serde::{Deserialize, Serialize};
 use service::{Error, Page, PageQuery};
 
-use crate::model::variants::Visibility;
-use crate::translations::TranslationCaches;
-use crate::view::ViewKey;
+use crate::catalogue::model::variants::Visibility;
+use crate::catalogue::translations::TranslationCaches;
+use crate::catalogue::view::ViewKey;
 
 /// Cache tag for the set of products and all their data except stock.
 pub const CATALOGUE: Tag = Tag::kind(1);

@@ -11,7 +11,7 @@ use users_client::{MAX_IDS, UsersApi, UsersClient};
 use uuid::Uuid;
 
 use crate::Products;
-use crate::customer_groups::repository;
+use crate::prices::customer_groups::repository;
 
 /// The pause before each page of members.
 const PAUSE: Duration = Duration::from_secs(5);

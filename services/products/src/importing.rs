@@ -1,5 +1,5 @@
 //! The interface for `shop-import`, which writes the catalogue in its jobs' transactions. Besides this module, it uses
-//! only the rules in [`crate::model`].
+//! only the rules in [`crate::catalogue::model`] and [`crate::media::images::model`].
 //!
 //! A transaction locks categories, groups, variants, price lists, redirects and uploads in this order. Before it writes, it calls
 //! [`Products::invalidate`].
@@ -13,32 +13,33 @@ use service::Error;
 use uuid::Uuid;
 
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
-use crate::editor::Editor;
-pub use crate::editor::{use_categories, writing_actor};
-use crate::model::picture::{Content, Upload};
-pub use crate::price_lists::imported as price_lists;
-pub use crate::redirects::broken_urls;
-pub use crate::redirects::model::{NewRedirect, lookup_key};
-pub use crate::redirects::repository::lock as lock_redirects;
-pub use crate::repository::batch::{insert as insert_variants, update as update_variants};
-pub use crate::repository::catalogue::find_many as find_variants;
-pub use crate::repository::categories::lock_tree as lock_category_tree;
-pub use crate::repository::costs;
-pub use crate::repository::groups::{
+use crate::catalogue::editor::Editor;
+pub use crate::catalogue::editor::{use_categories, writing_actor};
+pub use crate::catalogue::redirects::broken_urls;
+pub use crate::catalogue::redirects::model::{NewRedirect, lookup_key};
+pub use crate::catalogue::redirects::repository::lock as lock_redirects;
+pub use crate::catalogue::repository::batch::{insert as insert_variants, update as update_variants};
+pub use crate::catalogue::repository::categories::lock_tree as lock_category_tree;
+pub use crate::catalogue::repository::groups::{
     group as group_from_row, insert as insert_groups, lock as lock_groups, lock_variants, update as update_groups,
 };
-pub use crate::repository::metadata::variants_with_private_metadata;
-use crate::repository::pictures;
-pub use crate::repository::pictures::touch as touch_images;
-pub use crate::sync::repository::list_variants_again;
-use crate::{Products, ProductsConfig, bundles};
+pub use crate::catalogue::repository::metadata::variants_with_private_metadata;
+pub use crate::catalogue::repository::products::find_many as find_variants;
+pub use crate::catalogue::sync::repository::list_variants_again;
+use crate::media::images::model::{Content, Upload};
+use crate::media::images::repository as pictures;
+pub use crate::media::images::repository::touch as touch_images;
+pub use crate::prices::costs::repository as costs;
+pub use crate::prices::price_lists::imported as price_lists;
+use crate::stock::bundles;
+use crate::{Products, ProductsConfig};
 
 /// The stock on hand.
 pub mod stockroom {
-    pub use crate::locations::create as create_location;
-    pub use crate::locations::repository::save as save_location;
-    pub use crate::stockroom::Stockroom;
-    pub use crate::stockroom::repository::{lock, read};
+    pub use crate::stock::counts::Stockroom;
+    pub use crate::stock::counts::repository::{lock, read};
+    pub use crate::stock::locations::create as create_location;
+    pub use crate::stock::locations::repository::save as save_location;
 }
 
 /// Stands in for the uploader of a downloaded image, so that it is pruned like an upload.
@@ -128,7 +129,7 @@ impl Products {
         id: domain::CategoryId,
         change: products_client::UpdateCategory,
     ) -> Result<(), Error> {
-        crate::categories::edits::update(tx, self.cached.backend.clone(), id, change).await.map(drop)
+        crate::catalogue::categories::edits::update(tx, self.cached.backend.clone(), id, change).await.map(drop)
     }
 
     /// Normalises a downloaded file, and saves it in the bucket if there is one. Errors: why the file is unusable.

@@ -1,53 +1,31 @@
 //! The products service: products, categories, images, price lists, stock and stock reservations.
 //!
-//! Stock changes in three ways: an admin sets or adjusts it ([`handlers`]), an order reserves it, and the reservation
-//! is committed or released ([`consumers`], with the rules in [`model::stock`]). The invariant is available + reserved
-//! + sold = received:
+//! Stock changes in three ways: an admin sets or adjusts it (`stock::counts`), an order reserves it, and the
+//! reservation is committed or released ([`stock::reservations`]). The invariant is available + reserved + sold =
+//! received:
 //!
 //! - Received stock is the sum of `inventory_history.change`, which includes the corrections that orders cause.
 //! - Reserved and sold stock are the open lines of `inventory_reservations` less their restocked units, plus
 //!   `past_sales` for deleted orders.
 //! - Available stock is `stock_quantity`.
 //!
-//! The stock on hand is the available stock plus the reserved and sold units that have not shipped. See `stockroom`.
+//! The stock on hand is the available stock plus the reserved and sold units that have not shipped. See `stock::counts`.
 //!
 //! An expired reservation is released by its saga, never by this service. See [`background`].
 
-mod bundles;
 mod cached;
-mod categories;
+pub mod catalogue;
 mod closed_accounts;
-pub mod consumers;
-mod costs;
-mod customer_groups;
-mod demo_data;
-mod duplicate;
-mod editor;
-mod files;
-mod groups;
-mod handlers;
-mod headings;
-pub mod image_store;
-mod images;
 pub mod importing;
 pub mod lifecycle;
-mod locations;
-pub mod model;
-mod order_stock;
+pub mod media;
 mod presence;
-mod price_index;
-mod price_lists;
-mod redirects;
-mod repository;
+mod prices;
 mod reviews;
 mod search;
-mod seed;
 mod start;
-mod stockroom;
-mod sync;
-mod translations;
-mod upload_budget;
-mod view;
+mod statements;
+pub mod stock;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -55,16 +33,18 @@ use std::time::Duration;
 
 use cache::Backend;
 use cached::Cached;
-pub use consumers::consumers;
+pub use catalogue::model::entry::EventVersion;
+pub use catalogue::seed::{SeedReport, seed};
 use database::migrate::{MigrateError, Migrations};
 use database::{BoxFuture, Database, Lookup};
 use domain::ProductId;
-use image_store::ImageStore;
-use images::ImageThread;
 use include_dir::{Dir, include_dir};
-pub use model::entry::EventVersion;
+use media::image_store::ImageStore;
+use media::images::ImageThread;
+use media::images::model::Content;
+pub use media::upload_budget::UploadBudget;
 use presence::Presence;
-use price_lists::Prices;
+use prices::price_lists::Prices;
 use products_client::bundles::BundlesApi;
 use products_client::costs::CostsApi;
 use products_client::customer_groups::CustomerGroupsApi;
@@ -82,13 +62,12 @@ use products_client::stockroom::StockroomApi;
 use products_client::sync::ProductSyncApi;
 use products_client::translations::TranslationsApi;
 use products_client::{GroupsApi, Product, ProductsApi};
-pub use repository::statements;
-pub use seed::{SeedReport, seed};
 use service::Api;
 use service::jobs::Jobs;
 use shop_settings::CurrentShop;
 pub use start::start;
-pub use upload_budget::UploadBudget;
+pub use statements::statements;
+pub use stock::reservations::consumers::consumers;
 
 /// Name of the service. Its database role is `prost_products`, and its queue names start with it.
 pub const SERVICE: &str = "products";
@@ -198,7 +177,7 @@ impl Products {
     pub fn with_cache(database: Database, config: ProductsConfig, cache: Backend) -> Arc<Products> {
         let by_id = Lookup::new(database.clone(), |db, ids| {
             Box::pin(async move {
-                let found = repository::catalogue::find_many(db, ids).await?;
+                let found = catalogue::repository::products::find_many(db, ids).await?;
                 Ok(found.into_iter().map(|product| (product.id, product)).collect())
             })
         });
@@ -230,7 +209,7 @@ impl Products {
 ///
 /// Errors: the URL is invalid, or the database's identity cannot be read.
 pub async fn redis_cache(database: &Database, url: &str) -> Result<Backend, service::Error> {
-    let identity = repository::presence::identity(&database.read().await?).await?;
+    let identity = presence::repository::identity(&database.read().await?).await?;
     Backend::redis(url, &format!("prost:{SERVICE}:{identity}")).map_err(service::Error::internal)
 }
 
@@ -267,9 +246,9 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
 
 impl Products {
     /// Returns the content for an upload's row. Bytes for PostgreSQL first wait for the [`UploadBudget`].
-    async fn save_upload(&self, bytes: &axum::body::Bytes) -> model::picture::Content {
+    async fn save_upload(&self, bytes: &axum::body::Bytes) -> Content {
         let content = self.image_store.save(bytes).await;
-        if matches!(content, model::picture::Content::Bytes(_)) {
+        if matches!(content, Content::Bytes(_)) {
             self.config.upload_budget.spend(bytes.len()).await;
         }
         content
@@ -283,8 +262,8 @@ impl Products {
         let (grace, in_use) = (self.config.picture_grace, uploads.map(str::to_owned).collect::<Vec<_>>());
         let prune = self.database.write(move |tx| {
             Box::pin(async move {
-                repository::pictures::touch(tx, &in_use).await?;
-                repository::pictures::prune(tx, grace, PRUNED_AT_ONCE).await
+                media::images::repository::touch(tx, &in_use).await?;
+                media::images::repository::prune(tx, grace, PRUNED_AT_ONCE).await
             })
         });
         let pruned = prune.await?;
@@ -296,7 +275,7 @@ impl Products {
 
     async fn report_overdue(&self) -> Result<(), service::Error> {
         let db = self.database.read().await?;
-        let (lines, oldest) = repository::stock::overdue(&db, self.config.overdue_grace).await?;
+        let (lines, oldest) = stock::reservations::repository::overdue(&db, self.config.overdue_grace).await?;
         metrics::gauge!("products_overdue_hold_lines").set(lines as f64);
         if let Some(order_id) = oldest {
             tracing::warn!(lines, %order_id, "stock reservations are overdue; check the saga of the oldest order");

@@ -7,14 +7,14 @@
 //!
 //! With the Redis cache it does not matter who else writes, but the lock is still held.
 
+pub mod repository;
+
 use std::time::{Duration, Instant};
 
 use cache::Backend;
 use database::{Activity, Connection, Database};
 use service::Error;
 use tokio_util::sync::CancellationToken;
-
-use crate::repository::presence;
 
 /// Interval between polls of the lock.
 const TICK: Duration = Duration::from_millis(200);
@@ -33,13 +33,13 @@ impl Presence {
     /// Takes the shared lock, waiting until no other process holds it exclusively.
     pub async fn join(database: &Database) -> Result<Presence, Error> {
         let session = database.read().await?;
-        presence::join(&session).await?;
+        repository::join(&session).await?;
         Ok(Presence(session))
     }
 
     /// Releases all locks, which would otherwise stay with the pooled connection.
     pub async fn leave(self) -> Result<(), Error> {
-        presence::leave(&self.0).await
+        repository::leave(&self.0).await
     }
 
     /// Trusts `backend` while this process is the only writer, until `shutdown`. Fails if the session is lost.
@@ -48,13 +48,13 @@ impl Presence {
         while !shutdown.is_cancelled() {
             let asked = Instant::now();
             match alone_since {
-                None if presence::claim(&self.0).await? => alone_since = Some(asked),
+                None if repository::claim(&self.0).await? => alone_since = Some(asked),
                 None => {}
-                Some(_) if presence::is_wanted(&self.0).await? => {
+                Some(_) if repository::is_wanted(&self.0).await? => {
                     // A command such as `prost import` is about to publish events, and wakes no consumer.
                     activity.note();
                     backend.distrust();
-                    presence::share(&self.0).await?;
+                    repository::share(&self.0).await?;
                     alone_since = None;
                 }
                 Some(since) if since.elapsed() >= GRACE => backend.trust_for(asked, LEASE),

@@ -15,8 +15,8 @@ use service::{Caller, Error, Page, PageQuery, Permission, async_methods, validat
 
 use crate::Products;
 use crate::cached::CATALOGUE;
-use crate::editor::no_product;
-use crate::model::variants::Visibility;
+use crate::catalogue::editor::no_product;
+use crate::catalogue::model::variants::Visibility;
 
 const ERASE: Action = Action::named("review.erase");
 

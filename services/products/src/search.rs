@@ -1,20 +1,20 @@
 //! Turns a search text into queries for the search index. See ADR 21.
 
 pub mod missed;
+pub mod model;
 pub mod repository;
-mod spelling;
-mod terms;
 
 use database::Connection;
 use domain::Language;
 use futures_util::future::try_join_all;
 use service::Error;
 
-use self::terms::Terms;
+use self::model::spelling;
+use self::model::terms::Terms;
+use self::model::words::Words;
+use self::repository::list;
 use crate::Products;
-use crate::model::variants::Visibility;
-use crate::model::words::Words;
-use crate::repository::list;
+use crate::catalogue::model::variants::Visibility;
 
 /// Synonyms that every shop has in English.
 const ENGLISH_SYNONYMS: [&str; 4] = ["t-shirt, tee", "bicycle, bike", "grey, gray", "tyre, tire"];

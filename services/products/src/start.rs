@@ -8,7 +8,8 @@ use service::Error;
 use users_client::UsersClient;
 
 use crate::closed_accounts::remove_closed_accounts;
-use crate::{Products, api, background, consumers, image_store};
+use crate::media::image_store;
+use crate::{Products, api, background, consumers};
 
 /// Starts the workers of `products`, which the caller has built with the cache of its choice.
 pub async fn start(host: &Host, products: Arc<Products>, users: Arc<UsersClient>) -> Result<Started, Error> {

@@ -4,8 +4,8 @@
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use hyper::body::Bytes;
-use products::image_store::{StoreError, copy_text, read_object};
 use products::lifecycle::IMAGES;
+use products::media::image_store::{StoreError, copy_text, read_object};
 use storage::Bucket;
 use tokio_postgres::CopyOutStream;
 

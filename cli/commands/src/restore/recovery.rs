@@ -6,8 +6,8 @@ mod scratch;
 
 use std::path::Path;
 
-use products::image_store::{StoreError, read_object};
 use products::lifecycle::{DELETE_IMAGE, IMAGE_OBJECTS, INLINE_IMAGE};
+use products::media::image_store::{StoreError, read_object};
 use servers::Progress;
 use service::Env;
 use tokio_util::sync::CancellationToken;

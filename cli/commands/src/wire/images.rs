@@ -1,7 +1,7 @@
 //! The image store, for commands and for the start of the products service.
 
 use database::Database;
-use products::image_store::{ImageStore, StoreError};
+use products::media::image_store::{ImageStore, StoreError};
 
 use super::error::Error;
 use super::open::open_database;

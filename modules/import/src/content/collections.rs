@@ -6,7 +6,7 @@ use std::sync::Arc;
 use catalogue_values::{limits, slug};
 use database::Transaction;
 use domain::{CategoryId, ProductGroupId};
-use products::model::entry::distinct;
+use products::catalogue::model::entry::distinct;
 use products::{Products, importing};
 use products_client::{Category, CategorySort, CreateCategory, ProductsApi, UpdateCategory};
 use serde_json::{Value, json};
@@ -161,7 +161,7 @@ impl Run<'_> {
         let saved = if self.writes() && saves.contains(&true) {
             self.imports.products.update_category(&self.caller, old.id, change).await?
         } else {
-            products::model::category::changed(&old, change)?
+            products::catalogue::model::category::changed(&old, change)?
         };
         for (index, key) in keys.into_iter().enumerate().filter(|(index, _)| decisions[*index].is_remembered()) {
             self.remember(key, &in_source[index], &parts(&saved)[index]).await?;

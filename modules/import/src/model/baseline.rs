@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue_files as file;
 use domain::{Metadata, Money};
-use products::model::variants::Group;
+use products::catalogue::model::variants::Group;
 use products_client::Product;
 use serde::{Deserialize, Serialize};
 use serde_json::json;

@@ -1,8 +1,8 @@
 //! Field-by-field differences, as a preview shows them.
 
 use domain::{CategoryId, Metadata, Money};
-use products::model::presentation::Presentation;
-use products::model::variants::Group;
+use products::catalogue::model::presentation::Presentation;
+use products::catalogue::model::variants::Group;
 use products_client::imports::FieldChange;
 use products_client::{NetContent, Product, ProductOption};
 

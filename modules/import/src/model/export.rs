@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use catalogue_files as file;
 use catalogue_values::number;
 use domain::{Metadata, MetadataChange, ProductGroupId, QuantityRule};
-use products::model::presentation::Presentation;
+use products::catalogue::model::presentation::Presentation;
 use products_client::imports::DecimalSeparator;
 use products_client::{ContentUnit, NetContent, Product, StockPolicy};
 

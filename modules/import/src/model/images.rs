@@ -9,8 +9,8 @@ use catalogue_files::{self as file, Field};
 use catalogue_values::html::{self, ImageUrl};
 use catalogue_values::limits;
 use domain::ProductGroupId;
-use products::model::entry;
-use products::model::variants::Group;
+use products::catalogue::model::entry;
+use products::catalogue::model::variants::Group;
 use products_client::Product;
 
 /// The waits before the second, third and fourth attempt of a download.

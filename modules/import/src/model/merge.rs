@@ -4,8 +4,8 @@ use std::cmp::Ordering;
 
 use catalogue_files::{self as file, Field};
 use domain::{CategoryId, Currency, Money, QuantityRule, ZERO_TAX_CLASS, tax_class_key};
-use products::model::entry::{distinct, normalize_gift_card};
-use products::model::presentation::Presentation;
+use products::catalogue::model::entry::{distinct, normalize_gift_card};
+use products::catalogue::model::presentation::Presentation;
 use products_client::{ContentUnit, ImageAlt, NetContent, Product, ProductOption, StockPolicy, Swatch};
 use rust_decimal::Decimal;
 

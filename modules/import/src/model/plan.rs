@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use catalogue_files::{self as file, Catalogue, Format};
 use domain::{Currency, LocationId, Metadata, Money, ProductGroupId, ProductId};
-use products::model::variants::Group;
+use products::catalogue::model::variants::Group;
 use products_client::Product;
 use products_client::imports::Import;
 use products_client::stockroom::CountedUnits;

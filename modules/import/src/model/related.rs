@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use catalogue_files as file;
 use domain::ProductGroupId;
-use products::model::entry::distinct;
+use products::catalogue::model::entry::distinct;
 use uuid::Uuid;
 
 const MAX_RELATED: usize = 24;

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use catalogue_files::{Source, StockLevel};
 use domain::{Metadata, Money, ProductGroupId, ProductId};
-use products::model::variants::Group;
+use products::catalogue::model::variants::Group;
 use products_client::Product;
 use products_client::locations::Location;
 use products_client::stockroom::Stock;

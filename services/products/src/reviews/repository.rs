@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use super::model::filled;
 use crate::cached::Ratings;
-use crate::model::variants::Visibility;
+use crate::catalogue::model::variants::Visibility;
 
 macro_rules! columns {
     () => {

@@ -1,5 +1,12 @@
 //! SQL for the vocabulary, and for searches that found nothing.
 
+pub mod attributes;
+pub mod facets;
+mod filter;
+pub mod list;
+mod samples;
+mod statement;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use database::{AsSql, Connection, Row, Transaction};
@@ -8,9 +15,9 @@ use json::Json;
 use products_client::missed_searches::MissedSearch;
 use service::Error;
 
-use super::spelling::Entry;
-use super::terms::{Spelling, Term, Tokenised};
-use crate::model::words::Piece;
+use super::model::spelling::Entry;
+use super::model::terms::{Spelling, Term, Tokenised};
+use super::model::words::Piece;
 
 database::statements! {
     TOKENISE = "SELECT search_tokens(piece), array_remove(ARRAY(

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::body::Bytes;
 use database::Database;
-use products::image_store::{self, ImageStore, Moved, Place, StoreError, Usage};
+use products::media::image_store::{self, ImageStore, Moved, Place, StoreError, Usage};
 use products::{Products, ProductsConfig};
 use products_client::{NewPicture, PictureQuery, ProductsApi, UPLOADS};
 use sha2::{Digest, Sha256};

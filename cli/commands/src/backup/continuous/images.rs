@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
 use futures_util::{StreamExt, TryStreamExt, stream};
-use products::image_store::{StoreError, read_object};
+use products::media::image_store::{StoreError, read_object};
 use storage::Bucket;
 
 use super::chain::Pieces;

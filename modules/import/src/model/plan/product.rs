@@ -5,8 +5,8 @@ use std::collections::HashSet;
 use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
 use domain::{CategoryId, ProductGroupId};
-use products::model::entry;
-use products::model::variants::{Group, variant_name};
+use products::catalogue::model::entry;
+use products::catalogue::model::variants::{Group, variant_name};
 use products_client::{MAX_VARIANTS, Product};
 
 use super::Rules;

@@ -3,9 +3,9 @@
 use catalogue_files::{self as file, Field};
 use catalogue_values::limits;
 use domain::{Metadata, MetadataError, Money, ProductId, ProductInput};
-use products::model::entry::check_surcharges;
-use products::model::fields::inherited;
-use products::model::variants::MAX_NAME_CHARS;
+use products::catalogue::model::entry::check_surcharges;
+use products::catalogue::model::fields::inherited;
+use products::catalogue::model::variants::MAX_NAME_CHARS;
 use products_client::stockroom::Stock;
 use products_client::{Product, StockPolicy};
 use sha2::{Digest, Sha256};
