@@ -284,6 +284,11 @@ impl Gateway {
         check_variables(&document, &variables).map_err(Refused::Document)?;
         if let Some(operation) = operation {
             check_arguments(operation, &document.fragments, &variables).map_err(Refused::Document)?;
+            if self.config.shop.current().is_none()
+                && let Err(error) = Box::pin(self.gate.load()).await
+            {
+                tracing::debug!(?error, "only the fields that need no shop settings are available");
+            }
             if !self.gate.is_open() && !caller.is_staff() && transport != RequestTransport::Page {
                 Box::pin(self.check_gate(&document, operation, &session)).await.map_err(Refused::Document)?;
             }

@@ -38,7 +38,7 @@ pub use gateway_shop::settings::demo::{Demo, DemoLogin, SendPoison};
 use gateway_site::PageCache;
 pub use gateway_site::{WebFile, WebFiles};
 use service::{ConcurrencyLimiter, Shutdown, TokenKeys};
-use shop_settings::{CurrentShop, Shop};
+use shop_settings::OptionalShop;
 pub use storefront_schema::storefront_sdl;
 use tokio::sync::Semaphore;
 
@@ -56,7 +56,7 @@ pub const SERVICE: &str = "gateway";
 #[derive(Clone)]
 pub struct GatewayConfig {
     /// The shop settings.
-    pub shop: CurrentShop,
+    pub shop: OptionalShop,
     /// Verifies tokens that come over WebSockets.
     pub keys: TokenKeys,
     /// Origins other than the gateway's own that may open WebSockets (`CORS_ALLOWED_ORIGINS`).
@@ -89,10 +89,8 @@ pub struct GatewayConfig {
 impl GatewayConfig {
     /// Returns the default configuration: standard limits, and no additional origins.
     pub fn new(keys: TokenKeys) -> Self {
-        let shop = CurrentShop::default();
-        shop.set(Shop::default());
         Self {
-            shop,
+            shop: OptionalShop::default(),
             keys,
             allowed_origins: Vec::new(),
             document: DocumentLimits::default(),

@@ -130,8 +130,7 @@ async fn run(gateway: &Gateway, caller: Caller, tool: &Tool, arguments: &Value) 
     if let Some(permission) = tool.missing_permission(&caller) {
         return Err(format!("{} needs the permission {permission}, which this API key does not have", tool.name));
     }
-    // The default settings would give the days of another time zone.
-    let shop = gateway.config.shop.loaded().ok_or("the shop's settings are not available; try again later")?;
+    let shop = gateway.config.shop.get().map_err(|_| "the shop's settings are not available; try again later")?;
     let request =
         json!({"query": tool.document(), "variables": arguments::variables(tool.arguments, arguments, &shop)?});
     let parameters = json::from_value(request).map_err(|error| error.to_string())?;

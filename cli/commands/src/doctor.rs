@@ -5,7 +5,6 @@ mod services;
 
 use std::path::Path;
 
-use ::mail::Mailer;
 use gateway::WebSocketLimits;
 use messaging::Transport;
 use serde::Serialize;
@@ -380,7 +379,7 @@ async fn paypal(settings: &Settings) -> std::result::Result<Option<Finding>, wir
 /// Checks the mail server, if one is configured.
 async fn mail(settings: &Settings) -> std::result::Result<Option<Finding>, wire::Error> {
     let Some(config) = wire::connections::mail(settings).await? else { return Ok(None) };
-    Ok(Some(match Mailer::new(config, settings.tunables.shop.clone()).check().await {
+    Ok(Some(match config.check().await {
         Ok(()) => Finding::good("mail", "the mail server is reachable"),
         Err(error) => Finding::bad(
             "mail",

@@ -105,6 +105,9 @@ pub const FOUNDATION_TABLES: &[Table] = &[
     table("outbox", Reverted, Impersonal, Unaffected),
 ];
 
+/// The last known shop settings, in each service but cart. A restore ends by filling it again from cart's.
+pub const SETTINGS_CACHE: Table = table("shop_settings_cache", Reverted, Impersonal, StoresMode);
+
 /// Records a command in the audit log. Takes the entry's id, and the actor, action, subject and reason.
 pub const RECORD_COMMAND: &str =
     "INSERT INTO operator_acts (id, actor, action, subject_id, reason, outcome) VALUES ($1, $2, $3, $4, $5, 'done')";

@@ -111,15 +111,9 @@ impl Delivery {
         while job.is_due().await {
             let round = async {
                 let Some(config) = self.mailer.config() else { return Ok(Next::Interval) };
-                match &used {
-                    None if self.shutdown.run_until_cancelled(self.mailer.wait_for_settings()).await.is_none() => {
-                        return Ok(Next::Interval);
-                    }
-                    Some(used) if !Arc::ptr_eq(used, &config) => {
-                        table::resume(&self.database.write_autocommit().await?).await?;
-                        pause = SHORTEST_PAUSE;
-                    }
-                    _ => {}
+                if used.as_ref().is_some_and(|used| !Arc::ptr_eq(used, &config)) {
+                    table::resume(&self.database.write_autocommit().await?).await?;
+                    pause = SHORTEST_PAUSE;
                 }
                 let class = if self.recipients.sends_reminders() { Class::Urgent } else { Class::All };
                 self.send_batch(used.insert(config), class, &mut pause).await

@@ -10,7 +10,7 @@ use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
 use serde_json::Value;
 use shop_settings::{CurrentShop, EmailText, Shop};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
 use crate::enclosures::Enclosures;
 use crate::fault::{Effect, Fault};
@@ -23,8 +23,6 @@ use crate::{Dispatch, Due, Enabled, Language, MailConfig, Preview, Recipient, Re
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
 /// Timeout of [`Mailer::check`], for which a person waits.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long after a start emails wait for the shop settings, before they are sent with the defaults.
-const SETTINGS_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The origin of the links in a preview while the shop has no mail server.
 const EXAMPLE_URL: &str = "https://shop.example";
@@ -148,27 +146,6 @@ impl Mailer {
         table::outage(&db).await
     }
 
-    /// Waits until the shop settings are loaded, unless the cart service stays unreachable.
-    pub(crate) async fn wait_for_settings(&self) {
-        let loaded = async {
-            while self.shop.loaded().is_none() {
-                sleep(Duration::from_millis(100)).await;
-            }
-        };
-        if timeout(SETTINGS_TIMEOUT, loaded).await.is_err() {
-            tracing::warn!("the cart service is unreachable; emails use the default shop settings until it responds");
-        }
-    }
-
-    /// Checks that the server accepts a connection and login; returns the reason if not.
-    pub async fn check(&self) -> Result<(), String> {
-        let config = self.config().ok_or(NO_SERVER)?;
-        let too_slow = |_| format!("no login after {} s", CHECK_TIMEOUT.as_secs());
-        let opened = timeout(CHECK_TIMEOUT, Session::open(&config.server)).await.map_err(too_slow)?;
-        opened.map_err(|fault| fault.reason)?.close().await;
-        Ok(())
-    }
-
     /// Renders an email with example data and this wording; `None` if its template file is empty. Without a server, it
     /// first loads the templates in `built_in`, which blocks.
     pub fn preview(&self, built_in: &[&Dir<'static>], text: &EmailText) -> Result<Option<Preview>, String> {
@@ -264,5 +241,15 @@ impl Mailer {
             .multipart(body)
             .map_err(|error| Fault::local(Effect::Fail, error))?;
         Ok(Some(Rendered { to, content: message.formatted(), enclosed }))
+    }
+}
+
+impl MailConfig {
+    /// Checks that the server accepts a connection and login; returns the reason if not.
+    pub async fn check(&self) -> Result<(), String> {
+        let too_slow = |_| format!("no login after {} s", CHECK_TIMEOUT.as_secs());
+        let opened = timeout(CHECK_TIMEOUT, Session::open(&self.server)).await.map_err(too_slow)?;
+        opened.map_err(|fault| fault.reason)?.close().await;
+        Ok(())
     }
 }

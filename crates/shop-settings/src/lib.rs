@@ -1,4 +1,4 @@
-//! Shop settings: their types, their client, and each process's copy of them.
+//! Shop settings: their types, their client, and their value in each process.
 //!
 //! The cart service stores the settings, and every service reads them. See ADR 39 in `docs/adr`.
 
@@ -23,7 +23,7 @@ pub use changes::{
 };
 pub use client::{FontFile, SettingsApi, SettingsClient, UploadedFont};
 pub use colors::{Color, DEFAULT_ACCENT, MIN_CONTRAST, Palette};
-pub use current::CurrentShop;
+pub use current::{CurrentShop, OptionalShop};
 pub use email_texts::EmailText;
 pub use fields::{FieldDefinition, FieldKey, FieldOwner, OrderField, Weekday};
 pub use filters::{FilterChanges, FilterSettings};

@@ -174,6 +174,12 @@ impl Shop {
         offered.or(self.languages.first().copied()).unwrap_or_default()
     }
 
+    /// Returns the settings that other services may cache.
+    #[must_use]
+    pub fn without_password(&self) -> Shop {
+        Shop { password_page: PasswordPage { password: None, ..self.password_page.clone() }, ..self.clone() }
+    }
+
     /// Returns the wanted language unless it is the shop's first, which needs no translation.
     pub fn foreign_language(&self, wanted: Option<Language>) -> Option<Language> {
         wanted.filter(|language| *language != self.language(None))

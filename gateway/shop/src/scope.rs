@@ -12,7 +12,7 @@ use gateway_core::session::Session;
 use gateway_core::visitors::Visitors;
 use graphql::{Context, QueryPathNode};
 use service::{Caller, Endpoint, Error, IdempotencyKey, TokenKeys};
-use shop_settings::{CurrentShop, Shop};
+use shop_settings::{OptionalShop, Shop};
 
 use crate::loaders::Loaders;
 use crate::payment_offer::OfferCache;
@@ -48,8 +48,8 @@ pub struct ScopeFields {
     pub keys: TokenKeys,
     /// The demo features; `None` unless the shop has demo data.
     pub demo: Option<Arc<Demo>>,
-    /// This process's copy of the shop settings.
-    pub current_shop: CurrentShop,
+    /// This process's shop settings.
+    pub current_shop: OptionalShop,
     /// Live order updates.
     pub live: LiveOrders,
     /// The visit counter.
@@ -105,8 +105,8 @@ impl Scope {
         scopes.insert(root_field(ctx).to_owned(), Arc::new(own));
     }
 
-    /// Returns the shop settings.
-    pub fn shop(&self) -> Arc<Shop> {
+    /// Returns the last known shop settings. Errors: 503 if this process has none.
+    pub fn shop(&self) -> Result<Arc<Shop>, Error> {
         self.current_shop.get()
     }
 
@@ -129,7 +129,7 @@ impl Scope {
 
     /// Returns the language from a mutation's input, or else the browser's preferred language.
     pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
-        Ok(parse_language(tag)?.or(self.session.language(&self.shop().languages)))
+        Ok(parse_language(tag)?.or(self.session.language(&self.shop()?.languages)))
     }
 
     /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns

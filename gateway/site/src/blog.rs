@@ -29,7 +29,7 @@ pub fn title(blog: &str) -> String {
 /// `GET /blogs/NAME.atom`; `None` if there is no such blog.
 pub async fn feed(site: &Site, edition: &Edition, blog: &str) -> Result<Option<Response>, Error> {
     let Some(posts) = posts(&site.clients, edition, blog, None).await.found()? else { return Ok(None) };
-    let (shop, updated) = (site.gate.shop.get(), |post: &Post| post.updated_at.max(post.published_at));
+    let (shop, updated) = (site.gate.shop.get()?, |post: &Post| post.updated_at.max(post.published_at));
     let entries = posts.iter().map(|post| (post, edition.url(&post_path(blog, &post.slug)), updated(post)));
     let data = json!({
         "shop": shop.name, "title": title(blog), "language": edition.language(&shop), "url": edition.url(&blog_path(blog)),

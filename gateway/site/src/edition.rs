@@ -42,7 +42,7 @@ impl Edition {
     pub async fn of(site: &Site, uri: &Uri, headers: &HeaderMap) -> (Edition, Uri) {
         let edition = Edition { market: market_of(uri).unwrap_or_default(), ..Edition::base(site.origin(headers)) };
         let Some((language, rest)) = split_language(uri) else { return (edition, uri.clone()) };
-        let is_offered = site.gate.shop.get().languages.contains(&language);
+        let is_offered = site.gate.shop.get().is_ok_and(|shop| shop.languages.contains(&language));
         if is_offered || translated_in_time(&site.clients).await.is_some_and(|all| all.contains(&language)) {
             (Edition { prefix: Some(language), ..edition }, rest)
         } else {
@@ -61,8 +61,8 @@ impl Edition {
     }
 
     /// Returns the shop's settings with translated texts.
-    pub fn shop(&self, site: &Site) -> Shop {
-        site.gate.shop.get().in_language(self.prefix)
+    pub fn shop(&self, site: &Site) -> Result<Shop, service::Error> {
+        Ok(site.gate.shop.get()?.in_language(self.prefix))
     }
 
     /// Adds the language to a link, unless it has one or leads to a file or another site.

@@ -54,7 +54,7 @@ pub async fn google(State(site): State<Arc<Site>>, uri: Uri, headers: HeaderMap)
         return Err(path_not_found());
     }
     edition.market = with_currency(&site, market_of(&uri)?).await?;
-    let shop = edition.shop(&site);
+    let shop = edition.shop(&site)?;
     let opening = start(&shop, &edition)?;
     let mut download = Download {
         clients: site.clients.clone(),
@@ -83,7 +83,7 @@ async fn with_currency(site: &Site, wanted: Market) -> Result<Market, Error> {
     }
     let markets = site.clients.cart.markets(&visitor()).await?;
     let market = markets.iter().find(|market| market.country_code == wanted.country_code).or(markets.first());
-    let usual = market.map_or_else(|| site.gate.shop.get().currency, |market| market.currency);
+    let usual = market.map_or(site.gate.shop.get()?.currency, |market| market.currency);
     let currency = wanted.currency.unwrap_or(usual);
     if currency != usual && market.is_none_or(|market| !market.currencies.contains(&currency)) {
         return Err(Error::invalid("currency", "invalid", "the shop has no prices in this currency for this country"));

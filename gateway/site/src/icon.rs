@@ -14,7 +14,7 @@ use crate::templates::render;
 
 /// `GET /favicon.ico`: a redirect to the logo. Without a logo, the shop's initial or the demo's glass.
 pub async fn icon(State(site): State<Arc<Site>>) -> Result<Response, Error> {
-    let shop = site.gate.shop.get();
+    let shop = site.gate.shop.get()?;
     // Pages add the settings' revision to the URL, so they show a change at once.
     let caching = [(CACHE_CONTROL, "public, max-age=300")];
     if let Some(logo) = &shop.logo_url {

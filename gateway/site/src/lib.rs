@@ -182,6 +182,10 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     if is_storefront && let Some(prompt) = password::prompt(&site, &uri, &headers).await? {
         return Ok(prompt);
     }
+    // The console needs no settings to start.
+    if site.gate.shop.current().is_none() {
+        return Ok(SHOP.page(site.web, &headers));
+    }
     if let Route::Feed(name) = &route
         && let Some(feed) = blog::feed(&site, &edition, name).await?
     {
@@ -216,15 +220,15 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         Some(_) if path == "preview" => framed(page),
         Some(_) => {
             let policy = String::from_utf8_lossy(SHOP.policy.as_bytes());
-            respond(page, &tracking::widen(&policy, &site.gate.shop.get(), path), &headers)
+            respond(page, &tracking::widen(&policy, &*site.gate.shop.get()?, path), &headers)
         }
     })
 }
 
 /// `GET /custom.css`. As a file of its own, it cannot end an element of the page.
-async fn custom_css(State(site): State<Arc<Site>>) -> Response {
+async fn custom_css(State(site): State<Arc<Site>>) -> Result<Response, Error> {
     let headers = [(CONTENT_TYPE, "text/css; charset=utf-8"), (CACHE_CONTROL, "no-cache")];
-    (headers, site.gate.shop.get().theme.custom_css.clone().unwrap_or_default()).into_response()
+    Ok((headers, site.gate.shop.get()?.theme.custom_css.clone().unwrap_or_default()).into_response())
 }
 
 /// Serves an uploaded font. It is named by its contents, so it never changes.

@@ -91,7 +91,7 @@ impl PageCache {
         route: &Route,
         edition: &Edition,
     ) -> Result<Rendered, Error> {
-        let (shop, generation) = (site.gate.shop.get(), self.generation.load(Ordering::Relaxed));
+        let (shop, generation) = (site.gate.shop.get()?, self.generation.load(Ordering::Relaxed));
         let catalogue_version = site.clients.products.version().map(|version| version.0);
         let key = Key {
             route: route.clone(),
@@ -101,7 +101,7 @@ impl PageCache {
             catalogue_version,
         };
         let page = || async {
-            let (shop, translated) = (edition.shop(site), translated_in_time(&site.clients).await);
+            let (shop, translated) = (shop.in_language(edition.prefix), translated_in_time(&site.clients).await);
             // During an outage, a translated page keeps its own canonical URL.
             let translated = translated.unwrap_or_else(|| edition.prefix.into_iter().collect());
             let describer = Describer { shop: &shop, edition, translated: &translated };

@@ -95,7 +95,7 @@ pub async fn enter(
 
 async fn page(site: &Site, headers: &HeaderMap, next: &str, notice: Notice) -> Result<Response, Error> {
     let (edition, _) = Edition::of(site, &next.parse::<Uri>().unwrap_or_default(), headers).await;
-    let shop = edition.shop(site);
+    let shop = edition.shop(site)?;
     let language = edition.language(&shop);
     let texts = json!({
         "soon": language.text("Opening soon."),

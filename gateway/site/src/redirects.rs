@@ -43,7 +43,7 @@ pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Option<Response>
         }
     }
     // `/de-ch/…` leads to the German page.
-    let offered = site.gate.shop.get().languages.iter().skip(1).copied().find(|one| one.as_str() == language);
+    let offered = site.gate.shop.get().ok()?.languages.iter().skip(1).copied().find(|one| one.as_str() == language);
     let target = Edition { prefix: edition.prefix.or(offered), ..edition.clone() }.path(&target?);
     (local == "/" || path_of(&target) != uri.path()).then(|| moved(&target, uri))
 }

@@ -108,7 +108,7 @@ pub async fn sitemap(
 ) -> Result<Response, Error> {
     let paths = site.state.sitemap.paths(site.clients.clone()).await?;
     let (origin, translated) = (site.origin(&headers), translated(&site.clients).await?);
-    let xml = document(&paths, &indexed(&site.gate.shop.get(), &translated, &origin), part.page, &origin)?;
+    let xml = document(&paths, &indexed(&*site.gate.shop.get()?, &translated, &origin), part.page, &origin)?;
     Ok(([(CONTENT_TYPE, XML), (CACHE_CONTROL, "no-cache")], xml).into_response())
 }
 
@@ -130,12 +130,12 @@ pub fn document(paths: &[String], editions: &[Edition], page: Option<usize>, ori
 }
 
 /// `GET /robots.txt`. It allows `/graphql`, which crawlers that run the app need.
-pub async fn robots(State(site): State<Arc<Site>>, headers: HeaderMap) -> Response {
+pub async fn robots(State(site): State<Arc<Site>>, headers: HeaderMap) -> Result<Response, Error> {
     let rules = "User-agent: *\nDisallow: /console\nDisallow: /checkout\nDisallow: /account\nDisallow: /orders\n";
-    let text = if site.gate.shop.get().password_page.enabled {
+    let text = if site.gate.shop.get()?.password_page.enabled {
         "User-agent: *\nDisallow: /\n".to_owned()
     } else {
         format!("{rules}\nSitemap: {}\n", site.origin(&headers).url("/sitemap.xml"))
     };
-    ([(CACHE_CONTROL, "no-cache")], text).into_response()
+    Ok(([(CACHE_CONTROL, "no-cache")], text).into_response())
 }

@@ -86,8 +86,7 @@ pub async fn file(
             ("text/csv; charset=utf-8", stream::iter([Ok(page.csv.into_bytes())]).boxed())
         }
         FileKind::InvoicePdfs => {
-            let shop =
-                gateway.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+            let shop = gateway.config.shop.get()?;
             ("application/zip", pdfs(gateway.clients.orders.clone(), caller, period, shop).boxed())
         }
     };

@@ -36,8 +36,8 @@ pub async fn show(
     caller: Caller,
     Path(token): Path<String>,
     uri: Uri,
-) -> Response {
-    let shop = gateway.config.shop.get();
+) -> Result<Response, Error> {
+    let shop = gateway.config.shop.get()?;
     let page = match gateway.clients.payments.test_page(&caller, &token).await {
         Ok(page) => page,
         Err(error) => return failure(&gateway, &error),
@@ -45,7 +45,7 @@ pub async fn show(
     let language = shop.language(page.language.as_deref().and_then(Language::spoken));
 
     let alert = (uri.query() == Some("declined")).then_some(language.text("The card was declined. You can try again."));
-    document(StatusCode::OK, &shop, language, &content(&page, storefront(&gateway), language, alert))
+    Ok(document(StatusCode::OK, &shop, language, &content(&page, storefront(&gateway), language, alert)))
 }
 
 /// `POST /test-payments/{token}`
@@ -69,7 +69,7 @@ pub async fn submit(
         }
         Ok(page) if page.status == TestPageStatus::Open => format!("{}?declined", test_page_path(&token)),
         Ok(_) => test_page_path(&token),
-        Err(error) => return failure(&gateway, &error),
+        Err(error) => return failure(&gateway, &error).into_response(),
     };
     Redirect::to(&target).into_response()
 }
@@ -108,8 +108,8 @@ fn content(page: &TestPage, storefront: &str, language: Language, alert: Option<
     )
 }
 
-fn failure(gateway: &Gateway, error: &Error) -> Response {
-    let (shop, home) = (gateway.config.shop.get(), escape(storefront(gateway)));
+fn failure(gateway: &Gateway, error: &Error) -> Result<Response, Error> {
+    let (shop, home) = (gateway.config.shop.get()?, escape(storefront(gateway)));
     let language = shop.language(None);
     let back = language.text("Back to the shop");
     let (status, text) = if error.status == StatusCode::NOT_FOUND {
@@ -121,7 +121,7 @@ fn failure(gateway: &Gateway, error: &Error) -> Response {
             language.text("Payments are unavailable at the moment. Reload this page to try again."),
         )
     };
-    document(status, &shop, language, &format!(r#"<p>{text}</p><a href="{home}/">{back}</a>"#))
+    Ok(document(status, &shop, language, &format!(r#"<p>{text}</p><a href="{home}/">{back}</a>"#)))
 }
 
 fn document(status: StatusCode, shop: &Shop, language: Language, content: &str) -> Response {

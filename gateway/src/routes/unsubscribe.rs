@@ -19,12 +19,13 @@ pub async fn open(
     Path(token): Path<String>,
     method: Method,
     uri: Uri,
-) -> Response {
-    let shop = gateway.config.shop.get();
+) -> Result<Response, service::Error> {
+    let shop = gateway.config.shop.get()?;
     let language = shop.language(uri.query().and_then(|query| Language::spoken(query.strip_prefix("language=")?)));
     let title = language.text("Unsubscribe");
     let form = format!(r#"<form method="post"><button>{title}</button></form>"#);
-    let show = |status, text: &str, form: &str| page(status, &shop, language, title, &format!("<p>{text}</p>{form}"));
+    let show =
+        |status, text: &str, form: &str| Ok(page(status, &shop, language, title, &format!("<p>{text}</p>{form}")));
     if method != Method::POST {
         let text = language.text("Stop reminders and review invitations? You will still get emails about your orders.");
         return show(StatusCode::OK, text, &form);

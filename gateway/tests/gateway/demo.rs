@@ -10,7 +10,7 @@ use gateway::{Demo, DemoLogin};
 use messaging::Poison;
 use serde_json::json;
 use service::Role;
-use shop_settings::{CurrentShop, Shop};
+use shop_settings::{OptionalShop, Shop};
 
 use crate::support::Running;
 
@@ -32,7 +32,7 @@ fn demo(sent: Arc<AtomicU32>, event_id: EventId) -> Arc<Demo> {
 /// Starts a demo's gateway. Without `settings`, the cart service has never responded.
 fn running_demo(demo: Arc<Demo>, settings: Option<Shop>) -> Running {
     Running::with(|config| {
-        (config.demo, config.shop) = (Some(demo), CurrentShop::default());
+        (config.demo, config.shop) = (Some(demo), OptionalShop::default());
         if let Some(settings) = settings {
             config.shop.set(settings);
         }

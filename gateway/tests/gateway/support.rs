@@ -79,6 +79,7 @@ impl Running {
             Dist::get(path).map(|file| WebFile { hash: file.metadata.sha256_hash(), bytes: file.data })
         });
         let mut config = GatewayConfig { tap_linger: Duration::from_millis(20), web, ..GatewayConfig::new(keys()) };
+        config.shop.set(shop_settings::Shop::default());
         change(&mut config);
         let (events, tapped) = mpsc::unbounded_channel();
         let (tap_is, tap) = mpsc::unbounded_channel();

@@ -17,7 +17,7 @@ use service::Error;
 #[service::async_methods]
 pub trait PaymentChecks: Send + Sync {
     /// Whether the shop is live. Otherwise a new app starts in test mode.
-    async fn is_live(&self) -> Result<bool, Error>;
+    fn is_live(&self) -> bool;
 
     /// Whether an app has payments or refunds that have not ended.
     async fn has_unfinished(&self, tx: &Transaction, app: AppId) -> Result<bool, Error>;

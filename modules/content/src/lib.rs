@@ -12,7 +12,7 @@ mod translations;
 
 use database::Database;
 pub use pages::check_terms;
-pub use settings::ShopSettings;
+pub use settings::{ShopSettings, StoredSettings, stored_settings};
 use shop_settings::CurrentShop;
 pub use translations::PricingTexts;
 pub use translations::shipping::MethodTexts;

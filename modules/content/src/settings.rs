@@ -13,6 +13,8 @@ use service::{Caller, Error, async_methods, validate};
 use shop_settings::{CurrentShop, FontFile, SettingsApi, SettingsClient, Shop, ShopChanges, UploadedFont};
 use uuid::Uuid;
 
+pub use self::model::Stored as StoredSettings;
+
 const UPDATE_SHOP: Action = Action::named("shop.update");
 
 /// The stored shop settings; implements [`SettingsApi`].
@@ -30,15 +32,19 @@ impl ShopSettings {
 
     /// Returns the settings in effect. Database access is the only authorisation.
     pub async fn read(&self) -> Result<Shop, Error> {
-        let db = self.database.read().await?;
-        repository::read(&db).await?.shop(&self.defaults)
+        stored_settings(&self.database).await?.shop(&self.defaults)
     }
 }
 
-/// Applies a change of the translations to this process's copy, unless that lacks another change too.
+/// Reads the settings that the merchant has set. Database access is the only authorisation.
+pub async fn stored_settings(database: &Database) -> Result<StoredSettings, Error> {
+    repository::read(&database.read().await?).await
+}
+
+/// Applies a change of the translations to this process's settings, unless they lack another change too.
 pub(crate) async fn refresh_translations(database: &Database, current: &CurrentShop) -> Result<(), Error> {
-    let stored = repository::read(&database.read().await?).await?;
-    if let Some(known) = current.loaded().filter(|known| known.revision + 1 == stored.revision) {
+    let (stored, known) = (stored_settings(database).await?, current.get());
+    if known.revision + 1 == stored.revision {
         current.set(stored.shop(&known)?);
     }
     Ok(())

@@ -75,9 +75,10 @@ pub struct AnalyticsConfig {
     pub abandoned_after: Duration,
 }
 
-impl Default for AnalyticsConfig {
-    fn default() -> Self {
-        AnalyticsConfig { shop: CurrentShop::default(), abandoned_after: Duration::from_secs(24 * 60 * 60) }
+impl AnalyticsConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> AnalyticsConfig {
+        AnalyticsConfig { shop, abandoned_after: Duration::from_secs(24 * 60 * 60) }
     }
 }
 

@@ -4,6 +4,7 @@ use database::lifecycle::*;
 
 /// The service's tables, excluding the webhooks' and those that every schema has.
 pub const TABLES: &[Table] = &[
+    SETTINGS_CACHE,
     table("events_archive", Reverted, Impersonal, Unaffected),
     table("facts", Reverted, Impersonal, Unaffected),
     table("reports", Reverted, Impersonal, ExcludesTests),

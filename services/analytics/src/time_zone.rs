@@ -23,9 +23,9 @@ const STALLED: TimeDelta = TimeDelta::seconds(60);
 /// The actor of these rebuilds in the audit log.
 const ACTOR: &str = "time zone setting";
 
-/// Keeps the reports in the shop's time zone, until shutdown. Does nothing while the settings are unknown.
+/// Keeps the reports in the shop's time zone, until shutdown. Does nothing while cart is down.
 pub async fn follow_time_zone(service: Arc<Analytics>, jobs: Jobs) {
-    let wanted = || service.config.shop.loaded().map(|shop| shop.time_zone);
+    let wanted = || service.config.shop.confirmed().map(|shop| shop.time_zone);
     let mut checked: Option<(Tz, Instant)> = None;
     let (mut job, shutdown) = (jobs.every(POLL, "follow the time zone").delayed(), jobs.shutdown());
     while job.is_due().await {

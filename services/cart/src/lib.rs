@@ -152,10 +152,11 @@ pub struct CartConfig {
     pub apps: apps::AppsConfig,
 }
 
-impl Default for CartConfig {
-    fn default() -> Self {
+impl CartConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> CartConfig {
         CartConfig {
-            shop: CurrentShop::default(),
+            shop,
             abandoned_after: Duration::from_secs(30 * 24 * 60 * 60),
             sweep_every: Duration::from_secs(60),
             checkout_overdue_after: Duration::from_secs(60 * 60),

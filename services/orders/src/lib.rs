@@ -164,10 +164,11 @@ pub struct OrdersConfig {
     pub declines: Quota,
 }
 
-impl Default for OrdersConfig {
-    fn default() -> Self {
+impl OrdersConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> OrdersConfig {
         OrdersConfig {
-            shop: CurrentShop::default(),
+            shop,
             reservation_deadline: Duration::from_secs(15 * 60),
             payment_deadline: Duration::from_secs(30 * 60),
             compensation_delay: Duration::from_secs(10),

@@ -12,6 +12,7 @@ use self::restore::{
 
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
+    SETTINGS_CACHE,
     table(
         "order_keys",
         Kept(&[ORDER_NUMBERS, ERASED_ORDERS]),

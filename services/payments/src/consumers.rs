@@ -150,8 +150,8 @@ impl OrdersHandler {
         if new.amount.is_zero() || payment_method::is_manual(&new.method) {
             return false;
         }
-        let may_be_live = || self.worker.config.shop.loaded().is_none_or(|shop| shop.live);
-        self.worker.providers().for_method(&new.method).is_none_or(|it| !it.works_live() && may_be_live())
+        let is_live = || self.worker.config.shop.get().live;
+        self.worker.providers().for_method(&new.method).is_none_or(|it| !it.works_live() && is_live())
     }
 
     async fn refund_items(&self, tx: &Transaction, mut wanted: Vec<ItemRefundRequested>) -> Result<(), HandlerError> {

@@ -24,7 +24,6 @@ pub(crate) use repository::{ALL, lock};
 use shop_settings::CurrentShop;
 use uuid::Uuid;
 
-use crate::lifecycle::live;
 use crate::repository::StoreError;
 
 /// The order for which a card is issued.
@@ -52,7 +51,7 @@ pub(crate) async fn debit(
 ) -> Result<Option<Vec<Debited>>, StoreError> {
     let ids: Vec<GiftCardId> = uses.iter().map(|(_, used)| used.id).collect();
     let mut cards = lock(tx, &ids).await?;
-    if live::is_live_on(tx, shop).await? {
+    if shop.get().live {
         cards.retain(|card| !card.shown.test);
     }
     let blocked = repository::blocked(tx, &ids, order_id).await?;

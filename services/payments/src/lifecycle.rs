@@ -7,6 +7,7 @@ use database::lifecycle::*;
 
 /// The service's tables, excluding those of `apps` and those that every schema has.
 pub const TABLES: &[Table] = &[
+    SETTINGS_CACHE,
     table("shop_mode", Kept(&[LIVE_MODE]), Impersonal, StoresMode),
     table("payments", Reverted, Personal("email ship_to", Erased, Exported("payments")), ExcludesTests),
     table("refunds", Reverted, Personal("reason", Erased, Exported("payments")), Unaffected),

@@ -44,7 +44,7 @@ database::statements! {
 
 /// Describes a live shop whose customers can pay only with gift cards.
 pub fn missing_method(payments: &Payments) -> Option<String> {
-    let shop = payments.worker.config.shop.loaded()?;
+    let shop = payments.worker.config.shop.get();
     let providers = payments.worker.providers();
     let has_provider = providers.offered().any(|provider| provider.works_live() && provider.name() != GIFT_CARD);
     let has_manual = shop.bank_transfer.enabled || shop.cash_on_delivery.enabled || shop.pay_at_pickup;
@@ -56,7 +56,7 @@ pub(crate) fn missing_return_url(worker: &Worker) -> Option<String> {
     let providers = worker.providers();
     let has_app = providers.offered().any(|provider| app_of(provider.name()).is_some() && provider.works_live());
     let has_url = worker.config.shop_url.is_some() || !providers.shop_urls.is_empty();
-    let is_missing = worker.config.shop.loaded()?.live && has_app && !has_url;
+    let is_missing = worker.config.shop.get().live && has_app && !has_url;
     is_missing.then(|| "customers cannot return from a payment app's page; set SHOP_URL on the server".to_owned())
 }
 

@@ -20,7 +20,6 @@ use tokio_util::task::TaskTracker;
 use uuid::Uuid;
 
 use crate::connections::Connections;
-use crate::lifecycle::live;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
@@ -51,10 +50,11 @@ pub struct PaymentsConfig {
     pub apps: AppsConfig,
 }
 
-impl Default for PaymentsConfig {
-    fn default() -> Self {
+impl PaymentsConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> PaymentsConfig {
         PaymentsConfig {
-            shop: CurrentShop::default(),
+            shop,
             shop_url: None,
             backend_url: None,
             gateway_port: 8080,
@@ -189,8 +189,7 @@ impl Worker {
         provider: &Arc<dyn PaymentProvider>,
         charge: &Charge,
     ) -> Result<ChargeOutcome, UnknownOutcome> {
-        let unreadable = |error: database::Error| UnknownOutcome(format!("cannot read the live setting: {error}"));
-        if !provider.works_live() && live::is_live(self).await.map_err(unreadable)? {
+        if !provider.works_live() && self.config.shop.get().live {
             tracing::warn!(order_id = %charge.order_id, provider = provider.name(), "a live shop refuses this test provider");
             let outcome = provider.void(charge).await?;
             return Ok(if outcome == ChargeOutcome::Voided { ChargeOutcome::unavailable() } else { outcome });

@@ -132,10 +132,11 @@ pub struct ProductsConfig {
     pub event_version: EventVersion,
 }
 
-impl Default for ProductsConfig {
-    fn default() -> Self {
+impl ProductsConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> ProductsConfig {
         ProductsConfig {
-            shop: CurrentShop::default(),
+            shop,
             hold_for: Duration::from_secs(60 * 60),
             overdue_grace: Duration::from_secs(10 * 60),
             sweep_interval: Duration::from_secs(60),
@@ -256,8 +257,8 @@ impl Products {
 
     /// Deletes one batch of unused uploads. The next run continues.
     async fn prune_pictures(&self) -> Result<(), service::Error> {
-        // Without the settings, the shop's logo would count as unused.
-        let Some(shop) = self.config.shop.loaded() else { return Ok(()) };
+        // With old settings, a new logo would count as unused.
+        let Some(shop) = self.config.shop.confirmed() else { return Ok(()) };
         let uploads = shop.image_urls().filter_map(|url| url.strip_prefix(products_client::UPLOADS));
         let (grace, in_use) = (self.config.picture_grace, uploads.map(str::to_owned).collect::<Vec<_>>());
         let prune = self.database.write(move |tx| {

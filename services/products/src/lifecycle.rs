@@ -4,6 +4,7 @@ use database::lifecycle::*;
 
 /// The service's tables, excluding those of `shop-import` and those that every schema has.
 pub const TABLES: &[Table] = &[
+    SETTINGS_CACHE,
     table("categories", Reverted, Impersonal, Unaffected),
     table("products", Reverted, Impersonal, Unaffected),
     table("product_groups", Reverted, Impersonal, Unaffected),

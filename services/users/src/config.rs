@@ -57,11 +57,12 @@ pub struct UsersConfig {
     pub provider_hosts: Hosts,
 }
 
-impl Default for UsersConfig {
-    fn default() -> Self {
+impl UsersConfig {
+    /// Returns the default configuration for a shop.
+    pub fn new(shop: CurrentShop) -> UsersConfig {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         UsersConfig {
-            shop: CurrentShop::default(),
+            shop,
             keyring: Keyring::default(),
             bcrypt_cost: MIN_COST,
             hashing_threads: cores.saturating_sub(1).clamp(1, MAX_THREADS),
@@ -79,14 +80,12 @@ impl Default for UsersConfig {
             provider_hosts: Hosts::Public,
         }
     }
-}
 
-impl UsersConfig {
     /// Reads `BCRYPT_COST`, `BCRYPT_THREADS`, `BCRYPT_QUEUE`, `BCRYPT_WAIT_S`, `LOGIN_FAILURES`, `LOGIN_WINDOW_S`,
     /// `LOGIN_ALLOW_PRIVATE`, `REFRESH_TOKEN_DAYS`, the `GUESTS_…` settings, the public URLs, and whether there is a
     /// `SMTP_URL`.
-    pub fn from_env(env: &Env) -> Result<UsersConfig, ConfigError> {
-        let default = UsersConfig::default();
+    pub fn from_env(env: &Env, shop: CurrentShop) -> Result<UsersConfig, ConfigError> {
+        let default = UsersConfig::new(shop);
         let wait_s = within(env, "BCRYPT_WAIT_S", default.hashing_wait.as_secs(), 1..=MAX_WAIT_S)?;
         let window_s = positive(env, "LOGIN_WINDOW_S", default.login_window.as_secs())?;
         let guests_window_s = positive(env, "GUESTS_WINDOW_S", default.new_guests.window.as_secs())?;
@@ -135,12 +134,18 @@ where
 
 #[cfg(test)]
 mod tests {
+    use shop_settings::Shop;
+
     use super::*;
+
+    fn read(env: &Env) -> Result<UsersConfig, ConfigError> {
+        UsersConfig::from_env(env, Shop::default().into())
+    }
 
     #[test]
     fn defaults_match_the_specification() {
-        let config = UsersConfig::from_env(&Env::map([("", "")])).unwrap();
-        assert_eq!(config, UsersConfig::default());
+        let config = read(&Env::map([("", "")])).unwrap();
+        assert_eq!(config, UsersConfig::new(Shop::default().into()));
         assert_eq!((config.bcrypt_cost, config.login_failures), (10, 10));
         assert_eq!(config.login_window, Duration::from_secs(900));
     }
@@ -148,14 +153,14 @@ mod tests {
     #[test]
     fn the_hashing_threads_can_be_set() {
         let set = [("BCRYPT_THREADS", "3"), ("BCRYPT_QUEUE", "7"), ("BCRYPT_WAIT_S", "2")];
-        let config = UsersConfig::from_env(&Env::map(set)).unwrap();
+        let config = read(&Env::map(set)).unwrap();
         assert_eq!((config.hashing_threads, config.hashing_queue), (3, 7));
         assert_eq!(config.hashing_wait, Duration::from_secs(2));
     }
 
     #[test]
     fn the_bcrypt_cost_can_only_be_raised_and_every_setting_is_bounded() {
-        assert_eq!(UsersConfig::from_env(&Env::map([("BCRYPT_COST", "12")])).unwrap().bcrypt_cost, 12);
+        assert_eq!(read(&Env::map([("BCRYPT_COST", "12")])).unwrap().bcrypt_cost, 12);
         for (variable, value) in [
             ("BCRYPT_COST", "9"),
             ("BCRYPT_COST", "17"),
@@ -168,7 +173,7 @@ mod tests {
             ("BCRYPT_WAIT_S", "601"),
             ("LOGIN_FAILURES", "0"),
         ] {
-            let error = UsersConfig::from_env(&Env::map([(variable, value)])).unwrap_err();
+            let error = read(&Env::map([(variable, value)])).unwrap_err();
             assert!(error.to_string().starts_with(&format!("{variable}=\"{value}\"")), "{error}");
         }
     }

@@ -68,7 +68,7 @@ impl Users {
     }
 
     fn knows_mode(&self) -> bool {
-        self.config.shop.loaded().is_some() && !self.config.shop.is_outdated()
+        self.config.shop.confirmed().is_some()
     }
 
     /// Whether the client at `address` may not use this account with a public password.

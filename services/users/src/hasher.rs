@@ -173,7 +173,7 @@ mod tests {
 
     #[tokio::test]
     async fn only_the_correct_password_verifies() {
-        let hasher = hasher(UsersConfig::default());
+        let hasher = hasher(UsersConfig::new(shop_settings::Shop::default().into()));
         let hash = hasher.hash(None, Secret::new("correct horse")).await.unwrap();
         assert!(hasher.verify(None, Secret::new("correct horse"), Some(hash.clone())).await.unwrap());
         assert!(!hasher.verify(None, Secret::new("correct horsf"), Some(hash)).await.unwrap());
@@ -183,7 +183,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_long_password_is_not_truncated() {
-        let hasher = hasher(UsersConfig::default());
+        let hasher = hasher(UsersConfig::new(shop_settings::Shop::default().into()));
         let password = "x".repeat(72);
         let hash = hasher.hash(None, Secret::new(password.as_str())).await.unwrap();
         assert!(hasher.verify(None, Secret::new(password.as_str()), Some(hash.clone())).await.unwrap());
@@ -192,9 +192,10 @@ mod tests {
 
     #[tokio::test]
     async fn only_a_lower_cost_hash_is_outdated() {
-        let hasher = hasher(UsersConfig::default());
+        let hasher = hasher(UsersConfig::new(shop_settings::Shop::default().into()));
         let hash = hasher.hash(None, Secret::new("correct horse")).await.unwrap();
-        let higher_cost = Hasher::start(&UsersConfig { bcrypt_cost: 5, ..UsersConfig::default() });
+        let higher_cost =
+            Hasher::start(&UsersConfig { bcrypt_cost: 5, ..UsersConfig::new(shop_settings::Shop::default().into()) });
         assert!(!hasher.is_outdated(&hash) && higher_cost.is_outdated(&hash));
     }
 
@@ -209,7 +210,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_full_queue_rejects_immediately() {
-        let (stuck, _queue) = Hasher::idle(&UsersConfig { hashing_queue: 1, ..UsersConfig::default() });
+        let (stuck, _queue) =
+            Hasher::idle(&UsersConfig { hashing_queue: 1, ..UsersConfig::new(shop_settings::Shop::default().into()) });
         let mut first = Box::pin(stuck.verify(at(1), Secret::new("a"), None));
         assert_eq!(begun(&mut first), None, "no worker takes the jobs");
         let error = stuck.verify(at(2), Secret::new("b"), None).await.unwrap_err();
@@ -218,7 +220,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_flooding_client_leaves_room_for_others() {
-        let (stuck, _queue) = Hasher::idle(&UsersConfig { hashing_queue: 8, ..UsersConfig::default() });
+        let (stuck, _queue) =
+            Hasher::idle(&UsersConfig { hashing_queue: 8, ..UsersConfig::new(shop_settings::Shop::default().into()) });
         let mut logins: Vec<_> =
             [1, 1, 1, 1, 1, 2].map(|number| Box::pin(stuck.verify(at(number), Secret::new("a"), None))).into();
         let begun: Vec<_> = logins.iter_mut().map(begun).collect();
@@ -230,7 +233,7 @@ mod tests {
 
     /// Queues each round's jobs, whose tens digit is their network, and then runs one. Returns the order of the runs.
     fn served(rounds: &[&[u8]]) -> Vec<u8> {
-        let (hasher, mut queue) = Hasher::idle(&UsersConfig::default());
+        let (hasher, mut queue) = Hasher::idle(&UsersConfig::new(shop_settings::Shop::default().into()));
         let (ran, order) = std::sync::mpsc::channel();
         for round in rounds {
             for &number in *round {

@@ -7,6 +7,7 @@ use database::lifecycle::*;
 
 /// The service's tables, excluding those that every schema has.
 pub const TABLES: &[Table] = &[
+    SETTINGS_CACHE,
     table("users", Kept(&[ACCESS]), Personal(ACCOUNT_COLUMNS, Erased, Exported("accounts")), Unaffected),
     table("refresh_tokens", Kept(&[ACCESS]), Personal("token_hash", Erased, Exported("accounts")), RevokesDemo),
     table("identities", Kept(&[ACCESS]), Personal("subject", Erased, Exported("accounts")), RevokesDemo),

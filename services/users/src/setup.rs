@@ -75,15 +75,16 @@ impl Users {
         Ok(stored.await?.then_some(token))
     }
 
-    /// Whether the shop is live or its demo was removed. Falls back to the stored settings while cart is down.
+    /// Whether the shop is live or its demo was removed. While cart is down, either last known value counts.
     pub(crate) async fn is_past_demo(&self) -> Result<bool, Error> {
         let db = self.database.read().await?;
         let stored = repository::mode(&db).await?;
-        Ok(stored.demo_removed || self.current_mode().unwrap_or(stored).is_past_demo())
+        let known = self.config.shop.get();
+        Ok(stored.demo_removed || known.live || known.demo_removed || self.current_mode().unwrap_or(stored).is_live)
     }
 
     pub(crate) fn current_mode(&self) -> Option<Mode> {
-        self.config.shop.loaded().map(|shop| Mode { is_live: shop.live, demo_removed: shop.demo_removed })
+        self.config.shop.confirmed().map(|shop| Mode { is_live: shop.live, demo_removed: shop.demo_removed })
     }
 
     /// Returns the ids of the demo logins. `address` is the client that the hashing is charged to.

@@ -42,7 +42,7 @@ pub async fn run(
     recovery: &Recovery,
     last_base: &LastBase,
 ) {
-    let uploads = &settings.tunables.products.upload_budget;
+    let uploads = &settings.tunables.upload_budget;
     let Some(mut shipper) = Shipper::new(settings, folder, config, last_base) else {
         recovery.set(None);
         uploads.set(None);

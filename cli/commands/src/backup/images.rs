@@ -74,7 +74,7 @@ async fn inline_row(row: Bytes, bucket: Option<Bucket>, at: Positions) -> Result
 
 /// Returns the lines to print after a restore, if the shop uses a bucket.
 pub fn advice(settings: &Settings) -> String {
-    settings.tunables.products.image_bucket.as_ref().map_or_else(String::new, |bucket| {
+    settings.tunables.image_bucket.as_ref().map_or_else(String::new, |bucket| {
         format!(
             "The images are now in PostgreSQL, and this shop neither reads nor deletes the old objects in {bucket}.\n\
              To move them out again, see docs/operators/deploy.md#images-in-a-bucket.\n"

@@ -217,7 +217,7 @@ async fn dump(
             _ => String::new(),
         };
         let copy = format!("COPY (SELECT {} FROM {schema}.{}{own}) TO STDOUT", quoted_list(&columns), quoted(&name));
-        let bucket = settings.tunables.products.image_bucket.as_ref();
+        let bucket = settings.tunables.image_bucket.as_ref();
         let mut stream = images::inline(client.copy_out(copy.as_str()).await?, bucket, service, &name, &columns);
         let (mut buffer, mut rows) = (Vec::new(), 0);
         // The server sends one message per row.

@@ -77,7 +77,7 @@ async fn inline_images(settings: &Settings, reader: &Reader<'_>, progress: &Prog
         }
         let (file, object): (String, &str) = (row.get(0), row.get(1));
         let image = match reader.image(object).await? {
-            None => match read_object(settings.tunables.products.image_bucket.as_ref(), object).await {
+            None => match read_object(settings.tunables.image_bucket.as_ref(), object).await {
                 Ok(image) => Some(image.into()),
                 Err(StoreError::Lost(_) | StoreError::NoBucket) => None,
                 Err(error) => {

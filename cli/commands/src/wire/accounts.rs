@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::error::Error;
 use super::open::open_database;
 use super::settings::Settings;
+use super::shop;
 use crate::service_name::ServiceName;
 
 /// Creates the link that creates the first admin at the storefront `origin`, and voids earlier ones. `None` if the
@@ -48,12 +49,15 @@ pub async fn bulk_register(
 ) -> Result<Vec<users::Account>, Error> {
     let login = super::login(settings, ServiceName::Users).await?;
     let database = database::Database::connect(&login, &settings.pool_limits(ServiceName::Users)?)?;
-    let users = users::Users::new(database, settings.keys()?, settings.tunables.users.clone());
+    // Registering reads no shop setting, and an earlier release has no cache of them.
+    let config = settings.tunables.users(&settings.tunables.shop_defaults.clone().into())?;
+    let users = users::Users::new(database, settings.keys()?, config);
     Ok(users.register_many(count, password).await?)
 }
 
 /// Opens the users service.
 pub async fn open_users(settings: &Settings) -> Result<Arc<users::Users>, Error> {
     let database = open_database(settings, ServiceName::Users).await?;
-    Ok(users::Users::new(database, settings.keys()?, settings.tunables.users.clone()))
+    let config = settings.tunables.users(&shop::for_command(settings, &database).await?)?;
+    Ok(users::Users::new(database, settings.keys()?, config))
 }

@@ -51,6 +51,11 @@ pub enum Error {
         /// The cause.
         error: StartupError,
     },
+    /// Neither the cart service nor a service's cache has the shop settings.
+    #[error(
+        "the shop settings are unknown. Start the cart service and check CART_URL, or run `prost migrate up` with DATABASE_URL"
+    )]
+    NoShopSettings,
     /// A port cannot be listened on.
     #[error("cannot listen on {address} for {service}: {error}. Choose another port with PORT or {}_PORT", service.as_str().to_uppercase())]
     Listen {

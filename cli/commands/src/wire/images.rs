@@ -11,12 +11,12 @@ use crate::service_name::ServiceName;
 /// Opens the store for a command.
 pub async fn image_store(settings: &Settings) -> Result<ImageStore, Error> {
     let database = open_database(settings, ServiceName::Products).await?;
-    Ok(ImageStore::new(database, settings.tunables.products.image_bucket.clone()))
+    Ok(ImageStore::new(database, settings.tunables.image_bucket.clone()))
 }
 
 /// Checks and records a changed `IMAGES_TO`.
 pub async fn register(settings: &Settings, database: &Database) -> Result<(), Error> {
-    let store = ImageStore::new(database.clone(), settings.tunables.products.image_bucket.clone());
+    let store = ImageStore::new(database.clone(), settings.tunables.image_bucket.clone());
     Box::pin(store.register()).await.map_err(|error| {
         let fix = match error {
             StoreError::Database(error) => return error.into(),

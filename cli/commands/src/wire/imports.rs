@@ -8,30 +8,29 @@ use payments_client::gift_cards::GiftCardImportsApi;
 use products_client::ProductsClient;
 use products_client::imports::ImportsApi;
 use service::jobs::Jobs;
-use service::{Api, Caller, Client, HttpClient, TokenKeys};
+use service::{Api, Client, HttpClient, TokenKeys};
 use shop_import::{Imports, Owners};
-use shop_settings::{SettingsApi, SettingsClient};
+use shop_settings::SettingsApi;
 use tokio_util::sync::CancellationToken;
 use users_client::UsersClient;
 use users_client::imports::UserImportsApi;
 
 use super::error::Error;
-use super::open::{catalogue, few, open_database};
-use super::schemas;
+use super::open::{few, open_catalogue, open_database};
 use super::settings::Settings;
+use super::{schemas, shop};
 use crate::service_name::ServiceName;
 
 /// Runs `command` beside an import worker. The worker of a running shop may take the job instead.
 pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Imports) -> T) -> Result<T, Error> {
-    Box::pin(load_shop_settings(settings)).await?;
-    let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
+    let products = open_catalogue(settings).await?;
     // A running shop now stops trusting its in-process cache, so it shows this process's changes at once.
     products.join().await?;
     let importer = Imports::new(products.clone(), settings.tunables.import_hosts);
     let (worker_done, command_done) = (CancellationToken::new(), CancellationToken::new());
     // The catalogue can be imported without JWT_SECRET.
     if let Ok(keys) = settings.keys() {
-        importer.connect(Box::pin(owners(settings, keys)).await?);
+        importer.connect(Box::pin(owners(settings, &products, keys)).await?);
     }
     let command = async {
         let _stops_worker = command_done.drop_guard_ref();
@@ -47,7 +46,7 @@ pub async fn with_importer<T>(settings: &Settings, command: impl AsyncFnOnce(&Im
 }
 
 /// Builds the parts of the other services that imports call. They have neither a mailer nor background tasks.
-async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
+async fn owners(settings: &Settings, products: &Arc<products::Products>, keys: TokenKeys) -> Result<Owners, Error> {
     let users = |database| Api::default().with::<dyn UserImportsApi>(users::UserImports::new(database));
     let users = UsersClient::from(client(settings, ServiceName::Users, users).await?);
     let orders = |database| {
@@ -57,13 +56,12 @@ async fn owners(settings: &Settings, keys: TokenKeys) -> Result<Owners, Error> {
     let orders = client(settings, ServiceName::Orders, orders).await?.into();
     let payments = |database| Api::default().with::<dyn GiftCardImportsApi>(payments::GiftCardImports::new(database));
     let payments = client(settings, ServiceName::Payments, payments).await?.into();
-    // Required by the constructor, but never called here.
-    let products = Arc::new(Api::default().client::<ProductsClient>());
-    let tunables = &settings.tunables;
+    let (config, defaults) =
+        (settings.tunables.cart(&products.config().shop)?, settings.tunables.shop_defaults.clone());
+    let products = Arc::new(products::api(products.clone()).client::<ProductsClient>());
     let cart = |database: Database| {
-        let shop = content::ShopSettings::new(database.clone(), tunables.shop_defaults.clone(), tunables.shop.clone());
-        cart::api(cart::Carts::new(database, products, keys.clone(), tunables.cart.clone()))
-            .with::<dyn SettingsApi>(shop)
+        let shop = content::ShopSettings::new(database.clone(), defaults, config.shop.clone());
+        cart::api(cart::Carts::new(database, products, keys.clone(), config)).with::<dyn SettingsApi>(shop)
     };
     let cart = client(settings, ServiceName::Cart, cart).await?;
     Ok(Owners { users, orders, payments, cart: cart.clone().into(), settings: cart.into(), keys })
@@ -85,25 +83,8 @@ async fn client(
 
 /// The exporter, which only reads.
 pub async fn exporter(settings: &Settings) -> Result<Arc<dyn ImportsApi>, Error> {
-    Box::pin(load_shop_settings(settings)).await?;
     let database = open_database(settings, ServiceName::Products).await?;
-    let products = products::Products::new(database, settings.tunables.products.clone());
+    let config = settings.tunables.products(&shop::for_command(settings, &database).await?)?;
+    let products = products::Products::new(database, config);
     Ok(Imports::new(products, settings.tunables.import_hosts))
-}
-
-/// Loads the shop settings from cart's database, or else from `CART_URL`. Without either, the defaults apply.
-async fn load_shop_settings(settings: &Settings) -> Result<(), Error> {
-    if settings.database_url(ServiceName::Cart).is_ok() {
-        let (defaults, current) = (settings.tunables.shop_defaults.clone(), &settings.tunables.shop);
-        let database = open_database(settings, ServiceName::Cart).await?;
-        current.set(content::ShopSettings::new(database, defaults, current.clone()).read().await?);
-    } else if let (Some(url), Ok(keys)) = (settings.url(ServiceName::Cart), settings.keys()) {
-        match SettingsClient::http(&url)?.shop(&Caller::of_service("settings", &keys)?).await {
-            Ok(shop) => settings.tunables.shop.set(shop),
-            Err(error) => {
-                tracing::warn!(?error, "cannot read the shop settings; the default currency and time zone apply")
-            }
-        }
-    }
-    Ok(())
 }

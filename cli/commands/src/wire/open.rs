@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use database::{Activity, Database, PoolLimits};
 use messaging::{Brokers, Transport, Wakes};
+use shop_settings::CurrentShop;
 
 use super::error::Error;
 use super::settings::{Messages, Settings};
-use super::{names, schemas};
+use super::{names, schemas, shop};
 use crate::service_name::ServiceName;
 
 /// Opens a service's connection pool and checks its schema.
@@ -49,8 +50,12 @@ pub fn transport(
 }
 
 /// Builds the products service with the configured cache.
-pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<products::Products>, Error> {
-    let config = settings.tunables.products.clone();
+pub async fn catalogue(
+    settings: &Settings,
+    database: Database,
+    shop: &CurrentShop,
+) -> Result<Arc<products::Products>, Error> {
+    let config = settings.tunables.products(shop)?;
     Ok(match settings.redis_url() {
         Some(url) => {
             let cache = products::redis_cache(&database, &url).await?;
@@ -58,6 +63,13 @@ pub async fn catalogue(settings: &Settings, database: Database) -> Result<Arc<pr
         }
         None => products::Products::new(database, config),
     })
+}
+
+/// Opens the products service for a command.
+pub async fn open_catalogue(settings: &Settings) -> Result<Arc<products::Products>, Error> {
+    let database = open_database(settings, ServiceName::Products).await?;
+    let shop = shop::for_command(settings, &database).await?;
+    catalogue(settings, database, &shop).await
 }
 
 /// Pool limits for a command: at most two connections, none kept warm.

@@ -14,6 +14,7 @@ use super::names;
 use super::open::{few, open_database, transport};
 use super::schemas::tables;
 use super::settings::Settings;
+use super::shop;
 use crate::service_name::ServiceName;
 
 /// Opens the operations API of one service, or of every service that has a database.
@@ -44,19 +45,22 @@ pub async fn sagas(settings: &Settings) -> Result<Arc<dyn OrdersApi>, Error> {
     let database = open(settings, ServiceName::Orders).await?;
     // Required by the constructor, but never called here.
     let cart = Arc::new(cart_client::CartClient::http(&settings.url_or_default(ServiceName::Cart)?)?);
-    Ok(orders::Orders::new(database, cart.clone(), cart, settings.tunables.orders.clone()))
+    let config = settings.tunables.orders(&shop::for_command(settings, &database).await?)?;
+    Ok(orders::Orders::new(database, cart.clone(), cart, config))
 }
 
 /// Opens the analytics service.
 pub async fn reports(settings: &Settings) -> Result<Arc<analytics::Analytics>, Error> {
     let database = open_database(settings, ServiceName::Analytics).await?;
-    Ok(analytics::Analytics::new(database, settings.tunables.analytics.clone()))
+    let config = settings.tunables.analytics(&shop::for_command(settings, &database).await?)?;
+    Ok(analytics::Analytics::new(database, config))
 }
 
 /// Opens the users service for account lookups.
 pub async fn accounts(settings: &Settings) -> Result<Arc<dyn UsersApi>, Error> {
     let database = open(settings, ServiceName::Users).await?;
-    Ok(users::Users::new(database, settings.keys()?, settings.tunables.users.clone()))
+    let config = settings.tunables.users(&shop::for_command(settings, &database).await?)?;
+    Ok(users::Users::new(database, settings.keys()?, config))
 }
 
 /// Opens a database, checking only the tables that admin commands use: they must work when the service's own are

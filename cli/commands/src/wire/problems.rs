@@ -12,6 +12,7 @@ use mail::Mailer;
 use secrets::Vault;
 use service::Shutdown;
 use service::jobs::Jobs;
+use shop_settings::{CurrentShop, OptionalShop};
 
 use super::error::Error;
 use super::secrets::{unencrypted, unreadable};
@@ -56,15 +57,17 @@ pub fn alerts(
     settings: &Settings,
     database: Database,
     mailer: Arc<Mailer>,
+    shop: &CurrentShop,
     tasks: &Shutdown,
 ) -> Result<Arc<Alerts>, Error> {
-    let email = channels::Email { mailer, shop: settings.tunables.shop.clone() };
-    start_alerts(settings, Some(database), vec![Arc::new(email)], tasks)
+    let email = channels::Email { mailer, shop: shop.clone() };
+    start_alerts(settings, shop.clone().into(), Some(database), vec![Arc::new(email)], tasks)
 }
 
 /// Starts a gateway's monitor, and returns the list that it keeps.
 pub fn monitor(
     settings: &Settings,
+    shop: OptionalShop,
     client: impl Fn(ServiceName) -> AdminClient,
     jobs: Jobs,
     tasks: &Shutdown,
@@ -73,7 +76,7 @@ pub fn monitor(
     let monitor = Monitor {
         services: Settings::with_database().map(|service| (service.as_str(), client(service))).collect(),
         users: client(ServiceName::Users),
-        fallback: start_alerts(settings, None, Vec::new(), tasks)?,
+        fallback: start_alerts(settings, shop, None, Vec::new(), tasks)?,
         jobs,
         health: health.clone(),
         keys: settings.keys()?,
@@ -86,13 +89,14 @@ pub fn monitor(
 /// Starts alerts to `channels` and to `ALERT_URL`.
 fn start_alerts(
     settings: &Settings,
+    shop: OptionalShop,
     database: Option<Database>,
     mut channels: Vec<Arc<dyn Channel>>,
     tasks: &Shutdown,
 ) -> Result<Arc<Alerts>, Error> {
     let config = &settings.tunables.problems;
     if let Some(url) = config.url()? {
-        channels.push(Arc::new(channels::Post::new(url, settings.tunables.shop.clone())?));
+        channels.push(Arc::new(channels::Post::new(url, shop)?));
     }
     let (alerts, task) = Alerts::start(database, channels, config.interval, tasks.token());
     tasks.spawn("alerts", task);

@@ -46,6 +46,7 @@ fn is_outage(error: &Error) -> bool {
             }
             other => other.is_unavailable(),
         },
+        Error::NoShopSettings => true,
         _ => false,
     }
 }

@@ -3,7 +3,7 @@
 use super::accounts::open_users;
 use super::demo::shown_logins;
 use super::error::Error;
-use super::open::{catalogue, open_database};
+use super::open::{open_catalogue, open_database};
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 
@@ -14,7 +14,7 @@ pub async fn seed(settings: &Settings) -> Result<Option<Vec<users::DemoLogin>>, 
     if settings.database_url(ServiceName::Users).is_ok() && is_past_demo(settings).await? {
         return Ok(None);
     }
-    let products = catalogue(settings, open_database(settings, ServiceName::Products).await?).await?;
+    let products = open_catalogue(settings).await?;
     products::seed(&products).await?;
     if !settings.is_demo()? {
         return Ok(Some(Vec::new()));

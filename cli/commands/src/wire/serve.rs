@@ -18,7 +18,7 @@ use service::health::{Check, Standard, standard_routes};
 use service::jobs::{HOUR, Jobs};
 use service::{Client, ConfigError, HttpClient, Shutdown, server, telemetry};
 use shop_import::{Imports, Owners};
-use shop_settings::SettingsClient;
+use shop_settings::{CurrentShop, OptionalShop};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use traces::Exporter;
@@ -31,6 +31,7 @@ use super::open::{catalogue, open_database, transport};
 use super::providers::providers;
 use super::reachable::until_reachable;
 use super::settings::{Messages, QUEUE_POOL, Settings};
+use super::shop::cache::Cache;
 use super::{demo, images, problems, revocations, secrets, shop, switch, webhook_owners};
 use crate::open_files;
 use crate::service_name::ServiceName;
@@ -54,16 +55,10 @@ pub async fn serve(
     let listeners = listen(&settings, services).await?;
     let exporter = export_traces(&settings, services)?;
     let mut process = Process::new(&settings, services, shutdown.clone())?;
-    let mut follower = None;
-    if process.clients.0.contains_key(&ServiceName::Cart) {
-        let source = process.clients.of::<SettingsClient>(ServiceName::Cart);
-        follower = Some(shop::follow(&settings, source, &process.tasks, &process.jobs).await?);
-    }
     let mut servers = tokio::task::JoinSet::new();
     for (service, listener) in listeners {
-        let router = match (service, &follower) {
-            (ServiceName::Gateway, _) => process.mount_gateway(web)?,
-            (ServiceName::Orders, Some(follower)) => follower.clone().guard(process.mount(service).await?),
+        let router = match service {
+            ServiceName::Gateway => process.mount_gateway(web)?,
             _ => process.mount(service).await?,
         };
         process.start_imports()?;
@@ -76,6 +71,7 @@ pub async fn serve(
         let token = shutdown.clone();
         servers.spawn(async move { server::serve(listener, app, token, server::DRAIN_TIMEOUT).await });
     }
+    process.follower()?.start(&process.tasks, &process.jobs).await;
     tracing::info!(services = ?services, "serving");
     while let Some(ended) = servers.join_next().await {
         if let Ok(Err(error)) = ended {
@@ -190,8 +186,14 @@ struct Process<'a> {
     activity: Activity,
     wakes: Wakes,
     brokers: Brokers,
-    /// Sends the emails of all services, while a mail server is connected.
-    mailer: Arc<Mailer>,
+    /// The shop settings. The first service loads them.
+    shop: OptionalShop,
+    /// The services' caches of them, until the follower starts.
+    caches: Vec<Cache>,
+    /// Whether the cart service runs in this process, so that the settings are read from its database.
+    has_cart: bool,
+    /// Sends the emails of all services, while a mail server is connected. The first service creates it.
+    mailer: Option<Arc<Mailer>>,
     /// Whether the users service runs in this process, and keeps the mailer up to date.
     has_users: bool,
     /// The database of the users service, once it is mounted in this process.
@@ -227,8 +229,6 @@ impl<'a> Process<'a> {
             closing.begin();
         });
         let (clients, brokers) = (Clients::over_http(settings, services)?, Brokers::default());
-        let mailer = Mailer::unconnected(settings.tunables.users.sends_email.clone(), settings.tunables.shop.clone());
-        mailer.set(settings.mail()?);
         Ok(Process {
             settings,
             clients,
@@ -239,7 +239,10 @@ impl<'a> Process<'a> {
             activity,
             wakes,
             brokers,
-            mailer,
+            shop: OptionalShop::default(),
+            caches: Vec::new(),
+            has_cart: services.contains(&ServiceName::Cart),
+            mailer: None,
             has_users: services.contains(&ServiceName::Users),
             users_database: None,
             imports: None,
@@ -258,6 +261,8 @@ impl<'a> Process<'a> {
             Ok::<_, Error>((database, transport, forwarder))
         };
         let (database, transport, forwarder) = until_reachable(&self.shutdown, open).await?;
+        let (shop, mailer) = Box::pin(self.shop_and_mailer(&database)).await?;
+        self.caches.extend((service != ServiceName::Cart).then(|| Cache::new(database.clone())));
         let jobs = Jobs::new(service.as_str(), self.tasks.token()).following(Some(self.activity.clone()));
         if let Some(forwarder) = forwarder {
             self.tasks.spawn("forwarding to RabbitMQ", switch::forward(service, forwarder, jobs.clone()));
@@ -274,8 +279,8 @@ impl<'a> Process<'a> {
             jobs: jobs.clone(),
             tasks: self.tasks.clone(),
         };
-        let mut sources = problems::of_process(self.settings, service, &database, &self.mailer)?;
-        let Started { api, consumers, problems: own_sources } = self.start(service, &host).await?;
+        let mut sources = problems::of_process(self.settings, service, &database, &mailer)?;
+        let Started { api, consumers, problems: own_sources } = self.start(service, &host, &shop, mailer).await?;
         sources.extend(own_sources);
         sources.extend(vault.into_iter().flat_map(problems::of_vault));
         sources.extend([&jobs, &self.jobs].map(problems::of_jobs));
@@ -304,6 +309,34 @@ impl<'a> Process<'a> {
         }
     }
 
+    /// Returns the shop settings and the mailer, which the services share. `database` is that of the service that asks.
+    async fn shop_and_mailer(&mut self, database: &Database) -> Result<(CurrentShop, Arc<Mailer>), Error> {
+        if let Some((shop, mailer)) = self.shop.current().zip(self.mailer.as_ref()) {
+            return Ok((shop.clone(), mailer.clone()));
+        }
+        let settings = self.settings;
+        let load = async || match self.has_cart {
+            true => shop::from_database(settings).await.map(CurrentShop::from),
+            false => shop::or_cached(shop::over_http(settings).await, settings, database).await,
+        };
+        let shop = self.shop.or_insert(until_reachable(&self.shutdown, load).await?).clone();
+        let mailer = Mailer::unconnected(settings.tunables.sends_email.clone(), shop.clone());
+        mailer.set(settings.mail()?);
+        Ok((shop, self.mailer.insert(mailer).clone()))
+    }
+
+    /// Returns the follower of the shop settings, once all services are mounted.
+    fn follower(&mut self) -> Result<shop::Follower, Error> {
+        Ok(shop::Follower {
+            cart: self.clients.get(ServiceName::Cart).into(),
+            users: self.clients.get(ServiceName::Users).into(),
+            keys: self.settings.keys()?,
+            defaults: self.settings.tunables.shop_defaults.clone(),
+            shop: self.shop.clone(),
+            caches: std::mem::take(&mut self.caches),
+        })
+    }
+
     /// Starts the import worker as soon as the services that it calls have clients.
     fn start_imports(&mut self) -> Result<(), Error> {
         let is_ready = [ServiceName::Cart, ServiceName::Payments, ServiceName::Orders]
@@ -324,7 +357,13 @@ impl<'a> Process<'a> {
     }
 
     /// Gives a service its settings and clients, and lets it start.
-    async fn start(&mut self, service: ServiceName, host: &Host) -> Result<Started, Error> {
+    async fn start(
+        &mut self,
+        service: ServiceName,
+        host: &Host,
+        shop: &CurrentShop,
+        mailer: Arc<Mailer>,
+    ) -> Result<Started, Error> {
         let (settings, clients) = (self.settings, &self.clients);
         let tunables = &settings.tunables;
         Ok(match service {
@@ -332,20 +371,20 @@ impl<'a> Process<'a> {
                 self.users_database = Some(host.database.clone());
                 let source = MailSource::Database(host.database.clone());
                 let managed = users::Managed {
-                    mailer: self.mailer.clone(),
-                    mail_follower: Box::pin(follow_mail(settings, &self.mailer, source, host)).await?,
+                    mailer: mailer.clone(),
+                    mail_follower: Box::pin(follow_mail(settings, &mailer, source, host)).await?,
                     templates: settings.mail_console()?.templates,
                     bucket_console: settings.bucket_console()?,
                     bucket: settings.saved_bucket.clone(),
                     recovery: settings.recovery.clone(),
                 };
-                let config = users::UsersConfig { demo_admin: settings.demo_admin()?, ..tunables.users.clone() };
+                let config = users::UsersConfig { demo_admin: settings.demo_admin()?, ..tunables.users(shop)? };
                 let started = Box::pin(users::start(host, config, managed)).await?;
-                let alerts = problems::alerts(settings, host.database.clone(), self.mailer.clone(), &self.tasks)?;
+                let alerts = problems::alerts(settings, host.database.clone(), mailer, shop, &self.tasks)?;
                 Started { api: started.api.with::<dyn AlertsApi>(alerts), ..started }
             }
             ServiceName::Products => {
-                let products = catalogue(settings, host.database.clone()).await?;
+                let products = catalogue(settings, host.database.clone(), shop).await?;
                 images::register(settings, &host.database).await?;
                 let started = products::start(host, products.clone(), clients.of(ServiceName::Users)).await?;
                 let imports = Imports::new(products, tunables.import_hosts);
@@ -354,12 +393,9 @@ impl<'a> Process<'a> {
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
-                let shop_settings = content::ShopSettings::new(host.database.clone(), defaults, tunables.shop.clone());
-                if !clients.0.contains_key(&ServiceName::Cart) {
-                    shop::follow(settings, shop_settings.clone(), &self.tasks, &self.jobs).await?;
-                }
+                let shop_settings = content::ShopSettings::new(host.database.clone(), defaults, shop.clone());
                 let (started, orders) =
-                    cart::start(host, tunables.cart.clone(), clients.of(ServiceName::Products), shop_settings);
+                    cart::start(host, tunables.cart(shop)?, clients.of(ServiceName::Products), shop_settings);
                 self.orders_of_cart = Some(orders);
                 started
             }
@@ -373,14 +409,14 @@ impl<'a> Process<'a> {
                 };
                 if !self.has_users {
                     let source = MailSource::Service(clients.users.clone(), host.keys.clone());
-                    Box::pin(follow_mail(settings, &self.mailer, source, host)).await?;
+                    Box::pin(follow_mail(settings, &mailer, source, host)).await?;
                 }
-                orders::start(host, tunables.orders.clone(), &clients, self.mailer.clone())
+                orders::start(host, tunables.orders(shop)?, &clients, mailer)
             }
             ServiceName::Payments => {
                 let providers = providers(settings, &host.database)?;
                 let gateway_port = settings.port(ServiceName::Gateway)?;
-                let config = payments::PaymentsConfig { gateway_port, ..tunables.payments.clone() };
+                let config = payments::PaymentsConfig { gateway_port, ..tunables.payments(shop)? };
                 let clients =
                     payments::Clients { users: clients.of(ServiceName::Users), cart: clients.of(ServiceName::Cart) };
                 Box::pin(payments::start(host, config, providers, settings.payments_console()?, clients)).await?
@@ -395,7 +431,7 @@ impl<'a> Process<'a> {
                     keys: host.keys.clone(),
                 };
                 let webhooks = Webhooks::new(host.database.clone(), tunables.webhooks, settings.keyring(), sources);
-                let analytics = analytics::start(host, tunables.analytics.clone(), vec![webhooks.clone()]);
+                let analytics = analytics::start(host, tunables.analytics(shop)?, vec![webhooks.clone()]);
                 webhooks::start(host, webhooks, analytics)
             }
             ServiceName::Gateway => unreachable!("the gateway is mounted by mount_gateway"),
@@ -413,8 +449,8 @@ impl<'a> Process<'a> {
         let demo = self.settings.is_demo()?.then(|| demo::of_gateway(self.settings, transport.clone())).transpose()?;
         // The monitor stops with the servers, so that a shutdown is no problem.
         let client = |service| self.clients.get(service).into();
-        let health = problems::monitor(self.settings, client, self.jobs.clone(), &self.sockets)?;
-        let config = gateway::GatewayConfig { demo, health, web, ..self.settings.gateway()? };
+        let health = problems::monitor(self.settings, self.shop.clone(), client, self.jobs.clone(), &self.sockets)?;
+        let config = gateway::GatewayConfig { shop: self.shop.clone(), demo, health, web, ..self.settings.gateway()? };
         let gateway = gateway::Gateway::new(self.clients.of_gateway(), tap, config, self.sockets.clone());
         let router = gateway::router(gateway);
         let standard = self.standard(ServiceName::Gateway, vec![self.messages_check(ServiceName::Gateway, transport)]);

@@ -314,7 +314,7 @@ impl Settings {
 
     /// Returns the keys of stored secrets.
     pub fn keyring(&self) -> secrets::Keyring {
-        self.tunables.users.keyring.clone()
+        self.tunables.keyring.clone()
     }
 
     /// Returns the settings for payment providers that are saved in the console.
@@ -357,7 +357,7 @@ impl Settings {
 
     /// Returns the origin of setup links: `BACKEND_URL`, `SHOP_URL`, or else the gateway on this machine.
     pub fn setup_origin(&self) -> Result<String, Error> {
-        if let Some(url) = self.tunables.users.backend_url.clone() {
+        if let Some(url) = mail::backend_url(&self.env)?.or(mail::shop_url(&self.env).ok()) {
             return Ok(url);
         }
         let host = self.host().trim_matches(['[', ']']).parse().unwrap_or(IpAddr::from([127, 0, 0, 1]));
@@ -392,7 +392,6 @@ impl Settings {
     pub fn gateway(&self) -> Result<gateway::GatewayConfig, Error> {
         let limits = &self.tunables.graphql;
         Ok(gateway::GatewayConfig {
-            shop: self.tunables.shop.clone(),
             allowed_origins: self.app(ServiceName::Gateway)?.cors_allowed_origins,
             document: limits.document.clone(),
             max_complexity: limits.max_complexity,

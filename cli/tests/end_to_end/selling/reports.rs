@@ -197,8 +197,10 @@ async fn assert_each_day_matches(owner: &Connection, archived: &[String], admin:
 /// Delivers every event twice, out of order, to a new analytics service.
 async fn replay_into_new_service(archived: &[String]) -> (Arc<Analytics>, TestDatabase) {
     let database = TestDatabase::new(&[analytics::migrations().expect("migrations")]).await;
-    let analytics =
-        Analytics::new(database.database(analytics::SERVICE, analytics::SCHEMA), AnalyticsConfig::default());
+    let analytics = Analytics::new(
+        database.database(analytics::SERVICE, analytics::SCHEMA),
+        AnalyticsConfig::new(shop_settings::Shop::default().into()),
+    );
     let transport = database.transport(&database.database(analytics::SERVICE, analytics::SCHEMA));
     let owner = database.owner().await;
     let mut twice: Vec<&String> = archived.iter().chain(archived).collect();

@@ -211,6 +211,7 @@ fn users() -> Vec<Rule> {
         post("users", "/close-account", SIGNED_IN).body(json!({"password": PASSWORD})).responds(204),
         get("users", "/users", staff(CustomersRead)).at("/users?q=name&role=user&limit=5"),
         get("users", "/setup", staff(SettingsRead)),
+        get("users", "/setup/shop", staff(SettingsRead)),
         get("users", "/backups", staff(SystemRead)),
         // This shop has admins, so there is no setup link.
         post("users", "/setup/admin", PUBLIC)

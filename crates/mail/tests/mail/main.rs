@@ -32,8 +32,7 @@ fn config(url: &str) -> MailConfig {
 }
 
 fn mailer(url: &str) -> Arc<Mailer> {
-    let shop = CurrentShop::default();
-    shop.set(Shop::default());
+    let shop = CurrentShop::from(Shop::default());
     Mailer::new(config(url), shop)
 }
 
@@ -176,20 +175,14 @@ async fn a_backlog_is_sent_once_over_several_connections_and_in_order_per_accoun
 }
 
 #[tokio::test]
-async fn an_email_waits_for_the_shop_settings_and_follows_them() {
+async fn an_email_follows_the_shop_settings() {
     let mut server = MailServer::start().await;
     let service = Service::new(&[]).await;
     let data = json!({ "guests": ["Bob"] });
     let mail = Mail::to_address("greeting", Uuid::now_v7(), "staff@reader.test", Language::German, data);
     mail::record(&service.db().await, &[mail]).await.unwrap();
     let env = Env::map([("SMTP_URL", server.url()), ("MAIL_FROM", "tea@shop.test"), ("SHOP_URL", "https://shop.test")]);
-    let shop = CurrentShop::default();
-    let mailer = Mailer::new(MailConfig::from_env(&env, &[&TEMPLATES]).unwrap().unwrap(), shop.clone());
-    let (database, accounts) = (service.database.clone(), service.accounts.clone());
-    tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())));
-    tokio::time::sleep(Duration::from_millis(300)).await;
-
-    shop.set(Shop {
+    let shop = CurrentShop::from(Shop {
         name: "Teahouse".to_owned(),
         logo_url: Some("/pictures/logo.png".to_owned()),
         accent_color: Some("#1f5c45".to_owned()),
@@ -197,6 +190,9 @@ async fn an_email_waits_for_the_shop_settings_and_follows_them() {
         seller: Seller { company: Some("Tea <&> Co".to_owned()), ..Seller::default() },
         ..Shop::default()
     });
+    let mailer = Mailer::new(MailConfig::from_env(&env, &[&TEMPLATES]).unwrap().unwrap(), shop);
+    let (database, accounts) = (service.database.clone(), service.accounts.clone());
+    tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())));
     let email = server.next_email().await;
     assert_eq!((&*email.to, &*email.from), (&["staff@reader.test".to_owned()][..], "Teahouse <tea@shop.test>"));
     assert_eq!(email.subject, "A greeting", "the shop does not offer German");

@@ -85,8 +85,7 @@ async fn a_shop_can_override_or_disable_single_templates() {
 
 /// Delivers the service's emails with these templates, to the returned server.
 async fn deliver_with(service: &Service, files: &[(&str, &str)]) -> MailServer {
-    let (server, shop) = (MailServer::start().await, CurrentShop::default());
-    shop.set(Shop::default());
+    let (server, shop) = (MailServer::start().await, CurrentShop::from(shop_settings::Shop::default()));
     let mailer = Mailer::new(config_with(server.url(), files).unwrap(), shop);
     let (database, accounts) = (service.database.clone(), service.accounts.clone());
     tokio::spawn(mail::deliver("orders", database, accounts, mailer, Jobs::new("orders", CancellationToken::new())));

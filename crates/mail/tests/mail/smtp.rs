@@ -169,7 +169,7 @@ async fn a_shutdown_releases_an_email_that_the_server_has_not_received() {
 #[tokio::test]
 async fn a_test_email_returns_the_error_of_the_server() {
     let (listener, url) = listen().await;
-    let mailer = Mailer::new(config(&url), shop_settings::CurrentShop::default());
+    let mailer = Mailer::new(config(&url), shop_settings::CurrentShop::from(shop_settings::Shop::default()));
     for (line, text, is_sent) in [("AUTH", "535 wrong password", false), (".", "250 queued", true)] {
         let server = async { reply(&mut accept_until(&listener, line).await, text).await };
         let (sent, ()) = tokio::join!(mailer.send_now(ADA, "Test email from your shop", "Hello"), server);

@@ -293,7 +293,7 @@ impl StaffMutations {
         let scope = Scope::of_mutation(ctx);
         let invite = async {
             let caller = scope.caller_for(UsersClient::INVITE_STAFF, input.idempotency_key.as_deref())?;
-            let language = scope.shop().language(scope.language(input.language)?);
+            let language = scope.shop()?.language(scope.language(input.language)?);
             let invite = InviteStaff { email: input.email, role_id: id_of(&input.role_id, "role_id")?, language };
             scope.clients.users.invite_staff(&caller, invite).await
         };

@@ -155,7 +155,8 @@ async fn report(
     let days_before = u64::try_from(days).ok().filter(|days| (1..=366).contains(days)).map(|days| days - 1);
     let days_before =
         days_before.ok_or_else(|| fault(Error::invalid("days", "out_of_range", "days must be between 1 and 366")))?;
-    let to = to.unwrap_or_else(|| Utc::now().with_timezone(&scope.shop().time_zone).date_naive());
+    let zone = scope.shop().map_err(fault)?.time_zone;
+    let to = to.unwrap_or_else(|| Utc::now().with_timezone(&zone).date_naive());
     let query = ReportQuery { from: to.checked_sub_days(Days::new(days_before)), to: Some(to), limit };
     scope.clients.analytics.report(&scope.caller, name, query).await.map_err(fault)
 }

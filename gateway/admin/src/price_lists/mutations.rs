@@ -154,7 +154,7 @@ impl PriceListMutations {
 /// Names the currencies that a percentage in the shop's currency leaves out, if the mutation selects `warnings`.
 async fn warnings(ctx: &Context<'_>, terms: Option<&PriceListTerms>) -> Vec<String> {
     let scope = Scope::of(ctx);
-    let own = scope.shop().currency;
+    let Some(own) = or_null(ctx, scope.shop()).map(|shop| shop.currency) else { return Vec::new() };
     let is_limited = terms.is_some_and(|it| it.currency_code == own && it.percent_off.is_some() && !it.all_currencies);
     if !is_limited || !ctx.look_ahead().field("warnings").exists() {
         return Vec::new();

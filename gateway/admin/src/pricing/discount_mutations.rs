@@ -154,7 +154,8 @@ async fn warnings(ctx: &Context<'_>, terms: Option<&DiscountTerms>) -> Vec<Strin
     let amount = terms.and_then(|terms| terms.amount.or(terms.min_subtotal));
     let Some(amount) = amount.filter(|_| ctx.look_ahead().field("warnings").exists()) else { return Vec::new() };
     let own = amount.currency();
-    if own != Scope::of(ctx).shop().currency && terms.is_some_and(DiscountTerms::is_automatic) {
+    let Some(shop) = or_null(ctx, Scope::of(ctx).shop()) else { return Vec::new() };
+    if own != shop.currency && terms.is_some_and(DiscountTerms::is_automatic) {
         return vec![format!("an automatic discount in {own} applies only to carts in {own}")];
     }
     let missing = or_null(ctx, rates::missing(Scope::of(ctx), own).await).unwrap_or_default();

@@ -41,7 +41,7 @@ pub fn kept_apart(listed: &[String], zone: &[Destination]) -> Option<ZoneWarning
 }
 
 async fn check(scope: &Scope, zone: &[Destination]) -> Result<Option<ZoneWarning>, Error> {
-    let (currency, shop, products) = (zone[0].rate.shipping.currency(), scope.shop(), &scope.clients.products);
+    let (currency, shop, products) = (zone[0].rate.shipping.currency(), scope.shop()?, &scope.clients.products);
     if currency == shop.currency {
         return Ok(None);
     }

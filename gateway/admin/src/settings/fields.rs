@@ -94,7 +94,7 @@ impl FieldQueries {
         if !scope.caller.is_staff() {
             scope.caller.require(Permission::SettingsRead).map_err(fault)?;
         }
-        let shop = scope.shop();
+        let shop = scope.shop().map_err(fault)?;
         let fields = shop.fields.iter().filter(|field| owner.is_none_or(|owner| field.owner == owner));
         Ok(fields.map(|field| FieldDefinition::new(&shop, None, field)).collect())
     }
@@ -132,7 +132,7 @@ impl FieldMutations {
                 lead_days: count("lead_days", input.lead_days)?,
                 ..shop_settings::FieldDefinition::new(input.owner, &input.key, input.kind, input.label.trim())
             };
-            let defined = FieldDefinition::new(&scope.shop(), None, &field);
+            let defined = FieldDefinition::new(&*scope.shop()?, None, &field);
             save(scope, &caller, ShopChanges { define_fields: vec![field], ..ShopChanges::default() })
                 .await
                 .map(|()| defined)

@@ -30,7 +30,7 @@ impl SetupQueries {
     async fn setup(&self, ctx: &Context<'_>) -> Result<Setup> {
         let scope = Scope::of(ctx);
         UsersClient::SETUP_STATUS.authorise(&scope.caller).map_err(fault)?;
-        let (facts, shop) = (Box::pin(Facts::gather(scope)).await, scope.shop());
+        let (facts, shop) = (Box::pin(Facts::gather(scope)).await, scope.shop().map_err(fault)?);
         let mut setup = facts.setup(&shop);
         setup.warnings.extend(demo_changes::warnings(scope, facts.accounts, &shop).await);
         Ok(setup)

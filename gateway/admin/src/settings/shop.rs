@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use gateway_core::errors::{UserError, or_null, settle};
+use gateway_core::errors::{UserError, fault, or_null, settle};
 use gateway_core::payload;
 use gateway_shop::pricing::rates;
 use gateway_shop::scope::Scope;
@@ -59,7 +59,7 @@ impl ShopMutations {
         #[graphql(desc = "The settings to change.")] input: UpdateShopInput,
     ) -> Result<UpdateShopPayload> {
         let scope = Scope::of_mutation(ctx);
-        let (before, sets_minimum) = (scope.shop(), input.minimum_order_value.is_value());
+        let (before, sets_minimum) = (scope.shop().map_err(fault)?, input.minimum_order_value.is_value());
         let update = async {
             let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
             let changes = input.changes()?;
@@ -68,8 +68,7 @@ impl ShopMutations {
                 .await?;
             // Before the change, which revokes a demo admin's token.
             let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
-            let of_demo =
-                demo_changes::warnings(scope, facts.as_ref().and_then(|facts| facts.accounts), &scope.shop()).await;
+            let of_demo = demo_changes::warnings(scope, facts.as_ref().and_then(|facts| facts.accounts), &before).await;
             let shop = scope.clients.settings.update_shop(&caller, changes).await?;
             scope.current_shop.set(shop.clone());
             let warnings = facts.map(|facts| facts.setup(&shop).warnings).unwrap_or_default();
@@ -108,7 +107,8 @@ impl ShopMutations {
 
 /// Refuses a new image URL that names no upload, e.g. because it was unused for too long.
 pub(crate) async fn check_upload(scope: &Scope, field: &str, url: Option<&str>) -> Result<(), Error> {
-    let new = url.filter(|url| scope.shop().image_urls().all(|known| known != *url));
+    let shop = scope.shop()?;
+    let new = url.filter(|url| shop.image_urls().all(|known| known != *url));
     let Some(file) = new.and_then(|url| url.strip_prefix(UPLOADS)) else { return Ok(()) };
     let exists = is_upload_name(file)
         && scope.clients.products.picture(&scope.caller, file, PictureQuery::default()).await.found()?.is_some();

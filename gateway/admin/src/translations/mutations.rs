@@ -121,7 +121,7 @@ async fn set(scope: &Scope, input: SetTranslationInput) -> Result<Translation, E
 
 async fn import(scope: &Scope, input: ImportTranslationsInput) -> Result<usize, Error> {
     let caller = translator(scope, input.idempotency_key.as_deref())?;
-    translation::target_language(&input.language, scope.shop().language(None))?;
+    translation::target_language(&input.language, scope.shop()?.language(None))?;
     let (lines, changes): (Vec<u32>, Vec<TextChange>) = file::read(&input.file, &input.language)?.into_iter().unzip();
     if changes.is_empty() {
         return Ok(0);

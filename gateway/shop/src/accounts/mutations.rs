@@ -346,7 +346,7 @@ impl UserMutations {
             let own = scope.caller.user()?.user_id;
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let (current_password, new) = (Secret::new(input.current_password), Secret::new(input.new_password));
-            let language = scope.shop().language(scope.language(input.language)?);
+            let language = scope.shop()?.language(scope.language(input.language)?);
             let change = ChangePassword { current_password, new_password: new.clone(), language };
             // The email address in the token may be out of date. Read it first, because the change revokes the token.
             let without_key = caller.with_idempotency_key(None);
@@ -381,7 +381,7 @@ impl UserMutations {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let forgotten = ForgottenPassword {
                 email: input.email,
-                language: scope.shop().language(scope.language(input.language)?),
+                language: scope.shop()?.language(scope.language(input.language)?),
             };
             scope.clients.users.request_password_reset(&caller, forgotten).await
         };
@@ -400,7 +400,7 @@ impl UserMutations {
         let reset = async {
             let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
             let (token, new_password) = (Secret::new(input.token), Secret::new(input.new_password));
-            let language = scope.shop().language(scope.language(input.language)?);
+            let language = scope.shop()?.language(scope.language(input.language)?);
             let reset = ResetPassword { token, new_password, language, totp_code: input.totp_code.map(Secret::new) };
             scope.clients.users.reset_password(&caller, reset).await
         };

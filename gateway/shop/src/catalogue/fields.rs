@@ -39,8 +39,8 @@ impl ProductField {
 
 impl ProductField {
     /// Returns the visible fields that have a value.
-    pub fn all(scope: &Scope, product: &products_client::Product) -> Vec<ProductField> {
-        let (shop, language) = (scope.shop(), scope.caller.language);
+    pub fn all(scope: &Scope, shop: &shop_settings::Shop, product: &products_client::Product) -> Vec<ProductField> {
+        let language = scope.caller.language;
         let shown = |FieldDefinition { key, kind, label, limits, .. }: &FieldDefinition| {
             let value = product.metadata.get(key).filter(|value| !value.trim().is_empty())?;
             let translated = match *kind {

@@ -240,7 +240,7 @@ impl ProductFacets {
     /// The filterable custom fields that have values, each with its 50 most frequent ones.
     async fn fields(&self, ctx: &Context<'_>) -> Result<Vec<FieldFacet>> {
         let (attributes, scope) = (self.attributes(ctx).await?, Scope::of_catalogue(ctx));
-        let (shop, language) = (scope.shop(), scope.caller.language);
+        let (shop, language) = (scope.shop().map_err(fault)?, scope.caller.language);
         let facet = |facet: &products_client::OptionFacet| {
             let field = shop.field(FieldOwner::Product, &facet.name)?;
             let (kind, mut values) = (field.kind, value_counts(&facet.values, &attributes.option_labels));

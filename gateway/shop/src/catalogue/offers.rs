@@ -44,7 +44,7 @@ pub async fn of_group(
     let variants = scope.loaders.variants(&scope.caller, id).await?;
     let products = variants.iter().map(|variant| taxed(&variant.0)).collect();
     let rates = taxes(&scope.clients, &taxpayer, products).await?;
-    let shop = scope.shop();
+    let shop = scope.shop()?;
     let estimates = if ctx.look_ahead().field("shipping").exists() {
         Some(Estimates::load(scope, taxpayer.market.country_code.as_deref()).await?)
     } else {

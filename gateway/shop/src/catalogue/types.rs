@@ -133,8 +133,9 @@ impl Product {
     }
 
     /// The visible custom fields that have a value in `metadata`, in the order of their definitions.
-    fn fields(&self, ctx: &Context<'_>) -> Vec<ProductField> {
-        ProductField::all(&Scope::of_catalogue(ctx), &self.0)
+    fn fields(&self, ctx: &Context<'_>) -> graphql::Result<Vec<ProductField>> {
+        let scope = Scope::of_catalogue(ctx);
+        Ok(ProductField::all(&scope, &*scope.shop().map_err(fault)?, &self.0))
     }
 
     /// Private metadata, sorted by key (CATALOGUE_READ).

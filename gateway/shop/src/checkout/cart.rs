@@ -169,7 +169,8 @@ impl CartItem<'_> {
     /// The product's name, in the language of the Prost-Language header if it is translated.
     async fn name(&self, ctx: &Context<'_>) -> String {
         let scope = Scope::of(ctx);
-        let is_foreign = scope.caller.language.is_some_and(|language| language != scope.shop().language(None));
+        let is_foreign =
+            scope.caller.language.is_some_and(|it| scope.shop().map_or(true, |shop| it != shop.language(None)));
         // The cart stays readable while the catalogue is not.
         if is_foreign && let Ok(Some(product)) = scope.loaders.product(&scope.caller, self.0.product_id).await {
             return product.0.name.clone();
@@ -186,14 +187,18 @@ impl CartItem<'_> {
     }
 
     /// The public metadata for display: first the product's inputs, with translated labels, and then the other entries.
-    async fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
+    async fn details(&self, ctx: &Context<'_>) -> graphql::Result<Vec<LineDetail>> {
         let (scope, mut inputs) = (Scope::of(ctx), self.0.inputs.clone());
         if !inputs.is_empty()
             && let Ok(Some(product)) = scope.loaders.product(&scope.caller, self.0.product_id).await
         {
             domain::LineInput::translate(&mut inputs, &product.0.rules.inputs);
         }
-        product_inputs::details(&inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
+        Ok(product_inputs::details(
+            &inputs,
+            &self.0.metadata,
+            scope.shop().map_err(fault)?.language(scope.caller.language),
+        ))
     }
 
     /// False if the product's inputs have changed and refuse the metadata. Checkout then fails with ITEM_INPUTS_CHANGED.

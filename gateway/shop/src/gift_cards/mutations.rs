@@ -111,7 +111,7 @@ impl GiftCardCodeMutations {
 async fn minimum_charges(scope: &Scope, currency: Currency) -> Result<Vec<MinimumCharge>, Error> {
     // A payments service of the previous release lacks the route.
     let methods = scope.clients.payments.minimum_charges(&scope.caller).await.found()?.unwrap_or_default();
-    let payout = scope.shop().currency;
+    let payout = scope.shop()?.currency;
     let converts = currency != payout && !methods.is_empty();
     let rates = if converts { rates::of_market(scope).await? } else { ExchangeRates::default() };
     let minimum = |MinimumCharges { payment_method, amounts, .. }| {

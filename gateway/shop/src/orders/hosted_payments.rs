@@ -176,8 +176,10 @@ impl HostedPaymentQueries {
         let Some(offer) = scope.payment_offer.get(&scope.clients.payments, &scope.caller).await else {
             return Ok(None);
         };
-        let mut options =
-            PaymentOptions { gift_cards: offer.gift_cards, ..PaymentOptions::new(&offer.provider, &scope.shop()) };
+        let mut options = PaymentOptions {
+            gift_cards: offer.gift_cards,
+            ..PaymentOptions::new(&offer.provider, &*scope.shop().map_err(fault)?)
+        };
         let asked = ctx.look_ahead();
         if !offer.rules.is_empty() && ["pages", "hosted", "paypal"].iter().any(|name| asked.field(name).exists()) {
             let currency: Currency = match named {

@@ -105,7 +105,7 @@ impl LinkedOrder {
     }
 
     /// The visible custom fields that have a public value, except rich text and pages.
-    fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+    fn fields(&self, ctx: &Context<'_>) -> graphql::Result<Vec<OrderField>> {
         OrderField::list(Scope::of(ctx), &self.0.metadata)
     }
 

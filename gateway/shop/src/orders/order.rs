@@ -124,7 +124,7 @@ impl Order {
     }
 
     /// The visible custom fields that have a public value, except rich text and pages.
-    fn fields(&self, ctx: &Context<'_>) -> Vec<OrderField> {
+    fn fields(&self, ctx: &Context<'_>) -> graphql::Result<Vec<OrderField>> {
         OrderField::list(Scope::of(ctx), &self.order.metadata)
     }
 
@@ -368,9 +368,13 @@ impl OrderItem<'_> {
     }
 
     /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.
-    fn details(&self, ctx: &Context<'_>) -> Vec<LineDetail> {
+    fn details(&self, ctx: &Context<'_>) -> graphql::Result<Vec<LineDetail>> {
         let scope = Scope::of(ctx);
-        product_inputs::details(&self.0.inputs, &self.0.metadata, scope.shop().language(scope.caller.language))
+        Ok(product_inputs::details(
+            &self.0.inputs,
+            &self.0.metadata,
+            scope.shop().map_err(fault)?.language(scope.caller.language),
+        ))
     }
 
     /// Private metadata, sorted by key (ORDERS_READ).

@@ -23,7 +23,7 @@ pub struct Estimates {
 impl Estimates {
     /// Loads the methods for this country, or else the seller's, or else that of the first zone.
     pub async fn load(scope: &Scope, country: Option<&str>) -> Result<Estimates, Error> {
-        let shop = scope.shop();
+        let shop = scope.shop()?;
         let methods = scope.clients.cart.shipping_methods(&scope.caller).await?;
         let country = match (country.or(shop.seller.country_code.as_deref()), methods.first()) {
             (None, Some(first)) => first.country_code,

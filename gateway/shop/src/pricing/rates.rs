@@ -25,7 +25,7 @@ pub(crate) async fn currency_of_market(scope: &Scope) -> Result<Currency, Error>
         (None, Some(country)) => markets(scope).await?.currency_of(country, SystemTime::now().into()),
         (currency, _) => currency,
     };
-    Ok(chosen.unwrap_or(scope.shop().currency))
+    Ok(chosen.unwrap_or(scope.shop()?.currency))
 }
 
 /// Converts an amount to the currency that a request names. It fetches rates only if it needs them.
@@ -46,7 +46,7 @@ pub async fn missing(scope: &Scope, from: Currency) -> Result<Vec<Currency>, Err
     let markets = markets(scope).await?;
     let now = SystemTime::now().into();
     let rates = markets.rates(None, now);
-    let mut currencies = Vec::from_iter(markets.open(now).map(|list| list.currency).chain([scope.shop().currency]));
+    let mut currencies = Vec::from_iter(markets.open(now).map(|list| list.currency).chain([scope.shop()?.currency]));
     currencies.retain(|to| rates.convert(Money::zero(from), *to).is_none());
     currencies.sort_by_key(|currency| currency.code());
     currencies.dedup();

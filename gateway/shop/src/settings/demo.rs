@@ -47,7 +47,7 @@ impl Demo {
 
 /// Returns the demo features, unless the shop is live, its demo was removed, or neither is known yet.
 pub fn offered(scope: &Scope) -> Option<&Arc<Demo>> {
-    let is_demo = scope.current_shop.loaded().is_some_and(|shop| !shop.live && !shop.demo_removed);
+    let is_demo = scope.current_shop.with_password().is_ok_and(|shop| !shop.live && !shop.demo_removed);
     scope.demo.as_ref().filter(|_| is_demo)
 }
 

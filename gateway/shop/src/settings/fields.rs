@@ -2,6 +2,7 @@
 
 use chrono::Utc;
 use domain::{FieldType, Language, Metadata};
+use gateway_core::errors::fault;
 use graphql::{Date, Decimal, SimpleObject};
 use shop_settings::{FieldOwner, Shop, Weekday};
 
@@ -91,7 +92,7 @@ pub struct OrderField {
 
 impl OrderField {
     /// Returns the visible fields in an order's public metadata.
-    pub fn list(scope: &Scope, metadata: &Metadata) -> Vec<OrderField> {
+    pub fn list(scope: &Scope, metadata: &Metadata) -> graphql::Result<Vec<OrderField>> {
         let convert = |field: shop_settings::OrderField<'_>| OrderField {
             key: field.key.to_owned(),
             label: field.label.to_owned(),
@@ -99,6 +100,12 @@ impl OrderField {
             value: field.value.to_owned(),
             text: field.text.to_owned(),
         };
-        scope.shop().order_fields(scope.caller.language, metadata).into_iter().map(convert).collect()
+        Ok(scope
+            .shop()
+            .map_err(fault)?
+            .order_fields(scope.caller.language, metadata)
+            .into_iter()
+            .map(convert)
+            .collect())
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use gateway_core::errors::{fault, or_null};
 use graphql::{Context, Object};
 use shop_settings::Shop;
 
@@ -16,29 +17,30 @@ pub struct ShopQueries;
 #[Object]
 impl ShopQueries {
     /// The shop's settings. With several gateways, a change can take a second to appear.
-    fn shop(&self, ctx: &Context<'_>) -> ShopType {
-        ShopType(translated_shop(Scope::of(ctx)))
+    fn shop(&self, ctx: &Context<'_>) -> graphql::Result<ShopType> {
+        translated_shop(Scope::of(ctx)).map(ShopType).map_err(fault)
     }
 
     /// The custom fields that checkout asks for, translated. Set their values with `updateCartMetadata`.
-    fn checkout_fields(&self, ctx: &Context<'_>) -> Vec<FieldDefinition> {
-        let (shop, language) = (Scope::of(ctx).shop(), Scope::of(ctx).caller.language);
+    fn checkout_fields(&self, ctx: &Context<'_>) -> graphql::Result<Vec<FieldDefinition>> {
+        let (shop, language) = (Scope::of(ctx).shop().map_err(fault)?, Scope::of(ctx).caller.language);
         let asked = shop.fields.iter().filter(|field| field.ask_at_checkout);
-        asked.map(|field| FieldDefinition::new(&shop, language, field)).collect()
+        Ok(asked.map(|field| FieldDefinition::new(&shop, language, field)).collect())
     }
 }
 
 /// Returns the settings with their texts in the caller's language.
-pub fn translated_shop(scope: &Scope) -> Arc<Shop> {
-    let shop = scope.shop();
-    match shop.foreign_language(scope.caller.language) {
+pub fn translated_shop(scope: &Scope) -> Result<Arc<Shop>, service::Error> {
+    let shop = scope.shop()?;
+    Ok(match shop.foreign_language(scope.caller.language) {
         None => shop,
         language => Arc::new(shop.in_language(language)),
-    }
+    })
 }
 
 /// Translates the name of a discount or tax, or an exemption reason, into the caller's language.
 pub fn translated_name(ctx: &Context<'_>, name: Option<&str>) -> Option<String> {
     let scope = Scope::of(ctx);
-    name.map(|name| scope.shop().translate(scope.caller.language, name).to_owned())
+    let name = name?;
+    Some(or_null(ctx, scope.shop())?.translate(scope.caller.language, name).to_owned())
 }

@@ -24,7 +24,7 @@ pub async fn of(scope: &Scope, query: &LayoutQuery) -> Result<Vec<RenderedSectio
         Some(_) => return Ok(Vec::new()),
         None => {}
     }
-    let (shop, home) = (scope.shop(), translated_shop(scope).home.clone());
+    let (shop, home) = (scope.shop()?, translated_shop(scope)?.home.clone());
     let mut sections = if scope.demo.is_some() && !shop.live && !shop.demo_removed {
         of_demo(scope).await?
     } else {

@@ -24,6 +24,8 @@ impl PasswordPage<'_> {
 
     /// The password (SETTINGS_READ).
     fn password(&self, ctx: &Context<'_>) -> Option<&str> {
-        or_null(ctx, Scope::of(ctx).caller.require(Permission::SettingsRead)).and(self.0.password.as_deref())
+        let scope = Scope::of(ctx);
+        let is_known = scope.caller.require(Permission::SettingsRead).and_then(|_| scope.current_shop.with_password());
+        or_null(ctx, is_known).and(self.0.password.as_deref())
     }
 }

@@ -44,7 +44,7 @@ impl AppsApi for AppRegistry {
 
     async fn create_app(&self, caller: &Caller, mut input: CreateApp) -> Result<AppWithSecret, Error> {
         let operation = Operation::new(AppsClient::CREATE_APP, caller, None, &input)?;
-        input.test_mode.get_or_insert(!self.payments.is_live().await?);
+        input.test_mode.get_or_insert(!self.payments.is_live());
         let app = model::create(input, &self.keyring)?;
         self.with_secret(self.save(caller, operation, CREATE, Box::new(|_| Box::pin(async { Ok(app) }))).await?).await
     }

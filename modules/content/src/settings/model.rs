@@ -13,7 +13,9 @@ use crate::translations::model::by_original;
 /// The settings that the merchant has set, in the JSON shape of [`Shop`]. Keys of a later release are preserved.
 #[derive(Debug, Clone, Default)]
 pub struct Stored {
+    /// Number of changes so far.
     pub revision: i64,
+    /// The values that differ from the defaults, or once did.
     pub settings: Value,
     /// The translations of the shop's texts, each with its language and id.
     pub translations: Vec<(String, String, Texts)>,

@@ -173,7 +173,7 @@ impl Shop {
         let (listener, url) = bind().await;
         tokio::spawn(serve(listener, router, CancellationToken::new(), DRAIN_TIMEOUT));
         let transport = db.transport(&database);
-        let analytics = Analytics::new(database, AnalyticsConfig::default());
+        let analytics = Analytics::new(database, AnalyticsConfig::new(shop_settings::Shop::default().into()));
         for consumer in analytics::consumers(&analytics, vec![webhooks.clone()]) {
             tokio::spawn(consumer.run(transport.clone(), CancellationToken::new()));
         }

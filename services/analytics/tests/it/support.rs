@@ -36,7 +36,7 @@ pub fn eur(amount: &str) -> Money {
 
 impl World {
     pub async fn new() -> World {
-        World::with(AnalyticsConfig::default()).await
+        World::with(default_config()).await
     }
 
     pub async fn with(config: AnalyticsConfig) -> World {
@@ -377,4 +377,9 @@ impl Story {
         drafts.extend([self.draft(&refunded, 2, 8), self.draft(&refunded, 2, 9), self.draft(&cancelled, 7, 9)]);
         drafts
     }
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> AnalyticsConfig {
+    AnalyticsConfig::new(shop_settings::Shop::default().into())
 }

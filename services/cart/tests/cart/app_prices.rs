@@ -25,7 +25,7 @@ use service::{Caller, Error, Role};
 use shop_settings::CurrentShop;
 use tokio::sync::{Notify, RwLock};
 
-use crate::support::{SOON, Shop, checkout, created, eur, listen, refusal, set, with_key};
+use crate::support::{SOON, Shop, checkout, created, default_config, eur, listen, refusal, set, with_key};
 
 const RATES: &str = "shipping.rates";
 const TAX: &str = "tax.rates";
@@ -80,11 +80,8 @@ impl Fixture {
         let url = format!("http://{}", listen(router).await);
         let keyring = secrets::Keyring::of_jwt_secret("a secret of at least thirty-two bytes");
         let (app, _) = App::new("Double", &format!("{url}/app"), capabilities, &keyring).expect("valid");
-        let config = CartConfig {
-            apps: AppsConfig { hosts: Hosts::Any, keyring },
-            vies_url: Some(url),
-            ..CartConfig::default()
-        };
+        let config =
+            CartConfig { apps: AppsConfig { hosts: Hosts::Any, keyring }, vies_url: Some(url), ..default_config() };
         let (settings, shop) = (config.shop.clone(), Shop::open_with(config).await);
         let ada = with_key(&shop.shopper(), "one key for all attempts");
         let cart = shop.cart_with(&ada.with_idempotency_key(None), shop.product("11.00").await, 2).await;

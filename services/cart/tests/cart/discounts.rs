@@ -23,7 +23,7 @@ use products_client::Category;
 use service::{Caller, Claims, Error, Page, PageQuery, Role};
 use shop_settings::CurrentShop;
 
-use crate::support::{Shop, checkout, eur, listen, refusal};
+use crate::support::{Shop, checkout, default_config, eur, listen, refusal};
 
 const LIVE: &str = "SELECT count(*) FROM redemptions WHERE state <> 'released'";
 const USED: &str = "SELECT sum(used) FROM discounts";
@@ -60,7 +60,7 @@ async fn second_instance(shop: &Shop) -> Arc<Carts> {
         shop.testbed.database(cart::SERVICE, cart::SCHEMA),
         Arc::new(products),
         shop.keys.clone(),
-        CartConfig::default(),
+        default_config(),
     )
 }
 
@@ -292,8 +292,8 @@ async fn dates_are_days_in_the_time_zone_of_the_shop() {
     };
     let (east, west) = (in_zone("Pacific/Kiritimati", 1), in_zone("Pacific/Pago_Pago", 2));
     let today = Utc::now().with_timezone(&east.time_zone).date_naive();
-    let settings = CurrentShop::default();
-    let shop = Shop::open_with(CartConfig { shop: settings.clone(), ..CartConfig::default() }).await;
+    let settings = CurrentShop::from(shop_settings::Shop::default());
+    let shop = Shop::open_with(CartConfig { shop: settings.clone(), ..default_config() }).await;
     settings.set(east);
     create(&shop, DiscountTerms { starts_on: Some(today), ..ten_percent("NEW") }).await;
     create(&shop, DiscountTerms { ends_on: today.pred_opt(), ..ten_percent("OLD") }).await;

@@ -10,7 +10,7 @@ use events::{CartChanged, CartCleared, ItemAddedToCart, ProductUpdated};
 use products_client::Product;
 use service::Role;
 
-use crate::support::{Shop, checkout, created, eur, refusal, set, with_key};
+use crate::support::{Shop, checkout, created, default_config, eur, refusal, set, with_key};
 
 #[tokio::test]
 async fn adding_without_a_cart_creates_a_new_one_each_time() {
@@ -371,8 +371,7 @@ async fn every_cart_change_is_idempotent() {
 
 #[tokio::test]
 async fn idle_carts_are_abandoned_and_reactivated_by_a_change() {
-    let shop =
-        Shop::open_with(CartConfig { abandoned_after: Duration::from_secs(3600), ..CartConfig::default() }).await;
+    let shop = Shop::open_with(CartConfig { abandoned_after: Duration::from_secs(3600), ..default_config() }).await;
     let (ada, product) = (shop.shopper(), shop.product("2.00").await);
     let old = shop.cart_with(&ada, product, 1).await;
     let new = shop.cart_with(&ada, product, 1).await;

@@ -7,7 +7,7 @@ use events::{CartCheckoutInitiated, ReopenRequested};
 use service::Role;
 use shop_settings::{FieldDefinition, FieldOwner};
 
-use crate::support::{Shop, checkout, refusal, set, with_key};
+use crate::support::{Shop, checkout, default_config, refusal, set, with_key};
 
 fn engraved(cart_id: Option<CartId>, product_id: ProductId, text: Option<&str>) -> AddItem {
     let metadata = text.map(|text| MetadataChange::set("engraving", text)).into_iter().collect();
@@ -139,7 +139,7 @@ async fn merging_carts_loses_no_metadata() {
 
 #[tokio::test]
 async fn the_newer_answer_to_a_checkout_field_wins_a_merge() {
-    let config = cart::CartConfig::default();
+    let config = default_config();
     let field = FieldDefinition::new(FieldOwner::Order, "slot", domain::FieldType::Text, "Slot");
     let fields = vec![FieldDefinition { ask_at_checkout: true, ..field }];
     config.shop.set(shop_settings::Shop { fields, ..Default::default() });

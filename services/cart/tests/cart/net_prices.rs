@@ -18,7 +18,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::{Caller, Error, Role};
 
-use crate::support::{Shop, checkout, created, eur, listen, refusal};
+use crate::support::{Shop, checkout, created, default_config, eur, listen, refusal};
 
 fn read<T: DeserializeOwned>(value: Value) -> T {
     serde_json::from_value(value).expect("valid")
@@ -64,7 +64,7 @@ struct Fixture {
 impl Fixture {
     async fn open() -> Fixture {
         let vies = listen(Router::new().route("/", post(async || Json(json!({"valid": true}))))).await;
-        let config = CartConfig { vies_url: Some(format!("http://{vies}")), ..CartConfig::default() };
+        let config = CartConfig { vies_url: Some(format!("http://{vies}")), ..default_config() };
         let seller =
             read(json!({"country_code": "DE", "postal_code": "10115", "city": "Berlin", "vat_id": "DE123456789"}));
         config.shop.set(shop_settings::Shop {

@@ -7,7 +7,7 @@ use events::{CartCheckoutInitiated, ReopenRequested};
 use futures_util::future::join_all;
 use shop_settings::BankTransfer;
 
-use crate::support::{Shop, checkout, eur, refusal, with_key};
+use crate::support::{Shop, checkout, default_config, eur, refusal, with_key};
 
 fn paying(method: &str) -> CheckoutCart {
     CheckoutCart { payment_method: method.to_owned(), ..checkout() }
@@ -72,7 +72,7 @@ async fn concurrent_guests_with_one_email_address_share_the_limit() {
 
 #[tokio::test]
 async fn a_bank_transfer_is_not_overdue_and_does_not_displace_the_next_cart() {
-    let config = CartConfig { checkout_overdue_after: std::time::Duration::ZERO, ..CartConfig::default() };
+    let config = CartConfig { checkout_overdue_after: std::time::Duration::ZERO, ..default_config() };
     let settings = config.shop.clone();
     let shop = Shop::open_with(config).await;
     let bank_transfer = BankTransfer { enabled: true, days: 3, instructions: "IBAN DE02".to_owned() };

@@ -49,7 +49,11 @@ async fn shoppers_page_through_the_due_posts_of_one_blog_in_their_language() {
 
 async fn only_fonts_in_use_are_kept(shop: &Shop) {
     let admin = shop.someone(Role::Admin);
-    let settings = content::ShopSettings::new(shop.database.clone(), Default::default(), CurrentShop::default());
+    let settings = content::ShopSettings::new(
+        shop.database.clone(),
+        Default::default(),
+        CurrentShop::from(shop_settings::Shop::default()),
+    );
     // Only a header, which states its length of 48 bytes.
     let font = |last: char| shop_settings::FontFile { content_base64: format!("d09GMk9UVE8AAAAw{last:A>48}") };
     let used = settings.upload_font(&admin, font('A')).await.expect("stored").url;
@@ -70,7 +74,11 @@ async fn only_fonts_in_use_are_kept(shop: &Shop) {
 /// Each image is named by one hexadecimal digit.
 async fn only_uploads_in_use_are_kept(shop: &Shop) {
     let (client, admin) = (shop.client(), shop.someone(Role::Admin));
-    let settings = content::ShopSettings::new(shop.database.clone(), Default::default(), CurrentShop::default());
+    let settings = content::ShopSettings::new(
+        shop.database.clone(),
+        Default::default(),
+        CurrentShop::from(shop_settings::Shop::default()),
+    );
     let url = |name: char| format!("/pictures/{}.png", name.to_string().repeat(64));
     let images = |names: &str| Vec::from_iter(names.chars().map(|name| format!("![]({})", url(name)))).join(" ");
     let kept = async || {

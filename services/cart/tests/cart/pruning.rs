@@ -7,7 +7,7 @@ use cart_client::{CartApi, CartStatus};
 use domain::{CartId, OrderStatus};
 use events::{CartCheckoutInitiated, OrderConfirmed, ReopenRequested};
 
-use crate::support::{Shop, checkout, refusal};
+use crate::support::{Shop, checkout, default_config, refusal};
 
 fn confirmed(begun: &CartCheckoutInitiated) -> OrderConfirmed {
     OrderConfirmed {
@@ -29,7 +29,7 @@ fn reopen(begun: &CartCheckoutInitiated) -> ReopenRequested {
 
 #[tokio::test]
 async fn pruning_deletes_finished_checkouts_and_their_ordered_carts() {
-    let shop = Shop::open_with(CartConfig { kept_days: 0, ..CartConfig::default() }).await;
+    let shop = Shop::open_with(CartConfig { kept_days: 0, ..default_config() }).await;
     let (ada, product) = (shop.shopper(), shop.product("12.50").await);
     let open = shop.cart_with(&ada, product, 1).await;
     let undecided = shop.carts.checkout(&ada, open.id, checkout()).await.expect("begun");
@@ -55,7 +55,7 @@ async fn pruning_deletes_finished_checkouts_and_their_ordered_carts() {
 
 #[tokio::test]
 async fn carts_that_were_abandoned_long_ago_are_deleted() {
-    let config = CartConfig { abandoned_after: Duration::from_secs(3600), kept_days: 30, ..CartConfig::default() };
+    let config = CartConfig { abandoned_after: Duration::from_secs(3600), kept_days: 30, ..default_config() };
     let shop = Shop::open_with(config).await;
     let (ada, product) = (shop.shopper(), shop.product("2.00").await);
     let owner = shop.testbed.owner().await;

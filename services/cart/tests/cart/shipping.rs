@@ -12,7 +12,7 @@ use products_client::Product;
 use serde_json::{Value, json};
 use service::{Caller, Role};
 
-use crate::support::{STORE, Shop, checkout, created, eur, refusal};
+use crate::support::{STORE, Shop, checkout, created, default_config, eur, refusal};
 
 /// A zone with 19 % tax included that ships for 4.90 EUR, and for free from 50 EUR.
 fn rate() -> Rate {
@@ -289,7 +289,7 @@ async fn an_empty_cart_is_quoted_with_shipping_and_its_tax() {
 async fn open_in_utah() -> (Shop, Caller, Caller) {
     let mut settings = shop_settings::Shop::default();
     (settings.seller.country_code, settings.seller.postal_code) = (Some("US".to_owned()), Some("84101".to_owned()));
-    let config = cart::CartConfig::default();
+    let config = default_config();
     config.shop.set(settings);
     let shop = Shop::open_with(config).await;
     let (admin, ada) = (shop.someone(Role::Admin), shop.shopper());

@@ -89,7 +89,7 @@ impl Drop for Shop {
 
 impl Shop {
     pub async fn open() -> Shop {
-        Shop::open_with(CartConfig::default()).await
+        Shop::open_with(default_config()).await
     }
 
     /// Starts the service with its relay and consumers.
@@ -262,4 +262,9 @@ pub fn with_key(caller: &Caller, key: &str) -> Caller {
 /// Returns the error code of a failed call.
 pub fn refusal<T: std::fmt::Debug>(result: Result<T, Error>) -> String {
     result.expect_err("refused").code.into_owned()
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> CartConfig {
+    CartConfig::new(shop_settings::Shop::default().into())
 }

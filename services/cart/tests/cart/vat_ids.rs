@@ -16,7 +16,7 @@ use serde_json::{Value, from_value, json};
 use service::{Caller, Error, Role};
 use shop_settings::{CurrentShop, Seller};
 
-use crate::support::{Shop, checkout, eur, listen, refusal};
+use crate::support::{Shop, checkout, default_config, eur, listen, refusal};
 
 const FRENCH: &str = "FR40303265045";
 
@@ -41,7 +41,7 @@ impl Fixture {
             std::future::ready(Json(if next.len() > 1 { next.remove(0) } else { next[0].clone() }))
         };
         let address = listen(Router::new().route("/", post(vies))).await;
-        let config = CartConfig { vies_url: Some(format!("http://{address}")), ..CartConfig::default() };
+        let config = CartConfig { vies_url: Some(format!("http://{address}")), ..default_config() };
         let settings = config.shop.clone();
         let seller = Seller { vat_id: Some("DE 123 456 789".to_owned()), ..Seller::default() };
         settings.set(shop_settings::Shop { seller, reverse_charge: true, ..shop_settings::Shop::default() });

@@ -81,7 +81,7 @@ impl InvoicesApi for Invoices {
         let operation = Operation::new(OrdersClient::ISSUE_INVOICE, caller, None, &order_id)?;
         let operator = caller.operator()?;
         let orders = &self.orders;
-        let shop = orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let shop = orders.config.shop.get();
         idempotency::write(&orders.database, operation, move |tx| {
             Box::pin(async move { request(tx, &shop, &operator, order_id).await })
         })

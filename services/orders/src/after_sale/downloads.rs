@@ -43,8 +43,8 @@ impl Downloads {
 
     /// Returns each file that an order gives access to, with the first line that bought it.
     async fn files_of(&self, order: &Order) -> Result<Vec<(OrderItemId, ProductFile)>, Error> {
-        let (orders, unknown) = (&self.orders, || Error::unavailable("the shop's settings are not loaded yet"));
-        if order.test && orders.config.shop.loaded().ok_or_else(unknown)?.live {
+        let orders = &self.orders;
+        if order.test && orders.config.shop.get().live {
             return Ok(Vec::new());
         }
         let db = orders.database.read().await?;

@@ -72,8 +72,8 @@ impl WithdrawalsApi for Withdrawals {
             language: input.language,
         };
         validate(&input)?;
-        // While the settings are unknown, accept it: a withdrawal has a deadline.
-        if self.orders.config.shop.loaded().is_some_and(|shop| !shop.withdrawal_form) {
+        // While the form may have been turned on unnoticed, accept it: a withdrawal has a deadline.
+        if self.orders.config.shop.confirmed().is_some_and(|shop| !shop.withdrawal_form) {
             return Err(Error::conflict("withdrawal_form_disabled", "this shop does not offer the withdrawal form"));
         }
         let statement = (&input.name, &input.order_number, &input.email);

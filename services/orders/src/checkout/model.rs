@@ -316,7 +316,7 @@ mod tests {
 
     #[test]
     fn the_compensation_retry_delay_grows_with_each_attempt() {
-        let config = OrdersConfig::default();
+        let config = OrdersConfig::new(shop_settings::Shop::default().into());
         let retry_delay = |asked| {
             deadline(
                 &State::Compensating(Ending::Failure, Compensating { pending: vec![Compensation::Reopen], asked }),
@@ -330,7 +330,7 @@ mod tests {
 
     #[test]
     fn the_payment_deadline_is_before_the_reservation_expiry() {
-        let config = OrdersConfig::default();
+        let config = OrdersConfig::new(shop_settings::Shop::default().into());
         assert!(config.payment_deadline < Duration::from_secs(3600));
     }
 }

@@ -20,18 +20,18 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Applies the invoice settings; `None` if no document follows. Without settings, the decision is left to the worker.
-    pub fn decided(self, shop: Option<&Shop>) -> Option<Reason> {
-        let (timing, shop) = match (self, shop) {
-            (Reason::Invoice | Reason::Refund | Reason::Test, _) | (_, None) => return Some(self),
-            (Reason::Confirmation, Some(shop)) => (InvoiceTiming::Confirmation, shop),
-            (Reason::Shipment, Some(shop)) => (InvoiceTiming::Shipment, shop),
+    /// Applies the invoice settings; `None` if no document follows.
+    pub fn decided(self, shop: &Shop) -> Option<Reason> {
+        let timing = match self {
+            Reason::Invoice | Reason::Refund | Reason::Test => return Some(self),
+            Reason::Confirmation => InvoiceTiming::Confirmation,
+            Reason::Shipment => InvoiceTiming::Shipment,
         };
         (shop.invoices.timing == timing && shop.issues_invoices()).then_some(Reason::Invoice)
     }
 
     /// Returns the occasion to announce if the order gets its invoice for this reason.
     pub fn occasion(self, shop: &Shop) -> Option<Occasion> {
-        (self.decided(Some(shop)) == Some(Reason::Invoice)).then_some(Occasion::Invoicing)
+        (self.decided(shop) == Some(Reason::Invoice)).then_some(Occasion::Invoicing)
     }
 }

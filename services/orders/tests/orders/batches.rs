@@ -2,14 +2,13 @@
 
 use domain::{OrderStatus, StockRefusal};
 use events::Draft;
-use orders::OrdersConfig;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop};
+use crate::support::{Checkout, SOON, Shop, default_config};
 
 #[tokio::test]
 async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     let orders: Vec<Checkout> = (0..60).map(|_| shop.cart()).collect();
     // Half of the orders were placed; the requests of the others were interrupted.
     for checkout in orders.iter().step_by(2) {
@@ -80,7 +79,7 @@ async fn transactions(shop: &Shop) -> i64 {
 
 #[tokio::test]
 async fn storing_the_same_orders_concurrently_does_not_deadlock() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     let known = shop.cart();
     shop.place(&known).await;
     let mut orders = [shop.cart(), shop.cart()];

@@ -2,7 +2,6 @@
 
 use chrono::{Days, NaiveDate, Utc};
 use domain::{Money, OrderStatus};
-use orders::OrdersConfig;
 use orders_client::books::{Book, BookQuery, BooksApi};
 use orders_client::breakdown::SalesDimension;
 use orders_client::tax_report::{TaxPeriod, TaxReportApi};
@@ -12,7 +11,7 @@ use uuid::Uuid;
 
 use crate::breakdown::{assert_adds_up, rows};
 use crate::prices::{confirm, discounted};
-use crate::support::{Checkout, Shop, eur};
+use crate::support::{Checkout, Shop, default_config, eur};
 
 /// Returns the three days around the day that is `days_ago`.
 pub fn around(days_ago: u64) -> TaxPeriod {
@@ -180,7 +179,7 @@ async fn a_sale_counts_from_its_payment_until_its_refund() {
 
 #[tokio::test]
 async fn the_books_wait_for_the_settings() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     assert_eq!(shop.client().await.sales_summary(&shop.admin, around(0).into()).await.unwrap_err().status, 503);
 }
 

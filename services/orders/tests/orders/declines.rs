@@ -7,12 +7,12 @@ use orders::OrdersConfig;
 use orders_client::{OrdersApi, PlaceOrder};
 use service::{Caller, Quota, TokenKeys};
 
-use crate::support::{Checkout, Shop};
+use crate::support::{Checkout, Shop, default_config};
 
 #[tokio::test]
 async fn declines_block_only_new_card_payments_from_their_network_until_they_expire() {
     let declines = Quota { limit: 2, window: Duration::from_secs(600) };
-    let shop = Shop::closed(OrdersConfig { declines, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { declines, ..default_config() }).await;
     shop.consume(&shop.orders);
     let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).unwrap();
     let shopper_at = |address: &str| {

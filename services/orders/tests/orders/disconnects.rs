@@ -2,12 +2,11 @@
 //! leftover state would reach the next request.
 
 use axum::Router;
-use orders::OrdersConfig;
 use serde_json::json;
 use service::Caller;
 use testkit::{eventually, polled};
 
-use crate::support::{Checkout, SOON, Shop, TestResponse, send_request, with_key};
+use crate::support::{Checkout, SOON, Shop, TestResponse, default_config, send_request, with_key};
 
 async fn place(app: &Router, caller: &Caller, it: &Checkout) -> TestResponse {
     let body = json!({ "cart_id": it.0.cart_id, "payment_method": it.0.payment_method,
@@ -62,7 +61,7 @@ async fn disconnect_at_every_await(shop: &Shop, caller_of: impl Fn(&Checkout) ->
 
 #[tokio::test]
 async fn a_client_disconnect_at_any_await_leaves_a_complete_order_or_none() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     disconnect_at_every_await(&shop, |it| shop.user(it.0.user_id)).await;
     disconnect_at_every_await(&shop, |it| with_key(&shop.user(it.0.user_id), &it.id().to_string())).await;
 }

@@ -28,7 +28,7 @@ use tokio::sync::Barrier;
 
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted, plain};
-use crate::support::{Checkout, Shop, eur, gift_box, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, eur, gift_box, refusal, with_key};
 
 /// A variant with twice the regular price. It is a bundle.
 const DOUBLE: ProductId = ProductId(uuid::Uuid::max());
@@ -140,7 +140,7 @@ struct Desk {
 
 impl Desk {
     async fn open() -> Desk {
-        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
         shop.consume(&shop.orders);
         let catalogue = Catalogue::new();
         let payments = FakePayments::of(&shop);

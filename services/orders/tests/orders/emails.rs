@@ -21,10 +21,10 @@ use testkit::MailServer;
 use tokio_util::sync::CancellationToken;
 
 use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop, listen};
+use crate::support::{Checkout, Shop, default_config, listen};
 
 async fn shop_with_mail() -> Shop {
-    let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
     shop.consume(&shop.orders);
     shop
 }
@@ -73,10 +73,9 @@ async fn an_order_created_from_its_event_keeps_the_shoppers_language() {
 
 #[tokio::test]
 async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_one_email() {
-    let settings = CurrentShop::default();
+    let settings = CurrentShop::from(shop_settings::Shop::default());
     settings.set(shop_settings::Shop { notification_emails: vec!["staff@shop.test".to_owned()], ..Default::default() });
-    let shop =
-        Shop::watched(OrdersConfig { sends_email: true.into(), shop: settings, ..OrdersConfig::default() }).await;
+    let shop = Shop::watched(OrdersConfig { sends_email: true.into(), shop: settings, ..default_config() }).await;
     for (method, is_paid, expected) in [
         (HOSTED, true, &["order_confirmed", "staff_new_order"][..]),
         (HOSTED, false, &["order_expired"]),
@@ -111,7 +110,7 @@ async fn staff_are_notified_of_an_order_once_and_an_unpaid_order_expires_with_on
 
 /// Opens a shop that delivers its emails to the returned server.
 async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
-    let (shop, settings) = (shop_with_mail().await, CurrentShop::default());
+    let (shop, settings) = (shop_with_mail().await, CurrentShop::from(shop_settings::Shop::default()));
     settings.set(shop_settings::Shop::default());
     let payments = FakePayments::of(&shop);
     let server = deliver(&shop, crate::returns::keys(), payments.clone(), settings).await;

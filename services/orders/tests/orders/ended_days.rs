@@ -26,7 +26,7 @@ use crate::books::file;
 use crate::invoices::seller;
 use crate::payments::FakePayments;
 use crate::prices::discounted;
-use crate::support::{Checkout, Shop, eur};
+use crate::support::{Checkout, Shop, default_config, eur};
 
 const DAYS: usize = 10;
 const STEPS_PER_DAY: usize = 14;
@@ -106,7 +106,7 @@ struct World {
 impl World {
     async fn open() -> World {
         let config =
-            OrdersConfig { issues_invoices: true, addresses_kept_days: 0, kept_days: Some(400), ..Default::default() };
+            OrdersConfig { issues_invoices: true, addresses_kept_days: 0, kept_days: Some(400), ..default_config() };
         let shop = Shop::closed(config).await;
         // It is noon in this zone, so no real day ends during the test.
         let time_zone = format!("Etc/GMT{:+}", Utc::now().hour().cast_signed() - 12).parse().unwrap();

@@ -18,7 +18,7 @@ use serde_json::json;
 use service::Error;
 
 use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, refusal, with_key};
 
 async fn open(config: OrdersConfig) -> (Shop, Arc<Fulfillments>) {
     let shop = Shop::closed(config).await;
@@ -51,7 +51,7 @@ fn note(text: &str) -> AddOrderNote {
 
 #[tokio::test]
 async fn an_order_ships_in_parcels_with_one_email_each() {
-    let (shop, api) = open(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+    let (shop, api) = open(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let first = ship_coffee(&shop, &it, 1, "1").await.unwrap();
     let order = shop.order(&it).await;
@@ -80,7 +80,7 @@ async fn an_order_ships_in_parcels_with_one_email_each() {
 
 #[tokio::test]
 async fn each_change_that_concerns_a_warehouse_publishes_an_event_with_its_own_version() {
-    let (shop, api) = open(OrdersConfig::default()).await;
+    let (shop, api) = open(default_config()).await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let (admin, id) = (&shop.admin, it.id());
     let shipping_address = Address { line1: "Ockham Park 1".to_owned(), ..it.0.shipping_address.clone() };
@@ -112,7 +112,7 @@ async fn each_change_that_concerns_a_warehouse_publishes_an_event_with_its_own_v
 
 #[tokio::test]
 async fn a_fulfillment_cancelled_twice_counts_once() {
-    let (shop, api) = open(OrdersConfig::default()).await;
+    let (shop, api) = open(default_config()).await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let first = ship_coffee(&shop, &it, 1, "1").await.unwrap();
     let second = api.create_fulfillment(&shop.admin, it.id(), CreateFulfillment::default()).await.unwrap().fulfillment;
@@ -137,7 +137,7 @@ async fn a_fulfillment_cancelled_twice_counts_once() {
 
 #[tokio::test]
 async fn either_the_cancellation_or_the_first_parcel_wins() {
-    let (shop, api) = open(OrdersConfig::default()).await;
+    let (shop, api) = open(default_config()).await;
     for _ in 0..5 {
         let it = shop.order_in(OrderStatus::Confirmed).await;
         let item_id = shop.order(&it).await.items[0].id.unwrap();
@@ -159,7 +159,7 @@ async fn either_the_cancellation_or_the_first_parcel_wins() {
 
 #[tokio::test]
 async fn an_order_that_the_previous_release_shipped_has_one_fulfillment() {
-    let (shop, api) = open(OrdersConfig::default()).await;
+    let (shop, api) = open(default_config()).await;
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let shipped_before = r#"UPDATE orders.saga_states SET status = 'SHIPPED';
         UPDATE orders.orders SET status = 'SHIPPED', shipped_at = now();
@@ -182,7 +182,7 @@ async fn an_order_that_the_previous_release_shipped_has_one_fulfillment() {
 
 #[tokio::test]
 async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
-    let (shop, api) = open(OrdersConfig::default()).await;
+    let (shop, api) = open(default_config()).await;
     let (good, moved) = (shop.order_in(OrderStatus::Confirmed).await, shop.order_in(OrderStatus::Confirmed).await);
     let unpaid = shop.order_in(OrderStatus::Pending).await;
     let entry = |order_id| OrderToShip {
@@ -237,7 +237,7 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
 
 #[tokio::test]
 async fn tracking_and_notes_are_erased_with_the_address() {
-    let (shop, api) = open(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    let (shop, api) = open(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
     let (notes, it) = (&shop.orders, shop.order_in(OrderStatus::Confirmed).await);
     let first = ship_coffee(&shop, &it, 1, "1").await.unwrap();
     notes.add_note(&shop.admin, it.id(), note("Ring twice")).await.unwrap();

@@ -31,7 +31,7 @@ use crate::edits::{Catalogue, at_price};
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted};
 use crate::returns::EMAIL;
-use crate::support::{Checkout, SOON, Shop, eur, listen, refusal};
+use crate::support::{Checkout, SOON, Shop, default_config, eur, listen, refusal};
 
 const JUNE: &str = "2031-06-01T12:00:00Z";
 
@@ -45,7 +45,7 @@ struct Fixture {
 }
 
 impl Fixture {
-    /// Starts a shop that has not loaded its settings.
+    /// Starts a shop that has no seller, and so issues no invoices.
     async fn starting(config: OrdersConfig) -> Fixture {
         let settings = config.shop.clone();
         let shop = Shop::closed(OrdersConfig { issues_invoices: true, ..config }).await;
@@ -75,7 +75,7 @@ impl Fixture {
     }
 
     async fn open(timing: InvoiceTiming) -> Fixture {
-        let fixture = Fixture::starting(OrdersConfig::default()).await;
+        let fixture = Fixture::starting(default_config()).await;
         fixture.set(timing);
         fixture
     }
@@ -377,11 +377,8 @@ async fn an_invoice_keeps_the_logo_that_it_was_issued_with() {
 
 #[tokio::test]
 async fn the_settings_decide_which_orders_are_invoiced() {
-    let f = Fixture::starting(OrdersConfig::default()).await;
-    let early = f.confirmed().await;
-    assert_eq!(f.issue_at(JUNE).await, 0, "the settings are unknown");
-    f.set(InvoiceTiming::Confirmation);
-    assert_eq!(f.documents(&early).await.len(), 1);
+    let f = Fixture::open(InvoiceTiming::Confirmation).await;
+    assert_eq!(f.documents(&f.confirmed().await).await.len(), 1);
 
     f.set(InvoiceTiming::Shipment);
     let shipped = f.confirmed().await;
@@ -403,7 +400,7 @@ async fn the_settings_decide_which_orders_are_invoiced() {
 
 #[tokio::test]
 async fn an_invoice_never_changes_and_outlives_its_address_order_and_account() {
-    let config = OrdersConfig { addresses_kept_days: 0, kept_days: Some(400), ..OrdersConfig::default() };
+    let config = OrdersConfig { addresses_kept_days: 0, kept_days: Some(400), ..default_config() };
     let f = Fixture::starting(config).await;
     f.set(InvoiceTiming::Confirmation);
     let (orders, it) = (&f.shop.orders, f.shop.order_in(OrderStatus::Delivered).await);
@@ -431,7 +428,7 @@ async fn an_invoice_never_changes_and_outlives_its_address_order_and_account() {
 
 #[tokio::test]
 async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
-    let f = Fixture::starting(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+    let f = Fixture::starting(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
     f.set(InvoiceTiming::Confirmation);
     let mut it = Checkout::new();
     it.0.language = Some(Language::German);

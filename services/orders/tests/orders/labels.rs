@@ -28,7 +28,7 @@ use users_client::UsersClient;
 
 use crate::payments::{FakePayments, keys};
 use crate::prices::{confirm, discounted, with_ebook};
-use crate::support::{Checkout, Shop, eur, listen, refusal};
+use crate::support::{Checkout, Shop, default_config, eur, listen, refusal};
 
 #[derive(Default)]
 struct Carrier {
@@ -99,7 +99,7 @@ struct Desk {
 
 impl Desk {
     async fn open() -> Desk {
-        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
         shop.consume(&shop.orders);
         let app = json!([{"id": uuid::Uuid::max(), "name": "Parcels", "url": "", "capabilities": ["LABELS"], "enabled": true,
             "test_mode": false, "allow_on_failure": false, "pending": false, "created_at": "2026-01-01T00:00:00Z"}]);

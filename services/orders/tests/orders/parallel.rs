@@ -1,11 +1,10 @@
 //! Concurrency tests: several instances of the orders service on one database.
 
 use domain::OrderStatus;
-use orders::OrdersConfig;
 use orders_client::{OrdersApi, ShipOrder};
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, refusal};
+use crate::support::{Checkout, SOON, Shop, default_config, refusal};
 
 /// Each transition needs its own version, because projections drop events that are not newer.
 #[tokio::test]
@@ -54,7 +53,7 @@ async fn a_staff_cancellation_that_loses_to_the_shoppers_is_not_audited() {
 
 #[tokio::test]
 async fn two_consumers_of_each_queue_move_every_saga_once() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     let orders: Vec<Checkout> = (0..40).map(|_| shop.cart()).collect();
     let (first, second) = (shop.replica(), shop.replica());
     shop.consume(&first);
@@ -79,7 +78,7 @@ async fn two_consumers_of_each_queue_move_every_saga_once() {
 
 #[tokio::test]
 async fn two_watchdogs_expire_every_saga_once() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     shop.watch(&shop.replica());
     let mut orders = Vec::new();
     for _ in 0..120 {

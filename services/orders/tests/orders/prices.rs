@@ -15,7 +15,7 @@ use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop, eur, refusal};
+use crate::support::{Checkout, Shop, default_config, eur, refusal};
 
 /// 3 × 9.99 at 19 % and a book for 12.50 at 7 %, tax included, with a discount on the order.
 pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
@@ -331,7 +331,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
 
 #[tokio::test]
 async fn the_tax_report_sums_sold_orders_and_outlives_their_addresses() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
     shop.load_settings(shop_settings::Shop::default());
     shop.consume(&shop.orders);
     let [shipped, confirmed, unpaid] = [(); 3].map(|()| discounted(&shop, "10", "4.90"));

@@ -5,10 +5,10 @@ use orders::OrdersConfig;
 use orders_client::OrdersApi;
 use testkit::id_of_days_ago;
 
-use crate::support::{Checkout, Shop, refusal};
+use crate::support::{Checkout, Shop, default_config, refusal};
 
 async fn keeping_for_400_days() -> Shop {
-    let shop = Shop::closed(OrdersConfig { kept_days: Some(400), ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { kept_days: Some(400), ..default_config() }).await;
     shop.consume(&shop.orders);
     shop
 }

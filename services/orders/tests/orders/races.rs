@@ -9,7 +9,7 @@ use orders::OrdersConfig;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Checkout, SOON, Shop};
+use crate::support::{Checkout, SOON, Shop, default_config};
 
 const ORDERS: usize = 400;
 const AT_ONCE: usize = 50;
@@ -52,7 +52,7 @@ async fn pay_clearly(shop: &Shop, late: &[Checkout], in_time: &[Checkout]) {
 async fn payments_that_race_their_deadline_are_confirmed_or_refunded() {
     // No service replies, and no request is repeated.
     let hour = Duration::from_secs(3600);
-    let config = OrdersConfig { compensation_delay: hour, compensation_delay_max: hour, ..OrdersConfig::default() };
+    let config = OrdersConfig { compensation_delay: hour, compensation_delay_max: hour, ..default_config() };
     let shop = Shop::watched(config).await;
     let other = shop.replica();
     shop.consume(&other);

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::payments::FakePayments;
 use crate::prices::{confirm, discounted, discounted_at, plain};
-use crate::support::{Checkout, Shop, eur, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, eur, refusal, with_key};
 
 struct Fixture {
     shop: Shop,
@@ -27,7 +27,7 @@ struct Fixture {
 impl Fixture {
     /// Starts a shop with one confirmed order.
     async fn with(checkout: impl FnOnce(&Shop) -> Checkout) -> Fixture {
-        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() }).await;
+        let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
         shop.consume(&shop.orders);
         let it = checkout(&shop);
         confirm(&shop, &it).await;
@@ -245,7 +245,7 @@ async fn a_cancellation_does_not_release_units_that_were_refunded_without_restoc
 
 #[tokio::test]
 async fn the_address_of_an_order_with_nothing_to_ship_is_erased() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = plain(&shop);
     confirm(&shop, &it).await;

@@ -20,7 +20,7 @@ use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use service::{Caller, Error, Permission, Role, TokenKeys};
 use users_client::{ByIds, User};
 
-use crate::support::{Checkout, Shop, eur, listen, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, eur, listen, refusal, with_key};
 
 /// The email address of every customer.
 pub const EMAIL: &str = "ada@example.com";
@@ -80,7 +80,7 @@ struct Desk {
 
 impl Desk {
     async fn open() -> Desk {
-        let config = OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() };
+        let config = OrdersConfig { sends_email: true.into(), ..default_config() };
         let notification_emails = vec!["staff@example.com".to_owned()];
         config.shop.set(shop_settings::Shop { withdrawal_form: true, notification_emails, ..Default::default() });
         let shop = Shop::closed(config.clone()).await;

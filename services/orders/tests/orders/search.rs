@@ -6,7 +6,7 @@ use orders::OrdersConfig;
 use orders_client::{CorrectAddress, OrderFilter, OrdersApi, ShipOrder};
 use service::PageQuery;
 
-use crate::support::{Checkout, Shop, refusal};
+use crate::support::{Checkout, Shop, default_config, refusal};
 
 /// The last version of the schema without stored numbers.
 const WITHOUT_NUMBERS: i32 = 17;
@@ -35,7 +35,7 @@ async fn place_for(shop: &Shop, name: &str) -> String {
 
 #[tokio::test]
 async fn numbers_are_unique_and_short_numbers_find_all_their_orders() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     let migrations = orders::migrations().unwrap();
     migrate::down(&shop.owner, &migrations, WITHOUT_NUMBERS, DataLoss::Allow).await.unwrap();
     insert_as_released(&shop, "01951e7a-0002-7000-8000-0000420bb03e").await;
@@ -61,7 +61,7 @@ async fn numbers_are_unique_and_short_numbers_find_all_their_orders() {
 
 #[tokio::test]
 async fn a_recipient_is_found_in_any_case_and_script_page_by_page() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     let page = async |name: &str, page: PageQuery| {
         let filter = OrderFilter { recipient: Some(name.to_owned()), ..OrderFilter::default() };
         shop.orders.orders(&shop.admin, filter, page).await
@@ -96,7 +96,7 @@ async fn a_recipient_is_found_in_any_case_and_script_page_by_page() {
 
 #[tokio::test]
 async fn an_order_is_found_by_phone_company_postal_code_product_or_sku() {
-    let shop = Shop::closed(OrdersConfig::default()).await;
+    let shop = Shop::closed(default_config()).await;
     for (sku, phone, company, postal_code) in
         [("TEE-S", "+49 (0)171 1234567", "Müller & Söhne", "20095"), ("TEE-M", "0151/1234567", "Stahl AG", "80331")]
     {
@@ -121,7 +121,7 @@ async fn an_order_is_found_by_phone_company_postal_code_product_or_sku() {
 
 #[tokio::test]
 async fn search_follows_a_corrected_address_and_forgets_an_erased_one() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::Confirmed).await;
     let shipping_address = Address { full_name: "Ines Probst".to_owned(), ..it.0.shipping_address.clone() };

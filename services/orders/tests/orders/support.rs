@@ -119,7 +119,7 @@ impl Drop for Shop {
 
 impl Shop {
     pub async fn open() -> Shop {
-        let shop = Shop::closed(OrdersConfig::default()).await;
+        let shop = Shop::closed(default_config()).await;
         shop.load_settings(shop_settings::Shop::default());
         shop.consume(&shop.orders);
         shop
@@ -669,4 +669,9 @@ impl Checkout {
         let line = |line: &OrderLine| StockLine { product_id: line.product_id, quantity: line.quantity };
         self.0.lines.iter().map(line).collect()
     }
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> OrdersConfig {
+    OrdersConfig::new(shop_settings::Shop::default().into())
 }

@@ -14,7 +14,7 @@ use service::PageQuery;
 use crate::books::{around, file, summary};
 use crate::invoices::seller;
 use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop};
+use crate::support::{Checkout, Shop, default_config};
 
 fn settings() -> shop_settings::Shop {
     shop_settings::Shop { seller: seller(), withdrawal_form: true, ..Default::default() }
@@ -22,7 +22,7 @@ fn settings() -> shop_settings::Shop {
 
 /// Opens a shop with a test order, and then a real one.
 async fn with_both_kinds() -> (Shop, Checkout, Checkout) {
-    let shop = Shop::closed(OrdersConfig { issues_invoices: true, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { issues_invoices: true, ..default_config() }).await;
     shop.load_settings(settings());
     shop.consume(&shop.orders);
     let test = shop.order_in(OrderStatus::InventoryReserved).await;

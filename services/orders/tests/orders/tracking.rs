@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
 
-use crate::support::{Checkout, Shop, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, refusal, with_key};
 
 fn parcel(number: &str) -> Tracking {
     let url = Some(format!("https://example.com/parcels/{number}"));
@@ -103,7 +103,7 @@ async fn a_shipment_response_stored_by_the_previous_release_is_replayed() {
 
 #[tokio::test]
 async fn tracking_is_erased_with_the_address() {
-    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..OrdersConfig::default() }).await;
+    let shop = Shop::closed(OrdersConfig { addresses_kept_days: 0, ..default_config() }).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::Confirmed).await;
     ship(&shop, &shop.admin, &it, "1").await.unwrap();

@@ -3,14 +3,13 @@
 use chrono::{DateTime, Utc};
 use domain::OrderStatus;
 use events::CartCheckoutInitiated;
-use orders::OrdersConfig;
 use orders_client::{OrderFilter, OrdersApi, PaymentMethodKind, PlaceOrder};
 use payments_client::hosted::{PaymentApp, ProviderStatus, StripeStatus};
 use service::PageQuery;
 use shop_settings::BankTransfer;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop};
+use crate::support::{Checkout, SOON, Shop, default_config};
 
 async fn waiting(shop: &Shop, method: &str, transfer_days: Option<u32>) -> Checkout {
     let checkout = CartCheckoutInitiated { payment_method: method.to_owned(), transfer_days, ..Checkout::new().0 };
@@ -23,7 +22,7 @@ async fn waiting(shop: &Shop, method: &str, transfer_days: Option<u32>) -> Check
 
 #[tokio::test]
 async fn a_bank_transfer_waits_for_its_days_and_then_expires() {
-    let config = OrdersConfig::default();
+    let config = default_config();
     let bank_transfer = BankTransfer { enabled: true, days: 7, instructions: "IBAN DE02".to_owned() };
     config.shop.set(shop_settings::Shop { bank_transfer, ..Default::default() });
     let shop = Shop::watched(config).await;
@@ -74,7 +73,7 @@ async fn staff_list_and_count_the_waiting_orders_until_they_are_cancelled() {
 
 #[tokio::test]
 async fn a_live_shop_refuses_a_method_before_checkout_only_if_it_is_known_to_lack_the_provider() {
-    let config = OrdersConfig::default();
+    let config = default_config();
     config.shop.set(shop_settings::Shop { live: true, ..Default::default() });
     let shop = Shop::closed(config).await;
     let [live_app, test_app, unknown_app] = [(); 3].map(|()| domain::payment_method::of_app(domain::AppId::new()));

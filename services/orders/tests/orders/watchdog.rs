@@ -9,7 +9,7 @@ use orders_client::{OrdersApi, SagaFilter, ShipOrder};
 use service::PageQuery;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, refusal};
+use crate::support::{Checkout, SOON, Shop, default_config, refusal};
 
 async fn wait_for(shop: &Shop, it: &Checkout, status: &str) {
     eventually(SOON, || async {
@@ -21,7 +21,7 @@ async fn wait_for(shop: &Shop, it: &Checkout, status: &str) {
 
 #[tokio::test]
 async fn an_expired_deadline_fails_the_order_and_compensates_possible_effects() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     for (status, pending) in [
         (OrderStatus::Pending, vec!["REOPEN"]),
         (OrderStatus::CartValidated, vec!["RELEASE", "REOPEN"]),
@@ -44,7 +44,7 @@ async fn deadlines_come_from_the_configuration() {
         reservation_deadline: Duration::from_millis(20),
         compensation_delay: Duration::from_millis(1),
         compensation_delay_max: Duration::from_millis(2),
-        ..OrdersConfig::default()
+        ..default_config()
     };
     let shop = Shop::watched(config).await;
     let it = shop.cart();
@@ -64,8 +64,7 @@ async fn deadlines_come_from_the_configuration() {
 #[tokio::test]
 async fn deadlines_are_enforced_only_after_the_startup_grace_period() {
     const HEARING: Duration = Duration::from_millis(500);
-    let config =
-        OrdersConfig { watch_interval: Duration::from_millis(10), hearing_time: HEARING, ..OrdersConfig::default() };
+    let config = OrdersConfig { watch_interval: Duration::from_millis(10), hearing_time: HEARING, ..default_config() };
     let shop = Shop::closed(config).await;
     shop.consume(&shop.orders);
     let it = shop.order_in(OrderStatus::InventoryReserved).await;
@@ -78,7 +77,7 @@ async fn deadlines_are_enforced_only_after_the_startup_grace_period() {
 
 #[tokio::test]
 async fn resting_states_have_no_deadline() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     use OrderStatus::{Cancelled, Compensated, Confirmed, Delivered, Shipped};
     for status in [Confirmed, Shipped, Delivered, Compensated, Cancelled] {
         let it = shop.order_in(status).await;
@@ -88,7 +87,7 @@ async fn resting_states_have_no_deadline() {
 
 #[tokio::test]
 async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resumed() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     let it = shop.order_in(OrderStatus::Failed).await;
     let mut delays = Vec::new();
     for attempts in 1..=i32::from(MAX_ASKED) {
@@ -126,7 +125,7 @@ async fn a_compensation_is_retried_with_backoff_then_gets_stuck_and_can_be_resum
 
 #[tokio::test]
 async fn a_stuck_saga_accepts_a_late_reply() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     let it = shop.order_in(OrderStatus::Cancelling).await;
     let jump = "UPDATE orders.saga_states SET asked = $2, expires_at = now() WHERE order_id = $1";
     shop.owner.execute(jump, &[&it.id(), &i32::from(MAX_ASKED)]).await.unwrap();
@@ -139,7 +138,7 @@ async fn a_stuck_saga_accepts_a_late_reply() {
 
 #[tokio::test]
 async fn an_unreadable_saga_does_not_block_the_deadlines_of_others() {
-    let shop = Shop::watched(OrdersConfig::default()).await;
+    let shop = Shop::watched(default_config()).await;
     let (broken, garbled) = (shop.order_in(OrderStatus::Failed).await, shop.order_in(OrderStatus::Pending).await);
     let sound = shop.order_in(OrderStatus::CartValidated).await;
     for (column, it) in [("ending = NULL", &broken), ("payload = '{}'", &garbled)] {

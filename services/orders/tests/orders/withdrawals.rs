@@ -9,10 +9,10 @@ use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalFilter, WithdrawalS
 use service::{Caller, PageQuery};
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, refusal, with_key};
 
 async fn offering_the_form() -> (Shop, Arc<Withdrawals>) {
-    let config = OrdersConfig { sends_email: true.into(), ..OrdersConfig::default() };
+    let config = OrdersConfig { sends_email: true.into(), ..default_config() };
     let notification_emails = vec!["staff@example.com".to_owned()];
     config.shop.set(shop_settings::Shop { withdrawal_form: true, notification_emails, ..Default::default() });
     let shop = Shop::closed(config).await;

@@ -13,7 +13,6 @@ use super::model::Stage;
 use super::repository::Locked;
 use crate::handlers::not_found;
 use crate::hosted::not_manual;
-use crate::lifecycle::live;
 use crate::repository::{StoreError, shown};
 use crate::worker::Worker;
 use crate::{Payments, protection};
@@ -124,7 +123,7 @@ pub(crate) async fn record_money(
     let Some(amount) = request.amount.or(account.unrecorded()).or((!due.is_zero()).then_some(due)) else {
         return Ok(None);
     };
-    if account.is_test() && live::is_live_on(tx, &worker.config.shop).await? {
+    if account.is_test() && worker.config.shop.get().live {
         return Err(Error::conflict(
             "test_order",
             "a live shop records no money for a test order; cancel it, and enter a paid draft order instead",

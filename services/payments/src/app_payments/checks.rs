@@ -13,7 +13,7 @@ use super::repository;
 use crate::hosted::shop_url;
 use crate::page::ascii_url;
 use crate::worker::Worker;
-use crate::{Payments, lifecycle, problems};
+use crate::{Payments, problems};
 
 impl Payments {
     /// Creates the registry of apps on this service's database. `keys` sign its calls of `cart`.
@@ -24,8 +24,8 @@ impl Payments {
 
 #[async_methods]
 impl PaymentChecks for Worker {
-    async fn is_live(&self) -> Result<bool, Error> {
-        Ok(lifecycle::live::is_live(self).await?)
+    fn is_live(&self) -> bool {
+        self.config.shop.get().live
     }
 
     async fn has_unfinished(&self, tx: &Transaction, app: AppId) -> Result<bool, Error> {

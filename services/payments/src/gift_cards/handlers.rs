@@ -20,7 +20,6 @@ use super::imports;
 use super::model::{self, Card, NewCard, check_text};
 use super::repository::{self, Counted};
 use crate::Payments;
-use crate::lifecycle::live;
 
 pub(super) const CREATE: Action = Action::named("gift_card.create");
 const UPDATE: Action = Action::named("gift_card.update");
@@ -43,7 +42,7 @@ impl GiftCardsApi for Payments {
         let CreateGiftCard { amount, note } = request;
         let operator = caller.operator()?.because(amount.to_string());
         // Until the shop is live, anyone may have logged in as the demo admin.
-        let test = !live::is_live(&self.worker).await?;
+        let test = !self.worker.config.shop.get().live;
         let new = NewCard { source: GiftCardSource::Staff, amount, test, order: None, line_key: None, note };
         let gift_card: GiftCard = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
@@ -183,7 +182,7 @@ impl GiftCardsApi for Payments {
 
 impl Payments {
     async fn counted_cards(&self) -> Result<Counted, Error> {
-        Ok(if live::is_live(&self.worker).await? { Counted::Real } else { Counted::All })
+        Ok(if self.worker.config.shop.get().live { Counted::Real } else { Counted::All })
     }
 
     /// Derives a card's code, and makes it valid by storing its hash.

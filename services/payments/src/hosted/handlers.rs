@@ -14,7 +14,6 @@ use service::{Caller, Error, Permission, async_methods, idempotency};
 
 use super::{read_soon, repository, shop_url};
 use crate::handlers::{MAX_REASON_CHARS, not_found};
-use crate::lifecycle::live;
 use crate::model::{self, MARKED_PAID, Verdict};
 use crate::provider::UnknownOutcome;
 use crate::repository::{find_payment, lock_payments_of_orders, save_payments, shown};
@@ -166,7 +165,7 @@ impl Payments {
 
     async fn find_test_page(&self, token: &str) -> Result<(PaymentId, TestPage), Error> {
         check_token(token)?;
-        if live::is_live(&self.worker).await? {
+        if self.worker.config.shop.get().live {
             return Err(test_page_not_found());
         }
         test_provider::find_page(&self.database, token).await?.ok_or_else(test_page_not_found)

@@ -17,7 +17,7 @@ use service::{Caller, TokenKeys};
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{SOON, euro, test_provider};
+use crate::support::{SOON, default_config, euro, test_provider};
 
 pub const KEY: &str = "the key of this shop, of 32 bytes or more";
 
@@ -46,7 +46,7 @@ impl Fixture {
     }
 
     pub fn registry(&self, key_of_cart: &str) -> Arc<AppRegistry> {
-        let config = PaymentsConfig { apps: config(), ..PaymentsConfig::default() };
+        let config = PaymentsConfig { apps: config(), ..default_config() };
         let payments = Payments::new(self.database.clone(), Providers::new(test_provider(&self.database)), config);
         payments.app_registry(self.replica(key_of_cart), keys())
     }

@@ -10,7 +10,7 @@ use service::jobs::Jobs;
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, SOON, Shop, fast_polling, short_leases};
+use crate::support::{Order, SOON, Shop, default_config, fast_polling, short_leases};
 
 fn captured(calls: i32) -> Vec<(String, i32)> {
     vec![("captured".to_owned(), calls)]
@@ -265,10 +265,8 @@ async fn a_crash_between_charge_and_record_results_in_one_charge_and_its_event()
 #[tokio::test]
 async fn a_graceful_shutdown_records_calls_in_progress() {
     let shop =
-        Shop::open_with(PaymentsConfig { sweep: Duration::from_secs(3600), ..PaymentsConfig::default() }, |provider| {
-            provider
-        })
-        .await;
+        Shop::open_with(PaymentsConfig { sweep: Duration::from_secs(3600), ..default_config() }, |provider| provider)
+            .await;
     let order = Order::new("pm_test_slow", "2.00");
     shop.request(&order).await;
     eventually(SOON, || async {

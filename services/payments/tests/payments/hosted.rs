@@ -63,8 +63,9 @@ async fn a_live_shop_refuses_the_test_provider_even_after_a_restart_without_sett
     assert_eq!(shop.service.pay_test_page(&admin(), &token).await.unwrap_err().code, "test_page_not_found");
     assert_eq!(shop.wait_for_event(&open, "PaymentFailed", 1).await["code"], "PAYMENT_UNAVAILABLE");
 
-    let unloaded = PaymentsConfig { shop: shop_settings::CurrentShop::default(), ..fast_polling() };
-    let shop = Shop::open_on(shop.close().await, unloaded, |database| Providers::new(test_provider(database))).await;
+    let cached = shop_settings::CurrentShop::cached(shop_settings::Shop::clone(&settings.get()));
+    let restarted = PaymentsConfig { shop: cached, ..fast_polling() };
+    let shop = Shop::open_on(shop.close().await, restarted, |database| Providers::new(test_provider(database))).await;
     for method in ["pm_card_visa", "hosted"] {
         let order = Order::new(method, "5.00");
         shop.request(&order).await;

@@ -29,7 +29,7 @@ pub fn migrations() -> Vec<Migrations> {
 
 /// Returns production settings with a shorter polling interval.
 pub fn fast_polling() -> PaymentsConfig {
-    PaymentsConfig { sweep: Duration::from_millis(50), ..PaymentsConfig::default() }
+    PaymentsConfig { sweep: Duration::from_millis(50), ..default_config() }
 }
 
 /// Returns settings with short leases, for crash tests. On a busy machine a healthy call may then run twice.
@@ -304,4 +304,9 @@ pub fn caller(user: UserId, role: Role) -> Caller {
 
 pub fn admin() -> Caller {
     caller(UserId::new(), Role::Admin)
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> PaymentsConfig {
+    PaymentsConfig::new(shop_settings::Shop::default().into())
 }

@@ -1,11 +1,11 @@
 //! Tests of product lists: filters, sort orders and pages.
 
 use domain::{CategoryId, Currency, Money, ProductId};
-use products::{Products, ProductsConfig};
+use products::Products;
 use products_client::{CreateCategory, CreateProduct, Product, ProductFilter, ProductSort, ProductsApi};
 use service::PageQuery;
 
-use crate::support::{Shop, euros, new_product, trusted};
+use crate::support::{Shop, default_config, euros, new_product, trusted};
 
 /// Six products with repeated names and prices, so that some differ only by id.
 async fn shelf(shop: &Shop) -> Vec<Product> {
@@ -94,7 +94,7 @@ async fn filters_narrow_the_list() {
 async fn price_filters_default_to_the_shops_currency() {
     let shop = Shop::without_consumers().await;
     let francs: Currency = "CHF".parse().unwrap();
-    let config = ProductsConfig::default();
+    let config = default_config();
     config.shop.set(shop_settings::Shop { currency: francs, ..Default::default() });
     let service = Products::with_cache(shop.db.database(products::SERVICE, products::SCHEMA), config, trusted());
     let expensive = ProductFilter { min_price: Some("5".into()), ..Default::default() };

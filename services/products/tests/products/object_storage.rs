@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use storage::{Access, Bucket};
 use testkit::ObjectStorage;
 
-use crate::support::{Shop, jpeg};
+use crate::support::{Shop, default_config, jpeg};
 
 /// Later variables replace earlier ones.
 fn open(url: &str, variables: impl IntoIterator<Item = (&'static str, String)>) -> Result<Bucket, storage::Error> {
@@ -37,10 +37,7 @@ impl Fixture {
 
     /// A new process, whose cache is empty.
     fn service(&self, bucket: &Bucket) -> std::sync::Arc<Products> {
-        Products::new(
-            self.database.clone(),
-            ProductsConfig { image_bucket: Some(bucket.clone()), ..Default::default() },
-        )
+        Products::new(self.database.clone(), ProductsConfig { image_bucket: Some(bucket.clone()), ..default_config() })
     }
 
     async fn upload(&self, bucket: &Bucket, shade: u8) -> String {

@@ -1,11 +1,11 @@
 //! Query plan tests: no search scans the whole table in a large catalogue.
 
 use database::{Database, PoolLimits};
-use products::{Products, ProductsConfig};
+use products::Products;
 use products_client::{ProductFilter, ProductSort, ProductsApi, RelatedQuery, SuggestionQuery};
 use service::PageQuery;
 
-use crate::support::Shop;
+use crate::support::{Shop, default_config};
 
 const CATALOGUE: &str = "
     INSERT INTO catalog.categories (id, name)
@@ -45,7 +45,7 @@ impl Measured {
         }
         let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
         let database = shop.db.database_with(products::SERVICE, products::SCHEMA, &limits);
-        let service = Products::with_cache(database.clone(), ProductsConfig::default(), cache::Backend::in_process());
+        let service = Products::with_cache(database.clone(), default_config(), cache::Backend::in_process());
         Measured { shop, service, database }
     }
 

@@ -9,7 +9,7 @@ use products_client::{Precondition, Product, ProductsApi, UpdateProduct};
 use service::jobs::Jobs;
 use testkit::{eventually, id_of_days_ago, publish_to_postgres};
 
-use crate::support::{Order, SOON, Shop, euros, stock};
+use crate::support::{Order, SOON, Shop, default_config, euros, stock};
 
 #[tokio::test]
 async fn stock_is_reserved_and_then_sold() {
@@ -409,7 +409,7 @@ async fn an_overdue_reservation_is_reported_and_kept() {
     let mut shop = Shop::with(products::ProductsConfig {
         overdue_grace: Duration::ZERO,
         sweep_interval: Duration::from_millis(5),
-        ..Default::default()
+        ..default_config()
     })
     .await;
     let tea = shop.product("TEA", 5).await;

@@ -1,7 +1,7 @@
 //! Tests of text search (prefixes, typos, word order) and its facets.
 
 use database::migrate;
-use products::{Products, ProductsConfig};
+use products::Products;
 use products_client::missed_searches::MissedSearchesApi;
 use products_client::translations::TranslationsApi;
 use products_client::{
@@ -12,7 +12,7 @@ use serde_json::json;
 use service::PageQuery;
 use testkit::{TestDatabase, foundation_with};
 
-use crate::support::{Shop, euros, new_product, trusted};
+use crate::support::{Shop, default_config, euros, new_product, trusted};
 
 const SHELF: [(&str, &str); 8] = [
     ("Espresso Roma", "Dark, with a long finish"),
@@ -207,7 +207,7 @@ async fn translations_are_searched_like_stored_texts() {
 async fn a_missed_search_is_listed_until_it_has_a_synonym() {
     let shop = Shop::without_consumers().await;
     with_names(&shop, &["Corner Sofa"]).await;
-    let config = ProductsConfig::default();
+    let config = default_config();
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
     let service = Products::with_cache(database, config.clone(), trusted());
     let count = async |filter: ProductFilter| {
@@ -312,7 +312,7 @@ async fn search_works_with_pg_trgm_in_another_schema_or_missing() {
         }
         migrate::up(&owner, &deploy).await.unwrap();
         let database = db.database(products::SERVICE, products::SCHEMA);
-        let service = Products::with_cache(database, ProductsConfig::default(), trusted());
+        let service = Products::with_cache(database, default_config(), trusted());
         let shop = Shop::without_consumers().await;
         let new = CreateProduct { name: "Espresso Roma".into(), ..new_product("A", 1) };
         service.create_product(&shop.admin, new).await.unwrap();

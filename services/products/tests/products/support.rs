@@ -37,7 +37,7 @@ pub struct Shop {
 impl Shop {
     /// Starts a service without consumers.
     pub async fn without_consumers() -> Shop {
-        Shop::with(ProductsConfig::default()).await
+        Shop::with(default_config()).await
     }
 
     pub async fn with(config: ProductsConfig) -> Shop {
@@ -63,8 +63,7 @@ impl Shop {
     /// Starts another instance on the same database, with its own pool and cache.
     pub async fn another(&self, cache: Backend) -> Arc<Products> {
         let database = self.db.database(products::SERVICE, products::SCHEMA);
-        let config = ProductsConfig::default();
-        config.shop.set(shop_settings::Shop::default());
+        let config = default_config();
         Products::with_cache(database, config, cache)
     }
 
@@ -85,7 +84,7 @@ impl Shop {
             let relay = Relay::new(products::SERVICE, database.clone(), transport.clone());
             tokio::spawn(relay.run(self.shutdown.clone()));
             // One process: its consumers and its readers share the versions.
-            let replica = Products::with_cache(database, ProductsConfig::default(), self.cache.clone());
+            let replica = Products::with_cache(database, default_config(), self.cache.clone());
             for consumer in products::consumers(&replica) {
                 tokio::spawn(consumer.run(transport.clone(), self.shutdown.clone()));
             }
@@ -308,4 +307,9 @@ impl Order {
     fn draft<E: Event>(&self, event: &E) -> Draft {
         Draft::new(event, 1, self.correlation_id, "orders")
     }
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> ProductsConfig {
+    ProductsConfig::new(shop_settings::Shop::default().into())
 }

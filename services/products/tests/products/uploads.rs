@@ -12,7 +12,7 @@ use service::jobs::Jobs;
 use service::{Error, IdempotencyKey};
 use testkit::eventually;
 
-use crate::support::{SOON, Shop, jpeg, new_product};
+use crate::support::{SOON, Shop, default_config, jpeg, new_product};
 
 fn png(content: &str) -> NewPicture {
     let bytes = [b"\x89PNG\r\n\x1a\n", content.as_bytes()].concat();
@@ -116,7 +116,7 @@ async fn a_gallery_lists_the_main_image_first() {
 
 #[tokio::test]
 async fn unused_images_are_deleted_after_the_grace_period() {
-    let config = ProductsConfig { picture_grace: Duration::from_secs(24 * 60 * 60), ..Default::default() };
+    let config = ProductsConfig { picture_grace: Duration::from_secs(24 * 60 * 60), ..default_config() };
     let settings = config.shop.clone();
     let shop = Shop::with(config).await;
     products::seed(&shop.products).await.unwrap();

@@ -6,6 +6,7 @@ use domain::UserId;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
+use shop_settings::Shop;
 
 use crate::{LoginAnswer, Secret, UsersClient};
 
@@ -95,6 +96,11 @@ pub trait SetupApi: Send + Sync {
     /// Whether email is configured, and whether demo logins and other admins exist ({access}).
     #[get("/setup", staff(SettingsRead))]
     async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error>;
+
+    /// Returns the last known shop settings, without the storefront's password ({access}). A gateway that starts while the
+    /// cart service is down serves staff with them.
+    #[get("/setup/shop", staff(SettingsRead))]
+    async fn last_known_shop(&self, caller: &Caller) -> Result<Shop, Error>;
 
     /// Closes the demo accounts that have their public password, and keeps them from being created again (ADMIN role).
     // Can be repeated. Errors: 409 `own_admin_required` if the caller is one of them, or no other admin exists.

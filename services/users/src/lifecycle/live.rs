@@ -10,7 +10,7 @@ use crate::Users;
 use crate::demo_admin::revoke_grants;
 use crate::setup::{Mode, repository};
 
-/// Interval between reads of this process's copy of the shop settings, which cost no I/O.
+/// Interval between reads of this process's shop settings, which cost no I/O.
 pub(crate) const FOLLOW_INTERVAL: Duration = Duration::from_millis(100);
 /// Delay before the settings are stored again after a database error.
 const RETRY_DELAY: Duration = Duration::from_secs(2);

@@ -3,6 +3,7 @@
 use domain::UserId;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Role, async_methods, validate};
+use shop_settings::Shop;
 use users_client::setup::{EmailPreview, FirstAdmin, PreviewEmail, SetupApi, SetupStatus, TestEmail};
 use users_client::{LoginAnswer, Register, UsersClient};
 
@@ -62,6 +63,10 @@ impl SetupApi for Setup {
         .await?;
         let (refresh, signed_at) = (RefreshToken::of_registration(&users.keys, user.id), user.updated_at);
         users.session(user, refresh, signed_at)
+    }
+
+    async fn last_known_shop(&self, _: &Caller) -> Result<Shop, Error> {
+        Ok(self.users.config.shop.get().without_password())
     }
 
     async fn setup_status(&self, caller: &Caller) -> Result<SetupStatus, Error> {

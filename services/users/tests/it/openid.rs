@@ -35,7 +35,8 @@ fn logins(users: Arc<users::Users>) -> Arc<ProviderLogins> {
     environment.set("BACKEND_URL", Some("https://api.shop.example"));
     let console =
         Console { allowed: ConsoleConnections::Local, keyring: config().keyring, environment, templates: Vec::new() };
-    let follower = Follower::new(console, mail::Mailer::unconnected(false.into(), Default::default()));
+    let follower =
+        Follower::new(console, mail::Mailer::unconnected(false.into(), shop_settings::Shop::default().into()));
     ProviderLogins::new(users.clone(), Connections::new(users, follower))
 }
 

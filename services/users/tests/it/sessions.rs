@@ -7,7 +7,9 @@ use testkit::eventually;
 use users::UsersConfig;
 use users_client::{Login, Logout, Refresh, Secret, UpdateProfile, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login, registration};
+use crate::support::{
+    PASSWORD, World, anonymous, change, code, config, default_config, from, is, keyed, login, registration,
+};
 
 #[tokio::test]
 async fn login_ignores_the_case_of_the_email_address() {
@@ -109,7 +111,7 @@ async fn unknown_accounts_are_limited_like_known_ones() {
 
 #[tokio::test]
 async fn a_login_flood_does_not_block_other_clients() {
-    let world = World::with(UsersConfig { hashing_queue: 2, ..UsersConfig::default() }).await;
+    let world = World::with(UsersConfig { hashing_queue: 2, ..default_config() }).await;
     world.register("ada").await;
     let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
     let flood = join_all((0..40).map(|number| world.users.login(&here, login(&format!("nobody{number}"), PASSWORD))));

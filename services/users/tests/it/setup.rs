@@ -33,7 +33,11 @@ fn demo_logins() -> [Login; 2] {
 }
 
 fn setup_of(world: &World) -> Arc<Setup> {
-    Setup::new(world.users.clone(), mail::Mailer::unconnected(false.into(), Default::default()), Vec::new())
+    Setup::new(
+        world.users.clone(),
+        mail::Mailer::unconnected(false.into(), shop_settings::Shop::default().into()),
+        Vec::new(),
+    )
 }
 
 #[tokio::test]
@@ -93,7 +97,8 @@ async fn a_locked_demo_admin_is_no_owner_until_it_gets_a_password() {
 #[tokio::test]
 async fn a_live_shop_refuses_demo_logins_also_without_its_settings() {
     let (shop, anyone) = (config().shop, anonymous());
-    let open = || UsersConfig { demo_admin: DemoAdmin::Anybody, shop: CurrentShop::default(), ..config() };
+    let open =
+        || UsersConfig { demo_admin: DemoAdmin::Anybody, shop: CurrentShop::cached(Shop::default()), ..config() };
     let world = World::with(UsersConfig { shop: shop.clone(), ..open() }).await;
     world.users.seed().await.unwrap();
     let stop = CancellationToken::new();

@@ -21,10 +21,7 @@ pub struct World {
 
 /// Returns the settings of a shop in test mode, with the lowest bcrypt cost for speed.
 pub fn config() -> UsersConfig {
-    let config =
-        UsersConfig { bcrypt_cost: 4, keyring: secrets::Keyring::of_jwt_secret(JWT_SECRET), ..UsersConfig::default() };
-    config.shop.set(shop_settings::Shop::default());
-    config
+    UsersConfig { bcrypt_cost: 4, keyring: secrets::Keyring::of_jwt_secret(JWT_SECRET), ..default_config() }
 }
 
 impl World {
@@ -114,4 +111,9 @@ pub fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
 /// Builds a status and error code pair for assertions.
 pub fn is(status: u16, code: &str) -> (u16, String) {
     (status, code.to_owned())
+}
+
+/// The configuration of a shop whose merchant has set nothing.
+pub fn default_config() -> UsersConfig {
+    UsersConfig::new(shop_settings::Shop::default().into())
 }

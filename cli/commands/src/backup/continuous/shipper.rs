@@ -298,7 +298,7 @@ impl<'a> Shipper<'a> {
     }
 
     async fn copy_images(&mut self, client: &Client, chain: &Chain) -> Result<()> {
-        let (work, bucket) = (&mut self.work, self.settings.tunables.products.image_bucket.clone());
+        let (work, bucket) = (&mut self.work, self.settings.tunables.image_bucket.clone());
         work.copied = work.images.take().or(work.copied);
         if !work.images.is_ready() || (bucket.is_none() && work.copied.is_some()) {
             return Ok(());

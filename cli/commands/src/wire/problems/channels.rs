@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use admin_api::problems::{Alert, Channel};
-use mail::Mailer;
+use mail::{Language, Mailer};
 use reqwest::Url;
 use serde_json::json;
 use service::{ConfigError, async_methods};
-use shop_settings::{CurrentShop, Shop};
+use shop_settings::{CurrentShop, OptionalShop, Shop};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -40,11 +40,11 @@ impl Channel for Email {
 pub struct Post {
     url: Url,
     http: reqwest::Client,
-    shop: CurrentShop,
+    shop: OptionalShop,
 }
 
 impl Post {
-    pub fn new(url: Url, shop: CurrentShop) -> Result<Post, ConfigError> {
+    pub fn new(url: Url, shop: OptionalShop) -> Result<Post, ConfigError> {
         let http = service::client::plain_client(&url, TIMEOUT).map_err(|why| ConfigError::secret("ALERT_URL", why))?;
         Ok(Post { url, http, shop })
     }
@@ -58,7 +58,8 @@ impl Channel for Post {
 
     async fn send(&self, _recipient: &str, alert: &Alert) -> Result<(), String> {
         // Slack reads `<…>` as a link or a mention, and a detail can quote another server.
-        let text = text(&self.shop.get(), alert).replace('<', "&lt;");
+        let text = self.shop.get().map_or_else(|_| alert.text(Language::English), |shop| text(&shop, alert));
+        let text = text.replace('<', "&lt;");
         let body = json!({"text": text, "problems": alert.problems, "resolved": alert.resolved});
         match self.http.post(self.url.clone()).json(&body).send().await {
             Ok(response) if response.status().is_success() => Ok(()),

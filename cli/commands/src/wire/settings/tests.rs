@@ -121,11 +121,9 @@ fn email_needs_an_smtp_server_a_sender_and_the_shop_url() {
     let server = ("SMTP_URL", "smtps://me:s3cret@mail.example.org");
     let (from, shop) = (("MAIL_FROM", "Tea <tea@example.org>"), ("SHOP_URL", "https://example.org"));
     let none = settings(&[from, shop]).unwrap();
-    assert!(none.mail().unwrap().is_none() && !none.tunables.orders.sends_email.get());
+    assert!(none.mail().unwrap().is_none() && !none.tunables.sends_email.get());
     let all = settings(&[server, from, shop]).unwrap();
-    assert!(
-        all.mail().unwrap().is_some() && all.tunables.orders.sends_email.get() && all.tunables.users.sends_email.get()
-    );
+    assert!(all.mail().unwrap().is_some() && all.tunables.sends_email.get());
     for (variables, named) in [
         (&[server, shop][..], "MAIL_FROM"),
         (&[server, from], "SHOP_URL"),
@@ -333,7 +331,13 @@ fn the_documented_defaults_match_the_code() {
         .collect();
     let variables: Vec<(&str, &str)> = set.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let (explicit, implied) = (settings(&variables).unwrap(), settings(&[]).unwrap());
-    assert_eq!(format!("{:?}", explicit.tunables), format!("{:?}", implied.tunables));
+    let values = |Settings { tunables: all, .. }: &Settings| {
+        let shop = all.shop_defaults.clone().into();
+        let services = (all.users(&shop), all.products(&shop), all.cart(&shop), all.orders(&shop), all.payments(&shop));
+        let others = (all.import_hosts, all.webhooks, &all.problems, &all.retention, &all.requests, &all.graphql);
+        format!("{services:?} {:?} {others:?}", all.analytics(&shop))
+    };
+    assert_eq!(values(&explicit), values(&implied));
     for service in ServiceName::ALL {
         assert_eq!(explicit.pool_limits(service).unwrap(), implied.pool_limits(service).unwrap());
         assert_eq!(explicit.port(service).unwrap(), implied.port(service).unwrap());

@@ -11,7 +11,8 @@ use events::OrderDeleted;
 use gateway::{DocumentLimits, WebSocketLimits};
 use orders::OrdersConfig;
 use payments::{PayPalConfig, PaymentsConfig, StripeConfig, StripeMode};
-use products::{EventVersion, ProductsConfig};
+use products::{EventVersion, ProductsConfig, UploadBudget};
+use secrets::Keyring;
 use service::guarded_client::Hosts;
 use service::{ConfigError, Env, Quota};
 use shop_settings::{CurrentShop, Shop};
@@ -25,27 +26,22 @@ const LONGEST_S: u64 = 315_360_000;
 /// Stored responses are not replayed after a day, so keeping them longer would only retain personal data.
 const LONGEST_KEYS_H: i32 = 24;
 
-/// Tunable settings of all services.
-#[derive(Debug, Clone)]
+/// Tunable settings of a process. Its methods read those of each service, which also needs the shop settings.
+#[derive(Clone)]
 pub struct Tunables {
+    env: Env,
     /// Defaults of the shop settings.
     pub shop_defaults: Shop,
-    /// The shop settings, shared by all services of this process.
-    pub shop: CurrentShop,
-    /// Products.
-    pub products: ProductsConfig,
+    /// The keys of stored secrets.
+    pub keyring: Keyring,
+    /// Whether the shop sends email. The services of a process share it.
+    pub sends_email: mail::Enabled,
+    /// The bucket of images, if they are not in the database.
+    pub image_bucket: Option<storage::Bucket>,
+    /// The limit on uploads, which products shares with continuous backup.
+    pub upload_budget: UploadBudget,
     /// The addresses from which imports that this process starts may download.
     pub import_hosts: Hosts,
-    /// Cart.
-    pub cart: CartConfig,
-    /// Users.
-    pub users: UsersConfig,
-    /// Orders.
-    pub orders: OrdersConfig,
-    /// Payments.
-    pub payments: PaymentsConfig,
-    /// Analytics.
-    pub analytics: AnalyticsConfig,
     /// Settings of webhooks.
     pub webhooks: WebhooksConfig,
     /// The list of problems, and its alerts.
@@ -83,26 +79,23 @@ pub struct Graphql {
 impl Tunables {
     /// Reads all of them, and checks those that depend on each other.
     pub fn from_env(env: &Env) -> Result<Tunables, ConfigError> {
-        let shop_defaults = shop_defaults(env)?;
-        let shop = CurrentShop::with_defaults(shop_defaults.clone());
-        let users = UsersConfig::from_env(env)?;
-        let sends_email = users.sends_email.clone();
-        let (keyring, webhooks) = (secrets::Keyring::from_env(env)?, webhooks(env)?);
-        let apps = apps::AppsConfig { hosts: webhooks.hosts, keyring: keyring.clone() };
+        let access = storage::Access::read(&|name| env.get(name));
+        let open = |url: String| {
+            storage::Bucket::open(&url, &access)
+                .map_err(|error| ConfigError::invalid("IMAGES_TO", url, format!("a bucket: {error}")))
+        };
         let tunables = Tunables {
-            products: products(env, &shop)?,
+            env: env.clone(),
+            keyring: Keyring::from_env(env)?,
+            sends_email: env.get("SMTP_URL").is_some().into(),
+            image_bucket: env.get("IMAGES_TO").map(open).transpose()?,
+            upload_budget: UploadBudget::default(),
             import_hosts: env
                 .choice("PRODUCTS_IMAGE_HOSTS", &[("public", Hosts::Public), ("any", Hosts::Any)])?
                 .unwrap_or_default(),
-            cart: CartConfig { apps: apps.clone(), ..cart(env, &shop)? },
-            users: UsersConfig { keyring, shop: shop.clone(), ..users },
-            orders: orders(env, &shop, sends_email)?,
-            payments: PaymentsConfig { apps, ..payments(env, &shop)? },
-            analytics: analytics(env, &shop)?,
-            webhooks,
+            webhooks: webhooks(env)?,
             problems: ProblemsConfig::from_env(env)?,
-            shop_defaults,
-            shop,
+            shop_defaults: shop_defaults(env)?,
             retention: retention(env)?,
             requests: Requests {
                 timeout: seconds(env, "REQUEST_TIMEOUT_S", Duration::from_secs(30))?,
@@ -116,9 +109,12 @@ impl Tunables {
 
     /// Rejects combinations that could lose money, stock or a message's effect, or keep personal data needlessly.
     fn check(&self) -> Result<(), ConfigError> {
-        let (hold, payment) = (self.products.hold_for, self.orders.payment_deadline);
+        let shop = CurrentShop::from(self.shop_defaults.clone());
+        let (orders, payments) = (self.orders(&shop)?, self.payments(&shop)?);
+        let _ = (self.users(&shop)?, self.cart(&shop)?, self.analytics(&shop)?);
+        let (hold, payment) = (self.products(&shop)?.hold_for, orders.payment_deadline);
         less("ORDERS_PAYMENT_DEADLINE_S", payment, "PRODUCTS_HOLD_S", hold)?;
-        less("PAYMENTS_CALL_TIMEOUT_S", self.payments.call_timeout, "PAYMENTS_LEASE_S", self.payments.lease)?;
+        less("PAYMENTS_CALL_TIMEOUT_S", payments.call_timeout, "PAYMENTS_LEASE_S", payments.lease)?;
         if self.retention.applied_days < self.retention.events_days {
             let found = self.retention.applied_days.to_string();
             let expected = format!("at least EVENTS_KEPT_DAYS ({})", self.retention.events_days);
@@ -129,79 +125,121 @@ impl Tunables {
             let expected = format!("at most {LONGEST_KEYS_H}: stored responses are not replayed after that");
             return Err(ConfigError::invalid("IDEMPOTENCY_KEYS_KEPT_H", found, expected));
         }
-        if self.orders.compensation_delay > self.orders.compensation_delay_max {
-            let found = self.orders.compensation_delay.as_secs().to_string();
-            let expected =
-                format!("at most ORDERS_UNDO_PATIENCE_MAX_S ({})", self.orders.compensation_delay_max.as_secs());
+        if orders.compensation_delay > orders.compensation_delay_max {
+            let found = orders.compensation_delay.as_secs().to_string();
+            let expected = format!("at most ORDERS_UNDO_PATIENCE_MAX_S ({})", orders.compensation_delay_max.as_secs());
             return Err(ConfigError::invalid("ORDERS_UNDO_PATIENCE_S", found, expected));
         }
         Ok(())
     }
-}
 
-fn products(env: &Env, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError> {
-    let default = ProductsConfig::default();
-    let access = storage::Access::read(&|name| env.get(name));
-    let open = |url: String| {
-        storage::Bucket::open(&url, &access)
-            .map_err(|error| ConfigError::invalid("IMAGES_TO", url, format!("a bucket: {error}")))
-    };
-    Ok(ProductsConfig {
-        shop: shop.clone(),
-        hold_for: seconds(env, "PRODUCTS_HOLD_S", default.hold_for)?,
-        overdue_grace: seconds(env, "PRODUCTS_HOLD_GRACE_S", default.overdue_grace)?,
-        sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
-        picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
-        image_bucket: env.get("IMAGES_TO").map(open).transpose()?,
-        upload_budget: default.upload_budget,
-        event_version: env
-            .choice("PRODUCTS_EVENT_VERSION", &[("1", EventVersion::V1), ("2", EventVersion::V2)])?
-            .unwrap_or(default.event_version),
-    })
-}
+    /// Returns the configuration of users.
+    pub fn users(&self, shop: &CurrentShop) -> Result<UsersConfig, ConfigError> {
+        let (keyring, sends_email) = (self.keyring.clone(), self.sends_email.clone());
+        Ok(UsersConfig { keyring, sends_email, ..UsersConfig::from_env(&self.env, shop.clone())? })
+    }
 
-fn cart(env: &Env, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
-    const VIES_URL: &str = "https://ec.europa.eu/taxation_customs/vies/rest-api/check-vat-number";
-    let default = CartConfig::default();
-    let vies_url: Option<reqwest::Url> = env.parse("CART_VIES_URL", "a URL")?;
-    Ok(CartConfig {
-        shop: shop.clone(),
-        abandoned_after: seconds(env, "CART_ABANDONED_AFTER_S", default.abandoned_after)?,
-        sweep_every: seconds(env, "CART_SWEEP_S", default.sweep_every)?,
-        checkout_overdue_after: seconds(env, "CART_CHECKOUT_OVERDUE_S", default.checkout_overdue_after)?,
-        kept_days: whole(env, "CART_KEPT_DAYS", default.kept_days, 1)?,
-        wrong_codes: whole(env, "CART_WRONG_CODES", default.wrong_codes, 1)?,
-        wrong_codes_window: seconds(env, "CART_WRONG_CODES_WINDOW_S", default.wrong_codes_window)?,
-        vies_url: Some(vies_url.map_or_else(|| VIES_URL.to_owned(), String::from)),
-        ..default
-    })
+    /// Returns the configuration of products.
+    pub fn products(&self, shop: &CurrentShop) -> Result<ProductsConfig, ConfigError> {
+        let env = &self.env;
+        let default = ProductsConfig::new(shop.clone());
+        Ok(ProductsConfig {
+            shop: default.shop,
+            hold_for: seconds(env, "PRODUCTS_HOLD_S", default.hold_for)?,
+            overdue_grace: seconds(env, "PRODUCTS_HOLD_GRACE_S", default.overdue_grace)?,
+            sweep_interval: seconds(env, "PRODUCTS_SWEEP_S", default.sweep_interval)?,
+            picture_grace: seconds(env, "PRODUCTS_PICTURE_GRACE_S", default.picture_grace)?,
+            image_bucket: self.image_bucket.clone(),
+            upload_budget: self.upload_budget.clone(),
+            event_version: env
+                .choice("PRODUCTS_EVENT_VERSION", &[("1", EventVersion::V1), ("2", EventVersion::V2)])?
+                .unwrap_or(default.event_version),
+        })
+    }
+
+    /// Returns the configuration of cart.
+    pub fn cart(&self, shop: &CurrentShop) -> Result<CartConfig, ConfigError> {
+        let env = &self.env;
+        const VIES_URL: &str = "https://ec.europa.eu/taxation_customs/vies/rest-api/check-vat-number";
+        let default = CartConfig::new(shop.clone());
+        let vies_url: Option<reqwest::Url> = env.parse("CART_VIES_URL", "a URL")?;
+        Ok(CartConfig {
+            apps: self.apps(),
+            abandoned_after: seconds(env, "CART_ABANDONED_AFTER_S", default.abandoned_after)?,
+            sweep_every: seconds(env, "CART_SWEEP_S", default.sweep_every)?,
+            checkout_overdue_after: seconds(env, "CART_CHECKOUT_OVERDUE_S", default.checkout_overdue_after)?,
+            kept_days: whole(env, "CART_KEPT_DAYS", default.kept_days, 1)?,
+            wrong_codes: whole(env, "CART_WRONG_CODES", default.wrong_codes, 1)?,
+            wrong_codes_window: seconds(env, "CART_WRONG_CODES_WINDOW_S", default.wrong_codes_window)?,
+            vies_url: Some(vies_url.map_or_else(|| VIES_URL.to_owned(), String::from)),
+            ..default
+        })
+    }
+
+    /// Returns the configuration of orders.
+    pub fn orders(&self, shop: &CurrentShop) -> Result<OrdersConfig, ConfigError> {
+        let env = &self.env;
+        let default = OrdersConfig::new(shop.clone());
+        Ok(OrdersConfig {
+            shop: default.shop,
+            reservation_deadline: seconds(env, "ORDERS_RESERVATION_DEADLINE_S", default.reservation_deadline)?,
+            payment_deadline: seconds(env, "ORDERS_PAYMENT_DEADLINE_S", default.payment_deadline)?,
+            compensation_delay: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.compensation_delay)?,
+            compensation_delay_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.compensation_delay_max)?,
+            addresses_kept_days: whole(env, "ORDERS_ADDRESSES_KEPT_DAYS", default.addresses_kept_days, 1)?,
+            kept_days: orders_kept_days(env)?,
+            watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
+            reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,
+            hearing_time: default.hearing_time,
+            declines: Quota {
+                limit: whole(env, "ORDERS_DECLINES_PER_NETWORK", default.declines.limit, 1)?,
+                window: seconds(env, "ORDERS_DECLINES_WINDOW_S", default.declines.window)?,
+            },
+            issues_invoices: true,
+            sends_email: self.sends_email.clone(),
+        })
+    }
+
+    /// Returns the configuration of payments.
+    pub fn payments(&self, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError> {
+        let env = &self.env;
+        // Every command refuses a provider's invalid settings, before it changes anything.
+        let has_live_key = StripeConfig::from_env(env)?.is_some_and(|stripe| stripe.mode == StripeMode::Live);
+        if PayPalConfig::from_env(env)?.is_some_and(|paypal| has_live_key && !paypal.live) {
+            let expected = "live beside a live Stripe key, because the sandbox lets anyone order without paying";
+            return Err(ConfigError::invalid("PAYPAL_MODE", "sandbox".to_owned(), expected));
+        }
+        let default = PaymentsConfig::new(shop.clone());
+        Ok(PaymentsConfig {
+            apps: self.apps(),
+            concurrency: whole(env, "PAYMENTS_CONCURRENCY", default.concurrency, 1)?,
+            call_timeout: seconds(env, "PAYMENTS_CALL_TIMEOUT_S", default.call_timeout)?,
+            lease: seconds(env, "PAYMENTS_LEASE_S", default.lease)?,
+            sweep: seconds(env, "PAYMENTS_SWEEP_S", default.sweep)?,
+            shop_url: mail::shop_url(env).ok(),
+            backend_url: mail::backend_url(env)?,
+            ..default
+        })
+    }
+
+    /// Returns the configuration of analytics.
+    pub fn analytics(&self, shop: &CurrentShop) -> Result<AnalyticsConfig, ConfigError> {
+        let env = &self.env;
+        let default = AnalyticsConfig::new(shop.clone());
+        Ok(AnalyticsConfig {
+            shop: default.shop,
+            abandoned_after: seconds(env, "ANALYTICS_ABANDONED_AFTER_S", default.abandoned_after)?,
+        })
+    }
+
+    fn apps(&self) -> apps::AppsConfig {
+        apps::AppsConfig { hosts: self.webhooks.hosts, keyring: self.keyring.clone() }
+    }
 }
 
 fn shop_defaults(env: &Env) -> Result<Shop, ConfigError> {
     let default = Shop::default();
     Ok(Shop { currency: env.parse_or("CART_CURRENCY", default.currency, "a currency code, e.g. EUR")?, ..default })
-}
-
-fn orders(env: &Env, shop: &CurrentShop, sends_email: mail::Enabled) -> Result<OrdersConfig, ConfigError> {
-    let default = OrdersConfig::default();
-    Ok(OrdersConfig {
-        shop: shop.clone(),
-        reservation_deadline: seconds(env, "ORDERS_RESERVATION_DEADLINE_S", default.reservation_deadline)?,
-        payment_deadline: seconds(env, "ORDERS_PAYMENT_DEADLINE_S", default.payment_deadline)?,
-        compensation_delay: seconds(env, "ORDERS_UNDO_PATIENCE_S", default.compensation_delay)?,
-        compensation_delay_max: seconds(env, "ORDERS_UNDO_PATIENCE_MAX_S", default.compensation_delay_max)?,
-        addresses_kept_days: whole(env, "ORDERS_ADDRESSES_KEPT_DAYS", default.addresses_kept_days, 1)?,
-        kept_days: orders_kept_days(env)?,
-        watch_interval: seconds(env, "ORDERS_WATCH_INTERVAL_S", default.watch_interval)?,
-        reconcile_interval: seconds(env, "ORDERS_RECONCILE_INTERVAL_S", default.reconcile_interval)?,
-        hearing_time: default.hearing_time,
-        declines: Quota {
-            limit: whole(env, "ORDERS_DECLINES_PER_NETWORK", default.declines.limit, 1)?,
-            window: seconds(env, "ORDERS_DECLINES_WINDOW_S", default.declines.window)?,
-        },
-        issues_invoices: true,
-        sends_email,
-    })
 }
 
 fn orders_kept_days(env: &Env) -> Result<Option<i32>, ConfigError> {
@@ -213,34 +251,6 @@ fn orders_kept_days(env: &Env) -> Result<Option<i32>, ConfigError> {
         }
         days => Ok(days),
     }
-}
-
-fn payments(env: &Env, shop: &CurrentShop) -> Result<PaymentsConfig, ConfigError> {
-    // Every command refuses a provider's invalid settings, before it changes anything.
-    let has_live_key = StripeConfig::from_env(env)?.is_some_and(|stripe| stripe.mode == StripeMode::Live);
-    if PayPalConfig::from_env(env)?.is_some_and(|paypal| has_live_key && !paypal.live) {
-        let expected = "live beside a live Stripe key, because the sandbox lets anyone order without paying";
-        return Err(ConfigError::invalid("PAYPAL_MODE", "sandbox".to_owned(), expected));
-    }
-    let default = PaymentsConfig::default();
-    Ok(PaymentsConfig {
-        shop: shop.clone(),
-        concurrency: whole(env, "PAYMENTS_CONCURRENCY", default.concurrency, 1)?,
-        call_timeout: seconds(env, "PAYMENTS_CALL_TIMEOUT_S", default.call_timeout)?,
-        lease: seconds(env, "PAYMENTS_LEASE_S", default.lease)?,
-        sweep: seconds(env, "PAYMENTS_SWEEP_S", default.sweep)?,
-        shop_url: mail::shop_url(env).ok(),
-        backend_url: mail::backend_url(env)?,
-        ..default
-    })
-}
-
-fn analytics(env: &Env, shop: &CurrentShop) -> Result<AnalyticsConfig, ConfigError> {
-    let default = AnalyticsConfig::default();
-    Ok(AnalyticsConfig {
-        shop: shop.clone(),
-        abandoned_after: seconds(env, "ANALYTICS_ABANDONED_AFTER_S", default.abandoned_after)?,
-    })
 }
 
 fn webhooks(env: &Env) -> Result<WebhooksConfig, ConfigError> {
@@ -314,7 +324,7 @@ mod tests {
     use super::*;
 
     fn refusal(variables: &[(&str, &str)]) -> String {
-        Tunables::from_env(&Env::map(variables.iter().copied())).expect_err("refused").to_string()
+        Tunables::from_env(&Env::map(variables.iter().copied())).err().expect("refused").to_string()
     }
 
     #[test]
@@ -328,8 +338,9 @@ mod tests {
         assert!(error.starts_with("ORDERS_PAYMENT_DEADLINE_S"), "{error}");
         let both = [("PRODUCTS_HOLD_S", "7200"), ("ORDERS_PAYMENT_DEADLINE_S", "3600")];
         let tunables = Tunables::from_env(&Env::map(both)).expect("valid");
-        assert_eq!(tunables.products.hold_for, Duration::from_secs(7200));
-        assert_eq!(tunables.orders.payment_deadline, Duration::from_secs(3600));
+        let shop = Shop::default().into();
+        assert_eq!(tunables.products(&shop).unwrap().hold_for, Duration::from_secs(7200));
+        assert_eq!(tunables.orders(&shop).unwrap().payment_deadline, Duration::from_secs(3600));
     }
 
     #[test]
@@ -349,10 +360,9 @@ mod tests {
     }
 
     #[test]
-    fn carts_and_the_catalogue_have_one_currency() {
+    fn the_default_currency_can_be_set() {
         let tunables = Tunables::from_env(&Env::map([("CART_CURRENCY", "CHF")])).expect("a currency");
-        let codes = (tunables.cart.shop.get().currency.code(), tunables.products.shop.get().currency.code());
-        assert_eq!(codes, ("CHF", "CHF"));
+        assert_eq!(tunables.shop_defaults.currency.code(), "CHF");
     }
 
     #[test]

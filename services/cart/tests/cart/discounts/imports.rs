@@ -12,7 +12,7 @@ fn batch() -> Batch {
 
 async fn open_in_berlin() -> Shop {
     let settings = shop_settings::Shop { time_zone: "Europe/Berlin".parse().expect("a zone"), ..Default::default() };
-    Shop::open_with(CartConfig { shop: CurrentShop::with_defaults(settings), ..CartConfig::default() }).await
+    Shop::open_with(CartConfig { shop: CurrentShop::from(settings), ..default_config() }).await
 }
 
 async fn import(shop: &Shop, batch: Batch, records: &[ImportedDiscount]) -> Vec<Effect> {

@@ -28,9 +28,9 @@ pub struct Period {
 }
 
 impl Period {
-    /// Errors: 422 for invalid days; 503 until the settings are loaded.
+    /// Errors: 422 for invalid days.
     pub fn new(days: TaxPeriod, settings: &CurrentShop) -> Result<Period, Error> {
-        let shop = settings.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let shop = settings.get();
         let Range { start, end } = instants(days, &shop.time_zone)?;
         Ok(Period { days, start, end, shop })
     }

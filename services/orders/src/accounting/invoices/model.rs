@@ -107,7 +107,7 @@ pub fn missing(books: &Books, reasons: &[Reason], shop: &Shop, today: NaiveDate)
     let mut drafts = Vec::new();
     // A restore can reopen an order whose buyer is erased.
     let can_invoice = books.invoice.is_none() && books.order.shipping_address.is_some();
-    if can_invoice && reasons.iter().any(|reason| reason.decided(Some(shop)) == Some(Reason::Invoice)) {
+    if can_invoice && reasons.iter().any(|reason| reason.decided(shop) == Some(Reason::Invoice)) {
         match content::invoice_of(books, shop, today) {
             Some(document) => drafts.push(draft(Subject::Checkout, &[], document)),
             None => {

@@ -41,7 +41,10 @@ impl Orders {
     pub async fn issue_due_invoices(&self, now: DateTime<Utc>) -> Result<usize, database::Error> {
         let (due, oldest_age_s) = repository::due(&self.database, BATCH).await?;
         metrics::gauge!("invoices_oldest_due_seconds").set(oldest_age_s);
-        let Some(shop) = self.config.shop.loaded().filter(|_| !due.is_empty()) else { return Ok(0) };
+        if due.is_empty() {
+            return Ok(0);
+        }
+        let shop = self.config.shop.get();
         let today = now.with_timezone(&shop.time_zone).date_naive();
         let attempt = |orders: Vec<OrderId>| {
             let (config, shop) = (self.config.clone(), Arc::clone(&shop));

@@ -58,8 +58,7 @@ impl ImportedApi for Customers {
         if period.to.is_some() && period.to < period.from {
             return Err(Error::invalid("to", "invalid", "to must not be before from"));
         }
-        let shop =
-            self.orders.config.shop.loaded().ok_or_else(|| Error::unavailable("the shop settings are not loaded"))?;
+        let shop = self.orders.config.shop.get();
         let rows = reads::sales(&self.database().read().await?, period, &shop.time_zone).await?;
         let (months, totals) = rows.into_iter().partition(|row| row.month.is_some());
         Ok(ImportedReport { totals, months })

@@ -19,7 +19,7 @@ pub fn queue<'a>(config: &OrdersConfig, orders: &[OrderId], reason: Reason) -> O
     if orders.is_empty() || !config.issues_invoices {
         return None;
     }
-    Some(insert(orders, reason.decided(config.shop.loaded().as_deref())?))
+    Some(insert(orders, reason.decided(&config.shop.get())?))
 }
 
 /// Builds the command that queues orders.

@@ -42,7 +42,12 @@ impl Move {
         let importer = Importer::without_worker(Shop::without_consumers().await).with_hosts(Hosts::Any);
         let database = TestDatabase::new(&[cart::migrations().unwrap()]).await;
         let (keys, pool) = (importer.shop.keys.clone(), database.database(cart::SERVICE, cart::SCHEMA));
-        let carts = cart::Carts::new(pool, Arc::new(Api::default().client()), keys.clone(), Default::default());
+        let carts = cart::Carts::new(
+            pool,
+            Arc::new(Api::default().client()),
+            keys.clone(),
+            cart::CartConfig::new(shop_settings::Shop::default().into()),
+        );
         importer.imports.connect(Owners {
             users: Api::default().client(),
             settings: Api::default().client(),
