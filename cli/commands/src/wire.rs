@@ -13,6 +13,7 @@ mod owner;
 mod problems;
 mod providers;
 mod reachable;
+mod read_models;
 mod revocations;
 mod schemas;
 mod secrets;

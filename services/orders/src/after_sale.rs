@@ -3,6 +3,7 @@
 pub(crate) mod addresses;
 pub mod apps;
 pub mod delivery_reports;
+pub(crate) mod disputes;
 pub mod downloads;
 pub mod edits;
 pub mod fulfillments;

@@ -101,6 +101,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         drafts::feed::ALL,
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
+        after_sale::disputes::ALL,
         after_sale::stockroom::repository::ALL,
         after_sale::downloads::repository::ALL,
         api::history::repository::ALL,
@@ -188,7 +189,7 @@ impl OrdersConfig {
 /// The links to other services that the service can run without.
 #[derive(Default)]
 pub struct Peers {
-    /// Asked about its providers before an order is placed, and about flags before one ships.
+    /// Asked about its providers before an order is placed, and polled for disputes.
     pub payments: Option<Arc<PaymentsClient>>,
     /// The gift cards that orders sold.
     pub gift_cards: Option<after_sale::gift_cards::Ledger>,

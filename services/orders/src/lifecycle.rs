@@ -60,8 +60,10 @@ pub const TABLES: &[Table] = &[
     table("sale_additions", Reverted, Impersonal, ExcludesTests),
     table("delivery_reports", Reverted, Impersonal, Unaffected),
     table("stock_reports", Reverted, Impersonal, Unaffected),
+    table("stock_moves", Reverted, Impersonal, Unaffected),
     table("restock_locations", Reverted, Impersonal, Unaffected),
     table("sale_checks", Reverted, Impersonal, Unaffected),
+    table("disputed_orders", Reverted, Impersonal, Unaffected),
     table(
         "withdrawals",
         Kept(&[CUSTOMERS]),
@@ -136,3 +138,7 @@ const CUSTOMER_COLUMNS: &str = "email name entered_name words phone addresses no
 
 /// Queues the users `$1`, so that their customer records are computed again.
 pub const REBUILD_CUSTOMERS: &str = "INSERT INTO customer_changes (user_id) SELECT unnest($1::uuid[])";
+
+/// Replaces the read model of disputed orders with the revision `$1` and the ids `$2`.
+pub const STORE_DISPUTED_ORDERS: &str = "INSERT INTO disputed_orders (revision, order_ids) VALUES ($1, $2)
+    ON CONFLICT (singleton) DO UPDATE SET revision = $1, order_ids = $2";

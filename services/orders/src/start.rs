@@ -40,6 +40,7 @@ use crate::accounting::reconciliation::reconcile;
 use crate::accounting::test_orders::TestOrders;
 use crate::after_sale::apps::Apps;
 use crate::after_sale::delivery_reports;
+use crate::after_sale::disputes;
 use crate::after_sale::downloads::Downloads;
 use crate::after_sale::downloads::pruning::prune_unsold_files;
 use crate::after_sale::edits::{self, Edits};
@@ -104,6 +105,7 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     tasks.spawn("edits", edits::release_abandoned(edits.clone(), jobs.clone()));
     tasks.spawn("unsold files", prune_unsold_files(orders.clone(), products.clone(), keys.clone(), jobs.clone()));
     tasks.spawn("refund sync", refunds::sync_with_payments(refunds.clone(), jobs.clone()));
+    tasks.spawn("disputes", disputes::follow(orders.clone(), keys.clone(), jobs.clone()));
     tasks.spawn("reconciliation", reconcile(test_orders.clone(), payments.clone(), jobs.clone()));
     let reports = delivery_reports::send(orders.clone(), payments.clone(), keys.clone(), jobs.clone());
     tasks.spawn("delivery reports", reports);

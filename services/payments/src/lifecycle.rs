@@ -12,6 +12,7 @@ pub const TABLES: &[Table] = &[
     table("payments", Reverted, Personal("email ship_to", Erased, Exported("payments")), ExcludesTests),
     table("refunds", Reverted, Personal("reason", Erased, Exported("payments")), Unaffected),
     table("disputes", Reverted, Impersonal, Unaffected),
+    table("dispute_revision", Reverted, Impersonal, Unaffected),
     table("accounts", Reverted, Impersonal, Unaffected),
     table("account_credits", Reverted, Impersonal, Unaffected),
     table("gift_cards", Kept(&[GIFT_CARDS]), Personal("note", Retained, Exported("gift_cards")), ExcludesTests),
@@ -30,6 +31,12 @@ pub const TABLES: &[Table] = &[
     table("test_provider_pages", Reverted, Impersonal, Unaffected),
     table("test_provider_refunds", Reverted, Impersonal, Unaffected),
 ];
+
+/// Selects the disputes' `revision`, and unless that is `$1`, the `order_ids` of the payments that are flagged as disputed.
+pub const DISPUTED_ORDERS: &str = "SELECT revision, CASE WHEN revision IS DISTINCT FROM $1 THEN ARRAY(
+        SELECT DISTINCT (SELECT coalesce(order_id, added_to) FROM payments WHERE id = payment_id)
+        FROM disputes WHERE status IN ('inquiry', 'open', 'lost')) END AS order_ids
+    FROM dispute_revision";
 
 const LIVE_MODE: Keep = Keep {
     subject: "the refusal of test payments",

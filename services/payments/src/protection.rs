@@ -3,7 +3,7 @@
 use database::Transaction;
 use domain::{Address, OrderId, PaymentId, payment_method};
 use json::Json;
-use payments_client::protection::{DeliveryReport, MAX_PARCELS, ProtectionApi};
+use payments_client::protection::{DeliveryReport, DisputedOrders, KnownDisputes, MAX_PARCELS, ProtectionApi};
 use payments_client::{Payment, PaymentStatus};
 use service::{Caller, Error, async_methods};
 
@@ -13,6 +13,7 @@ use crate::repository::shown;
 database::statements! {
     /// An address that was erased stays erased.
     STORE_ADDRESS = "UPDATE payments SET ship_to = $2 WHERE id = $1 AND (ship_to IS NOT NULL OR status = 'pending')";
+    DISPUTED_ORDERS = crate::lifecycle::DISPUTED_ORDERS;
 }
 
 #[async_methods]
@@ -39,6 +40,11 @@ impl ProtectionApi for Payments {
     async fn payments_to_review(&self, _: &Caller) -> Result<Vec<Payment>, Error> {
         let db = self.database.read().await?;
         Ok(shown::to_review(&db).await?)
+    }
+
+    async fn disputed_orders(&self, _: &Caller, query: KnownDisputes) -> Result<DisputedOrders, Error> {
+        let row = self.database.read().await?.query_one(DISPUTED_ORDERS, &[&query.revision]).await?;
+        Ok(DisputedOrders { revision: row.get("revision"), order_ids: row.get("order_ids") })
     }
 }
 

@@ -97,8 +97,8 @@ pub async fn migrate_up_reporting(
     }
 }
 
-/// Applies pending migrations for one service or all. Also enables the services' logins and declares the broker's
-/// queues.
+/// Applies pending migrations for one service or all. Also enables the services' logins, fills their read models and
+/// declares the broker's queues.
 pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Result<Vec<Step>, Error> {
     let naming = names::lock(settings).await?;
     if service.is_none_or(|wanted| wanted == ServiceName::Analytics) {
@@ -138,6 +138,7 @@ pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Re
     });
     let steps = migrate::up_everywhere(&targets, "declaring the queues", declare).await?;
     let_services_in(settings, service).await?;
+    Box::pin(super::read_models::fill(settings, service)).await?;
     match Box::pin(super::shop::cache::fill(settings, both())).await {
         // One service's migration may have no access to cart's database.
         Err(error) if service.is_some() => {

@@ -824,6 +824,7 @@ put("payments", "/order-payments/{order_id}/delivery", ADMIN).at("/order-payment
                 "parcels": [{"carrier": "DHL", "number": "1"}],
             })).responds(204),
         get("payments", "/refunds-due", staff(RefundsRead)),
+        get("payments", "/disputed-orders", ADMIN),
         // Nobody can guess a page's token.
         get("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
         post("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),

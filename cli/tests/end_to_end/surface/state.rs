@@ -34,8 +34,8 @@ const UNFINISHED: &str = "SELECT
 
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, calls of apps, and reports, which may be built anew in the background.
-/// Customer records and group members follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 21] = [
+/// Customer records, read models and group members follow other tables; a change by staff shows in the audit log.
+const VOLATILE: [&str; 22] = [
     "cart.app_calls",
     "catalog.customer_group_members",
     "catalog.price_indexes",
@@ -46,6 +46,7 @@ const VOLATILE: [&str; 21] = [
     "orders.customer_users",
     "orders.customer_changes",
     "orders.customer_events",
+    "orders.disputed_orders",
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",

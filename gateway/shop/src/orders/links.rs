@@ -171,11 +171,13 @@ impl LinkedOrder {
     }
 
     /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.
+    /// While the payments service is unavailable, an order with a balance has an error for this field.
     async fn payment_processing(&self, ctx: &Context<'_>) -> bool {
         if !self.has_balance() {
             return self.0.payment_processing;
         }
-        self.read_payments(Scope::of(ctx)).await.is_ok_and(|payments| payments.iter().any(|payment| payment.processing))
+        let payments = self.read_payments(Scope::of(ctx)).await;
+        or_null(ctx, payments).map_or(self.0.payment_processing, |all| all.iter().any(|it| it.processing))
     }
 
     /// The files of the lines that are paid and not refunded. The balance of an edit holds back only the files that it

@@ -219,12 +219,13 @@ impl Order {
     }
 
     /// Whether a delayed payment, such as a SEPA debit, is under way for the checkout or the balance.
+    /// While the payments service is unavailable, an order with a balance has an error for this field.
     async fn payment_processing(&self, ctx: &Context<'_>) -> bool {
         if !self.has_balance() {
             return self.order.payment_processing;
         }
         let payments = Scope::of(ctx).loaders.payments(&self.caller, self.order.id).await;
-        payments.is_ok_and(|payments| payments.iter().any(|payment| payment.processing))
+        or_null(ctx, payments).map_or(self.order.payment_processing, |all| all.iter().any(|it| it.processing))
     }
 
     /// The order's edits and exchanges, oldest first.

@@ -17,8 +17,6 @@ use orders_client::fulfillments::{
     ShipResult, ShippedOrders, UpdateFulfillment,
 };
 use orders_client::{Order, OrdersClient, ShipOrder};
-use payments_client::PaymentFlag;
-use payments_client::PaymentsApi;
 use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
@@ -51,29 +49,6 @@ impl Fulfillments {
 pub(crate) struct Checks {
     pub disputed: Vec<OrderId>,
     pub origins: Origins,
-}
-
-impl Orders {
-    /// Returns those of these orders that have a disputed payment.
-    pub(crate) async fn disputed(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
-        self.flagged(caller, ids, |flag| *flag == PaymentFlag::Disputed).await
-    }
-
-    /// Returns those of these orders whose payments have such a flag. Fails while the payments service is unreachable.
-    async fn flagged(
-        &self,
-        caller: &Caller,
-        ids: &[OrderId],
-        counts: fn(&PaymentFlag) -> bool,
-    ) -> Result<Vec<OrderId>, Error> {
-        let (caller, mut flagged) = (caller.with_idempotency_key(None), Vec::new());
-        let Some(payments) = &self.payments else { return Ok(flagged) };
-        for some in ids.chunks(payments_client::MAX_ORDERS) {
-            let found = payments.payments_of_orders(&caller, some).await?;
-            flagged.extend(found.iter().filter(|it| it.flags().iter().any(counts)).map(|it| it.order_id));
-        }
-        Ok(flagged)
-    }
 }
 
 #[async_methods]

@@ -2,16 +2,19 @@
 
 use std::sync::Arc;
 
+use axum::http::StatusCode;
 use axum::routing::get;
 use axum::{Json, Router};
 use domain::{Address, FulfillmentId, MetadataChange, OrderId, OrderStatus, Tracking};
 use orders::OrdersConfig;
 use orders::after_sale::fulfillments::Fulfillments;
+use orders::after_sale::fulfillments::tracking_files::TrackingFiles;
 use orders_client::fulfillments::{
     CreateFulfillment, Fulfillment, FulfillmentStatus, FulfillmentsApi, OrderToShip, ShipOrders, UpdateFulfillment,
 };
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
 use orders_client::notes::{AddOrderNote, OrderNotesApi};
+use orders_client::tracking_files::{TrackingFilesApi, TrackingRowStatus};
 use orders_client::{CorrectAddress, DeliverOrder, ItemQuantity, Order, OrdersApi, ShipOrder};
 use payments_client::PaymentsApi;
 use serde_json::json;
@@ -219,11 +222,29 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
         "created_at": payments[0].created_at}]);
     payments[0].disputes = serde_json::from_value(dispute).unwrap();
     let routes = Router::new().route("/payments/by-orders", get(move || std::future::ready(Json(payments.clone()))));
-    let orders = shop.replica_with_payments(routes).await;
+    let previous_release = shop.replica_with_payments(routes).await;
+    let list = json!({"revision": uuid::Uuid::new_v4(), "order_ids": [id]});
+    let routes = Router::new().route("/disputed-orders", get(move || std::future::ready(Json(list.clone()))));
+    let current = shop.replica_with_payments(routes).await;
+    let orders = shop.replica_with_payments(Router::new().fallback(async || StatusCode::SERVICE_UNAVAILABLE)).await;
     let api = Fulfillments::new(orders.clone());
+
+    current.poll_disputes(admin).await.unwrap();
+    previous_release.poll_disputes(admin).await.unwrap();
+    assert_eq!(refusal(previous_release.ship(admin, id, ShipOrder::default()).await), "payment_disputed");
+    assert_eq!(refusal(orders.ship(admin, id, ShipOrder::default()).await), "unavailable", "no list is stored");
+
+    current.poll_disputes(admin).await.unwrap();
+    assert_eq!(refusal(orders.poll_disputes(admin).await), "unavailable");
+    let undisputed = shop.order_in(OrderStatus::Confirmed).await;
+    let numbers = [shop.order(&it).await.number_or_short(), shop.order(&undisputed).await.number_or_short()];
+    let file = format!("order,carrier,tracking number\n{},DHL,1\n{},DHL,2\n", numbers[0], numbers[1]);
+    let files = TrackingFiles::new(orders.clone());
+    let rows = files.preview_tracking_file(admin, file.into(), Default::default()).await.unwrap();
+    assert_eq!([rows[0].status, rows[1].status], [TrackingRowStatus::NeedsReview, TrackingRowStatus::Ready]);
+    orders.ship(admin, undisputed.id(), ShipOrder::default()).await.unwrap();
     assert_eq!(refusal(orders.ship(admin, id, ShipOrder::default()).await), "payment_disputed");
     assert_eq!(refusal(api.create_fulfillment(admin, id, CreateFulfillment::default()).await), "payment_disputed");
-    assert!(shop.replica_with_payments(Router::new()).await.ship(admin, id, ShipOrder::default()).await.is_err());
     for (ship_anyway, expected) in [(false, Some("payment_disputed")), (true, None)] {
         let orders = vec![OrderToShip { order_id: id, tracking: None, expected_address_stamp: None, ship_anyway }];
         let result = api.ship_orders(admin, ShipOrders { orders, location_id: None }).await.unwrap().results.remove(0);

@@ -1,9 +1,10 @@
 //! Seller protection: the delivery details that a provider needs, and the payments that need the merchant's attention.
 
 use domain::{Address, OrderId, Tracking};
-use openapi::ToSchema;
+use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
+use uuid::Uuid;
 
 use crate::{Payment, PaymentsClient};
 
@@ -27,6 +28,28 @@ pub trait ProtectionApi: Send + Sync {
     /// List the oldest 20 payments that have an undecided dispute, or wait for the merchant at the provider ({access}).
     #[get("/payments-to-review", staff(OrdersRead))]
     async fn payments_to_review(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
+
+    /// List the orders that have an undecided or lost dispute ({access}). The orders service polls this.
+    #[get("/disputed-orders", admin)]
+    async fn disputed_orders(&self, caller: &Caller, query: KnownDisputes) -> Result<DisputedOrders, Error>;
+}
+
+/// Query for the disputed orders.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct KnownDisputes {
+    /// The revision of the list that the caller has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub revision: Option<Uuid>,
+}
+
+/// The orders that have an undecided or lost dispute.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DisputedOrders {
+    /// Changes whenever a dispute does.
+    pub revision: Uuid,
+    /// The orders' ids; null if the caller has this revision.
+    pub order_ids: Option<Vec<OrderId>>,
 }
 
 /// The current delivery details of an order.

@@ -5,6 +5,7 @@ pub(crate) mod repository;
 
 use std::collections::HashSet;
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::body::Bytes;
 use orders_client::OrderNumber;
@@ -12,6 +13,9 @@ use orders_client::tracking_files::{TrackingFilesApi, TrackingOptions, TrackingR
 use service::{Caller, Error, async_methods};
 
 use crate::Orders;
+
+/// How long a preview waits for the payments service.
+const FLAGS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Matches the rows of tracking files with orders.
 pub struct TrackingFiles {
@@ -39,7 +43,16 @@ impl TrackingFilesApi for TrackingFiles {
         let numbers: Vec<String> = rows.iter().filter_map(number).collect();
         let orders = repository::by_number(&self.orders.database.read().await?, &numbers).await?;
         let shippable = Vec::from_iter(orders.values().filter(|order| order.is_shippable).map(|order| order.id));
-        let flagged = self.orders.flagged(caller, &shippable, |_| true).await?;
+        let flagged = match tokio::time::timeout(FLAGS_TIMEOUT, self.orders.flagged(caller, &shippable, |_| true)).await
+        {
+            Ok(Ok(flagged)) => flagged,
+            // The flags other than a dispute are about refunds.
+            failure => {
+                tracing::warn!(?failure, "failed to read payment flags; every order with a refund needs a review");
+                let refunded = orders.values().filter(|order| order.has_refund).map(|order| order.id);
+                refunded.chain(self.orders.disputed(caller, &shippable).await?).collect()
+            }
+        };
         let (is_live, mut seen) = (self.orders.config.shop.get().live, HashSet::new());
         for row in &mut rows {
             let Some(order) = number(row).and_then(|number| orders.get(&number)) else {

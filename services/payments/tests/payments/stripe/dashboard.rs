@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use domain::{GiftCardUse, Money, RefundDestination};
+use payments_client::protection::{KnownDisputes, ProtectionApi};
 use payments_client::{DisputeStatus, PaymentFlag, PaymentStatus, RefundOrigin, RefundStatus};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
@@ -10,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, list, post};
 use crate::gift_cards::{card_line, card_of, pay, refund_lines, wait_for_balances};
-use crate::support::{Order, euro};
+use crate::support::{Order, admin, euro};
 
 impl StripeShop {
     /// Creates a refund or dispute of the order's payment at Stripe, and returns it.
@@ -128,7 +129,10 @@ async fn refunds_and_disputes_are_recorded_from_snapshot_and_thin_events_in_any_
     let (stripe, shutdown) = (StripeShop::open().await, CancellationToken::new());
     stripe.shop.stop_polling().await;
     let url = address(&stripe.shop, &shutdown).await;
-    let mut seen = 0;
+    let disputed_orders =
+        async |revision| stripe.shop.service.disputed_orders(&admin(), KnownDisputes { revision }).await.unwrap();
+    let (mut seen, mut revision) = (0, disputed_orders(None).await.revision);
+    assert_eq!(disputed_orders(Some(revision)).await.order_ids, None);
     for format in ["snapshot", "thin"] {
         post(&stripe.peer, "/_config/account", &[("events", format)]).await;
         for (statuses, disputed, refunded) in [
@@ -152,6 +156,10 @@ async fn refunds_and_disputes_are_recorded_from_snapshot_and_thin_events_in_any_
             let payment = stripe.until(&order, |payment| payment.refunded == euro(refunded)).await;
             let found: Vec<_> = payment.disputes.iter().map(|dispute| dispute.status).collect();
             assert_eq!(found, Vec::from_iter(disputed), "{format}");
+            let list = disputed_orders(Some(revision)).await;
+            let is_listed = list.order_ids.is_some_and(|ids| ids.contains(&order.id));
+            assert_eq!(is_listed, payment.flags().contains(&PaymentFlag::Disputed), "{statuses:?}");
+            revision = list.revision;
         }
     }
     shutdown.cancel();

@@ -1,0 +1,78 @@
+//! The read model of disputed orders, which lets orders ship while the payments service is down.
+//!
+//! It is one list, which is replaced whenever its revision differs from that in payments. So no change can be missed,
+//! whichever release made it.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use database::BoxFuture;
+use domain::OrderId;
+use payments_client::protection::{DisputedOrders, KnownDisputes, ProtectionApi};
+use payments_client::{PaymentFlag, PaymentsApi};
+use service::jobs::Jobs;
+use service::{Caller, Error, Found, TokenKeys};
+
+use crate::{Orders, SERVICE};
+
+/// The longest time for which a new dispute does not stop a shipment, while payments is reachable.
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+
+database::statements! {
+    DISPUTE_REVISION = "SELECT revision FROM disputed_orders";
+    DISPUTED_AMONG = "SELECT ARRAY(SELECT unnest($1::uuid[]) INTERSECT SELECT unnest(order_ids)) FROM disputed_orders";
+    STORE_DISPUTED = crate::lifecycle::STORE_DISPUTED_ORDERS;
+    FORGET_DISPUTED = "DELETE FROM disputed_orders";
+}
+
+/// Keeps the read model up to date until shutdown.
+pub fn follow(orders: Arc<Orders>, keys: TokenKeys, jobs: Jobs) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let poll = || async { orders.poll_disputes(&Caller::of_service(SERVICE, &keys)?).await };
+        jobs.every(POLL_INTERVAL, "update disputed orders").interruptible().run(poll).await;
+    })
+}
+
+impl Orders {
+    /// Updates the read model once.
+    pub async fn poll_disputes(&self, caller: &Caller) -> Result<(), Error> {
+        let Some(payments) = &self.payments else { return Ok(()) };
+        let known = self.database.read().await?.query_opt(DISPUTE_REVISION, &[]).await?.map(|row| row.get(0));
+        match payments.disputed_orders(caller, KnownDisputes { revision: known }).await.found()? {
+            Some(DisputedOrders { revision, order_ids: Some(ids) }) => {
+                self.database.write_autocommit().await?.execute(STORE_DISPUTED, &[&revision, &ids]).await?;
+            }
+            // Payments 0.5.0 lacks the route, so the list would miss its new disputes.
+            None if known.is_some() => {
+                self.database.write_autocommit().await?.execute(FORGET_DISPUTED, &[]).await?;
+            }
+            Some(_) | None => {}
+        }
+        Ok(())
+    }
+
+    /// Returns those of these orders that have a disputed payment. Only without a stored list does it ask payments.
+    pub(crate) async fn disputed(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
+        let stored = self.database.read().await?.query_opt(DISPUTED_AMONG, &[&ids]).await?;
+        match stored {
+            Some(row) => Ok(row.get(0)),
+            None => self.flagged(caller, ids, |flag| *flag == PaymentFlag::Disputed).await,
+        }
+    }
+
+    /// Returns those of these orders whose payments have such a flag. Fails while the payments service is unreachable.
+    pub(super) async fn flagged(
+        &self,
+        caller: &Caller,
+        ids: &[OrderId],
+        counts: fn(&PaymentFlag) -> bool,
+    ) -> Result<Vec<OrderId>, Error> {
+        let (caller, mut flagged) = (caller.with_idempotency_key(None), Vec::new());
+        let Some(payments) = &self.payments else { return Ok(flagged) };
+        for some in ids.chunks(payments_client::MAX_ORDERS) {
+            let found = payments.payments_of_orders(&caller, some).await?;
+            flagged.extend(found.iter().filter(|it| it.flags().iter().any(counts)).map(|it| it.order_id));
+        }
+        Ok(flagged)
+    }
+}

@@ -1,0 +1,2 @@
+DROP FUNCTION revise_disputes CASCADE;
+DROP TABLE dispute_revision;
