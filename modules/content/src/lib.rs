@@ -9,9 +9,13 @@ mod posts;
 mod settings;
 mod storefront;
 mod translations;
+mod uploads;
+
+use std::sync::Arc;
 
 use database::Database;
 pub use pages::check_terms;
+use products_client::ProductsApi;
 pub use settings::{ShopSettings, StoredSettings, stored_settings};
 use shop_settings::CurrentShop;
 pub use translations::PricingTexts;
@@ -23,11 +27,17 @@ pub struct Content {
     pub database: Database,
     /// The shop settings.
     pub shop: CurrentShop,
+    /// Stores the uploaded images.
+    pub products: Arc<dyn ProductsApi>,
     /// The shipping methods, discounts and taxes, whose texts are translated here.
     pub pricing: PricingTexts,
 }
 
 impl Content {
+    async fn check_upload(&self, field: &str, url: Option<&str>) -> Result<(), service::Error> {
+        uploads::check(&*self.products, &self.shop.get(), field, url).await
+    }
+
     /// Returns the caller's language, unless it is that of the originals.
     fn language(&self, caller: &service::Caller) -> Option<domain::Language> {
         self.shop.get().foreign_language(caller.language)

@@ -39,6 +39,7 @@ impl PostsApi for Content {
 
     async fn save_post(&self, caller: &Caller, input: SavePost) -> Result<Post, Error> {
         validate(&input)?;
+        self.check_upload("image_url", input.image_url.as_deref()).await?;
         let operation = Operation::new(CartClient::SAVE_POST, caller, None, &input)?;
         let operator = caller.operator()?.because(format!("/blogs/{}/{}", input.blog, input.slug));
         let rendered = render(input.markdown.clone()).await?;

@@ -8,12 +8,14 @@ use std::sync::Arc;
 
 use database::Database;
 use database::audit::{Action, Operator, Subject};
+use products_client::ProductsApi;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, async_methods, validate};
 use shop_settings::{CurrentShop, FontFile, SettingsApi, SettingsClient, Shop, ShopChanges, UploadedFont};
 use uuid::Uuid;
 
 pub use self::model::Stored as StoredSettings;
+use crate::uploads;
 
 const UPDATE_SHOP: Action = Action::named("shop.update");
 
@@ -22,12 +24,18 @@ pub struct ShopSettings {
     database: Database,
     defaults: Arc<Shop>,
     current: CurrentShop,
+    products: Arc<dyn ProductsApi>,
 }
 
 impl ShopSettings {
     /// Settings that the merchant has not set come from `defaults`. Each change is also applied to `current`.
-    pub fn new(database: Database, defaults: Shop, current: CurrentShop) -> Arc<ShopSettings> {
-        Arc::new(ShopSettings { database, defaults: Arc::new(defaults), current })
+    pub fn new(
+        database: Database,
+        defaults: Shop,
+        current: CurrentShop,
+        products: Arc<dyn ProductsApi>,
+    ) -> Arc<ShopSettings> {
+        Arc::new(ShopSettings { database, defaults: Arc::new(defaults), current, products })
     }
 
     /// Returns the settings in effect. Database access is the only authorisation.
@@ -62,6 +70,9 @@ impl SettingsApi for ShopSettings {
             caller.admin()?;
         }
         validate(&changes)?;
+        let (known, of_home) = (self.current.get(), changes.home.as_ref().and_then(|home| home.image_url.as_deref()));
+        uploads::check(&*self.products, &known, "logo_url", changes.logo_url.as_deref()).await?;
+        uploads::check(&*self.products, &known, "home.image_url", of_home).await?;
         let operation = Operation::new(SettingsClient::UPDATE_SHOP, caller, None, &changes)?;
         let (actor, defaults) = (caller.actor()?, self.defaults.clone());
         let shop: Shop = idempotency::write(&self.database, operation, move |tx| {

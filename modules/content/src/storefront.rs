@@ -65,6 +65,12 @@ impl StorefrontApi for Content {
         let operation = Operation::new(CartClient::SAVE_SECTIONS, caller, None, &input)?;
         let operator = caller.operator()?.because(layout_path(input.page.as_deref()));
         model::check_content(input.page.as_deref(), &input.sections)?;
+        for (index, section) in input.sections.iter().enumerate() {
+            self.check_upload(&format!("sections[{index}].image_url"), section.image_url.as_deref()).await?;
+            for (at, image) in section.images.iter().enumerate() {
+                self.check_upload(&format!("sections[{index}].images[{at}].url"), Some(&image.url)).await?;
+            }
+        }
         let sections = render(input.sections).await?;
         idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {

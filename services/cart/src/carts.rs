@@ -33,7 +33,7 @@ pub struct Carts {
     pub(crate) database: Database,
     by_id: Lookup<CartId, model::StoredCart, service::Error>,
     quote_inputs: QuoteInputs,
-    catalogue: Catalogue,
+    pub(crate) catalogue: Catalogue,
     old_checkouts: OldRows,
     checkouts: Checkouts,
     new_carts: NewCarts,

@@ -36,7 +36,7 @@ pub async fn promptly<T>(call: impl Future<Output = Result<T, Error>>) -> Result
 #[derive(Clone)]
 pub struct Catalogue {
     database: Database,
-    api: Arc<dyn ProductsApi>,
+    pub(crate) api: Arc<dyn ProductsApi>,
     table: Lookup<ProductId, CatalogueProduct, Error>,
     cache: SyncCache<ProductId, Arc<CatalogueProduct>>,
 }

@@ -69,7 +69,8 @@ pub fn api(carts: Arc<Carts>) -> Api {
         methods: |db| Box::pin(pricing::shipping::zones::repository::methods(db)),
         revise: |tx| Box::pin(pricing::repository::revision::revise(tx)),
     };
-    let content = Arc::new(Content { database: carts.database.clone(), shop: carts.config.shop.clone(), pricing });
+    let (shop, products) = (carts.config.shop.clone(), carts.catalogue.api.clone());
+    let content = Arc::new(Content { database: carts.database.clone(), shop, products, pricing });
     let replica = apps::Replica {
         database: carts.database.clone(),
         keyring: carts.config.apps.keyring.clone(),

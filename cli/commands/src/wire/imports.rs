@@ -60,7 +60,7 @@ async fn owners(settings: &Settings, products: &Arc<products::Products>, keys: T
         (settings.tunables.cart(&products.config().shop)?, settings.tunables.shop_defaults.clone());
     let products = Arc::new(products::api(products.clone()).client::<ProductsClient>());
     let cart = |database: Database| {
-        let shop = content::ShopSettings::new(database.clone(), defaults, config.shop.clone());
+        let shop = content::ShopSettings::new(database.clone(), defaults, config.shop.clone(), products.clone());
         cart::api(cart::Carts::new(database, products, keys.clone(), config)).with::<dyn SettingsApi>(shop)
     };
     let cart = client(settings, ServiceName::Cart, cart).await?;

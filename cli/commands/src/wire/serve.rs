@@ -393,9 +393,10 @@ impl<'a> Process<'a> {
             }
             ServiceName::Cart => {
                 let defaults = tunables.shop_defaults.clone();
-                let shop_settings = content::ShopSettings::new(host.database.clone(), defaults, shop.clone());
-                let (started, orders) =
-                    cart::start(host, tunables.cart(shop)?, clients.of(ServiceName::Products), shop_settings);
+                let products = clients.of::<ProductsClient>(ServiceName::Products);
+                let shop_settings =
+                    content::ShopSettings::new(host.database.clone(), defaults, shop.clone(), products.clone());
+                let (started, orders) = cart::start(host, tunables.cart(shop)?, products, shop_settings);
                 self.orders_of_cart = Some(orders);
                 started
             }

@@ -7,8 +7,6 @@ use gateway_core::scalars::id_of;
 use gateway_shop::scope::Scope;
 use graphql::{Context, DateTime, ID, InputObject, Object, Result};
 
-use crate::settings::shop::check_upload;
-
 /// Input for `savePost`.
 #[derive(InputObject)]
 pub struct SavePostInput {
@@ -73,7 +71,6 @@ impl PostMutations {
         let scope = Scope::of_mutation(ctx);
         let save = async {
             let caller = scope.caller_for(CartClient::SAVE_POST, input.idempotency_key.as_deref())?;
-            check_upload(scope, "image_url", input.image_url.as_deref()).await?;
             let post = SavePost {
                 blog: input.blog,
                 slug: input.slug,

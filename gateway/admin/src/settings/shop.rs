@@ -8,8 +8,6 @@ use gateway_shop::pricing::rates;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::types::ShopType;
 use graphql::{Context, InputObject, Object, Result, SimpleObject};
-use products_client::{PictureQuery, ProductsApi, UPLOADS, is_upload_name};
-use service::{Error, Found};
 use shop_settings::{FontFile, SettingsApi, SettingsClient};
 
 use crate::settings::checklist::Facts;
@@ -63,9 +61,6 @@ impl ShopMutations {
         let update = async {
             let caller = scope.caller_for(SettingsClient::UPDATE_SHOP, input.idempotency_key.as_deref())?;
             let changes = input.changes()?;
-            check_upload(scope, "logo_url", changes.logo_url.as_deref()).await?;
-            check_upload(scope, "home.image_url", changes.home.as_ref().and_then(|home| home.image_url.as_deref()))
-                .await?;
             // Before the change, which revokes a demo admin's token.
             let facts = if changes.live == Some(true) { Some(Facts::gather(scope).await) } else { None };
             let of_demo = demo_changes::warnings(scope, facts.as_ref().and_then(|facts| facts.accounts), &before).await;
@@ -103,14 +98,4 @@ impl ShopMutations {
         };
         UploadFontPayload::new(upload.await.map(|font| font.url))
     }
-}
-
-/// Refuses a new image URL that names no upload, e.g. because it was unused for too long.
-pub(crate) async fn check_upload(scope: &Scope, field: &str, url: Option<&str>) -> Result<(), Error> {
-    let shop = scope.shop()?;
-    let new = url.filter(|url| shop.image_urls().all(|known| known != *url));
-    let Some(file) = new.and_then(|url| url.strip_prefix(UPLOADS)) else { return Ok(()) };
-    let exists = is_upload_name(file)
-        && scope.clients.products.picture(&scope.caller, file, PictureQuery::default()).await.found()?.is_some();
-    if exists { Ok(()) } else { Err(Error::invalid(field, "invalid", "no such image; upload it again")) }
 }

@@ -13,7 +13,6 @@ use graphql::{Context, InputObject, Object, Result, SimpleObject};
 use service::{Caller, Error, Permission, validate};
 
 use super::inputs::{self, MenuItemInput, SectionInput};
-use crate::settings::shop::check_upload;
 
 /// The draft of a page's sections.
 #[derive(SimpleObject)]
@@ -190,15 +189,8 @@ impl EditorMutations {
             };
             // Before the lookups, whose number it limits.
             validate(&layout).map_err(at_image_input)?;
-            for (index, section) in layout.sections.iter_mut().enumerate() {
-                check_upload(scope, &format!("sections[{index}].image_url"), section.image_url.as_deref()).await?;
-                for (at, image) in section.images.iter_mut().enumerate() {
-                    check_upload(scope, &format!("sections[{index}].images[{at}].url"), Some(&image.url)).await?;
-                    if let Some(link) = &mut image.link {
-                        bind(scope, &editor(scope)?, link).await?;
-                    }
-                }
-                if let Some(link) = &mut section.link {
+            for section in &mut layout.sections {
+                for link in section.images.iter_mut().flat_map(|image| &mut image.link).chain(&mut section.link) {
                     bind(scope, &editor(scope)?, link).await?;
                 }
             }

@@ -5,7 +5,7 @@ use cart_client::posts::{PostFilter, PostsApi, SavePost};
 use cart_client::translations::ContentTranslationsApi;
 use domain::Language;
 use service::{Caller, PageQuery, Role};
-use shop_settings::{CurrentShop, SettingsApi};
+use shop_settings::SettingsApi;
 use translation::{SaveTranslations, TextChange};
 
 use crate::support::{Shop, refusal};
@@ -49,11 +49,7 @@ async fn shoppers_page_through_the_due_posts_of_one_blog_in_their_language() {
 
 async fn only_fonts_in_use_are_kept(shop: &Shop) {
     let admin = shop.someone(Role::Admin);
-    let settings = content::ShopSettings::new(
-        shop.database.clone(),
-        Default::default(),
-        CurrentShop::from(shop_settings::Shop::default()),
-    );
+    let settings = shop.settings(Default::default()).await;
     // Only a header, which states its length of 48 bytes.
     let font = |last: char| shop_settings::FontFile { content_base64: format!("d09GMk9UVE8AAAAw{last:A>48}") };
     let used = settings.upload_font(&admin, font('A')).await.expect("stored").url;
@@ -74,11 +70,7 @@ async fn only_fonts_in_use_are_kept(shop: &Shop) {
 /// Each image is named by one hexadecimal digit.
 async fn only_uploads_in_use_are_kept(shop: &Shop) {
     let (client, admin) = (shop.client(), shop.someone(Role::Admin));
-    let settings = content::ShopSettings::new(
-        shop.database.clone(),
-        Default::default(),
-        CurrentShop::from(shop_settings::Shop::default()),
-    );
+    let settings = shop.settings(Default::default()).await;
     let url = |name: char| format!("/pictures/{}.png", name.to_string().repeat(64));
     let images = |names: &str| Vec::from_iter(names.chars().map(|name| format!("![]({})", url(name)))).join(" ");
     let kept = async || {
@@ -92,6 +84,22 @@ async fn only_uploads_in_use_are_kept(shop: &Shop) {
         published: true,
         expected_version,
     };
+
+    let missing = Some(crate::support::MISSING_IMAGE.to_owned());
+    let hero = serde_json::json!({"sections": [{"kind": "hero", "image_url": missing}]});
+    let change = |changes| settings.update_shop(&admin, serde_json::from_value(changes).expect("changes"));
+    for (field, refused) in [
+        ("logo_url", change(serde_json::json!({"logo_url": missing})).await.err()),
+        ("home.image_url", change(serde_json::json!({"home": {"image_url": missing}})).await.err()),
+        ("image_url", client.save_post(&admin, SavePost { image_url: missing, ..post("news", "a", 2020) }).await.err()),
+        (
+            "sections[0].image_url",
+            client.save_sections(&admin, serde_json::from_value(hero).expect("a page")).await.err(),
+        ),
+    ] {
+        let refused = format!("{:?}", refused.expect(field));
+        assert!(refused.contains(&format!("{field:?}")) && refused.contains("no such image"), "{refused}");
+    }
 
     let gone = SavePost { markdown: images("12345"), image_url: Some(url('0')), ..post("news", "gone", 2020) };
     let gone = client.save_post(&admin, gone).await.expect("saved");

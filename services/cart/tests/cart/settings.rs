@@ -20,7 +20,8 @@ fn defaults(currency: &str) -> shop_settings::Shop {
 async fn a_change_keeps_other_settings_and_unset_ones_follow_the_defaults() {
     let shop = Shop::open().await;
     let (admin, current) = (shop.someone(Role::Admin), CurrentShop::from(shop_settings::Shop::default()));
-    let settings = ShopSettings::new(shop.database.clone(), defaults("CHF"), current.clone());
+    let products = std::sync::Arc::new(service::Api::default().client::<products_client::ProductsClient>());
+    let settings = ShopSettings::new(shop.database.clone(), defaults("CHF"), current.clone(), products);
     assert_eq!(settings.shop(&admin).await.unwrap(), defaults("CHF"));
 
     let first = json!({"name": " Oak ", "locale": "en-GB", "seller": {"city": "Leeds", "country_code": "uk"}});
@@ -34,8 +35,7 @@ async fn a_change_keeps_other_settings_and_unset_ones_follow_the_defaults() {
     let logged = "SELECT count(*) FROM cart.operator_acts WHERE action = 'shop.update' AND reason LIKE '%live: true%'";
     assert_eq!(shop.number(logged).await, 1);
 
-    let restarted =
-        ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::from(shop_settings::Shop::default()));
+    let restarted = shop.settings(defaults("EUR")).await;
     assert_eq!(restarted.shop(&admin).await.unwrap(), shop_settings::Shop { currency: Currency::EUR, ..saved });
 }
 
@@ -43,8 +43,7 @@ async fn a_change_keeps_other_settings_and_unset_ones_follow_the_defaults() {
 async fn a_refused_or_repeated_change_saves_nothing() {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
-    let settings =
-        ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::from(shop_settings::Shop::default()));
+    let settings = shop.settings(defaults("EUR")).await;
     let (keyed, rename) = (with_key(&admin, "rename-the-shop-once"), json!({"name": "Oak", "expected_revision": 0}));
     let saved = settings.update_shop(&keyed, changes(rename.clone())).await.unwrap();
     assert_eq!(settings.update_shop(&keyed, changes(rename.clone())).await.unwrap(), saved);
@@ -61,8 +60,7 @@ async fn only_an_admin_switches_to_test_mode() {
     let (admin, user) = (shop.someone(Role::Admin), shop.someone(Role::User));
     let claims = Claims { scopes: Permissions::ALL, ..user.user().unwrap().clone() };
     let staff = Caller { claims: Some(claims.into()), ..user };
-    let settings =
-        ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::from(shop_settings::Shop::default()));
+    let settings = shop.settings(defaults("EUR")).await;
     assert!(settings.update_shop(&staff, changes(json!({"live": true}))).await.unwrap().live);
     assert_eq!(settings.update_shop(&staff, changes(json!({"live": false}))).await.unwrap_err().code, "forbidden");
     assert!(!settings.update_shop(&admin, changes(json!({"live": false}))).await.unwrap().live);
@@ -72,8 +70,7 @@ async fn only_an_admin_switches_to_test_mode() {
 async fn cash_on_delivery_keeps_its_maximum_until_null_clears_it() {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
-    let settings =
-        ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::from(shop_settings::Shop::default()));
+    let settings = shop.settings(defaults("EUR")).await;
     let save = async |cash: Value| {
         let saved = settings.update_shop(&admin, changes(json!({"cash_on_delivery": cash}))).await;
         saved.map(|shop| shop.cash_on_delivery)
@@ -91,8 +88,7 @@ async fn cash_on_delivery_keeps_its_maximum_until_null_clears_it() {
 async fn the_minimum_order_value_is_positive_and_in_the_shops_currency() {
     let shop = Shop::open().await;
     let admin = shop.someone(Role::Admin);
-    let settings =
-        ShopSettings::new(shop.database.clone(), defaults("EUR"), CurrentShop::from(shop_settings::Shop::default()));
+    let settings = shop.settings(defaults("EUR")).await;
     let save = async |json: Value| settings.update_shop(&admin, changes(json)).await.map(|it| it.minimum_order_value);
     let yen = domain::Money::parse("3000", "JPY".parse().unwrap()).unwrap();
     assert_eq!(save(json!({"minimum_order_value": eur("20")})).await.unwrap(), Some(eur("20")));

@@ -47,17 +47,29 @@ impl OtherCatalogue {
             let products = catalogue.products.lock().expect("not poisoned");
             Json(query.ids.iter().filter_map(|id| products.get(id).cloned()).collect())
         }
+        /// Every upload exists, except [`MISSING_IMAGE`].
+        async fn image(uri: axum::http::Uri) -> axum::response::Response {
+            use axum::response::IntoResponse;
+            match uri.path() == MISSING_IMAGE {
+                true => service::Error::not_found("picture_not_found", "picture not found").into_response(),
+                false => ([("content-type", "image/png")], "an image").into_response(),
+            }
+        }
         let store = serde_json::json!([{"id": STORE, "name": "Store", "sells_online": true, "is_default": true}]);
         let locations = get(move || std::future::ready(Json(store.clone())));
         let router = Router::new()
             .route("/products/batch", get(batch))
             .route("/locations", locations)
+            .route("/pictures/{file}", get(image))
             .route("/prices/lookup", post(async |_: String| Json(serde_json::json!({"currency": "EUR", "prices": []}))))
             .route("/memberships/{id}", get(async || Json(serde_json::json!({"show_net_prices": false}))))
             .with_state(self.clone());
         format!("http://{}", listen(router).await)
     }
 }
+
+/// An upload that the products service lacks.
+pub const MISSING_IMAGE: &str = "/pictures/fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0.png";
 
 /// The only location of the products service.
 pub const STORE: domain::LocationId = domain::LocationId(uuid::Uuid::max());
@@ -90,6 +102,12 @@ impl Drop for Shop {
 impl Shop {
     pub async fn open() -> Shop {
         Shop::open_with(default_config()).await
+    }
+
+    /// The stored settings, as a process with these `defaults` serves them.
+    pub async fn settings(&self, defaults: shop_settings::Shop) -> Arc<content::ShopSettings> {
+        let products = products_client::ProductsClient::http(&OtherCatalogue::default().serve().await).expect("a URL");
+        content::ShopSettings::new(self.database.clone(), defaults.clone(), defaults.into(), Arc::new(products))
     }
 
     /// Starts the service with its relay and consumers.

@@ -42,9 +42,10 @@ impl Move {
         let importer = Importer::without_worker(Shop::without_consumers().await).with_hosts(Hosts::Any);
         let database = TestDatabase::new(&[cart::migrations().unwrap()]).await;
         let (keys, pool) = (importer.shop.keys.clone(), database.database(cart::SERVICE, cart::SCHEMA));
+        let products = products::api(importer.shop.products.clone()).client();
         let carts = cart::Carts::new(
             pool,
-            Arc::new(Api::default().client()),
+            Arc::new(products),
             keys.clone(),
             cart::CartConfig::new(shop_settings::Shop::default().into()),
         );
