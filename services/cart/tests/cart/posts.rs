@@ -2,6 +2,7 @@
 
 use cart_client::pages::{PageKind, PagesApi, SavePage};
 use cart_client::posts::{PostFilter, PostsApi, SavePost};
+use cart_client::storefront::StorefrontApi;
 use cart_client::translations::ContentTranslationsApi;
 use domain::Language;
 use service::{Caller, PageQuery, Role};
