@@ -1,5 +1,6 @@
--- Adds prost.size orders to a shop of release 0.4.0, each with a customer, a line, a payment, a sale and an email; and a
--- catalogue of one product per 20 orders, in one category per 25 products.
+-- Adds prost.size orders to a shop of release 0.5.0, each with a customer, a line, a payment, a sale and an email; and a
+-- catalogue of one product per 20 orders, in one category per 25 products. One customer in 10 has a tag, and one payment
+-- in 200 a dispute.
 SET session_replication_role = replica;
 SET synchronous_commit = off;
 CREATE TEMP TABLE loaded AS
@@ -11,6 +12,8 @@ INSERT INTO users.users (id, email, username, password_hash, is_guest)
     SELECT id, id || '@example.com', 'buyer-' || id, '', n % 3 > 0 FROM loaded;
 INSERT INTO payments.payments (id, order_id, user_id, correlation_id, provider, status, payment_method, currency, amount, captured)
     SELECT id, id, id, id, 'manual', 'captured', 'bank_transfer', 'EUR', 20, 20 FROM loaded;
+INSERT INTO payments.disputes (payment_id, reference, amount, currency, status, reason, created_at)
+    SELECT id, 'L-' || n, 20, 'EUR', 'inquiry', 'unauthorised', at FROM loaded WHERE n % 200 = 0;
 
 SET search_path = orders;
 INSERT INTO orders (id, user_id, cart_id, saga_correlation_id, currency, subtotal, total, payment_method, status,
@@ -25,8 +28,10 @@ INSERT INTO timeline (order_id, event_id, event, service, at) SELECT id, id, 'Or
 INSERT INTO mails (id, user_id, template, language, data, sent_at)
     SELECT id, id, 'order_confirmed', 'en', jsonb_build_object('order_id', id), at FROM loaded;
 SELECT record_sales(array_agg(id), now()) FROM loaded GROUP BY n / 10000;
-INSERT INTO customers (id, email, name, order_count, spent, recent_orders, words)
-    SELECT id, id || '@example.com', 'Erika Example', 1, '{"EUR": 20}', ARRAY[id], 'erika example'::tsvector FROM loaded;
+INSERT INTO customers (id, email, name, order_count, spent, recent_orders, words, tags)
+    SELECT id, id || '@example.com', 'Erika Example', 1, '{"EUR": 20}', ARRAY[id], 'erika example'::tsvector,
+           CASE WHEN n % 10 = 0 THEN ARRAY['vip'] ELSE '{}' END
+    FROM loaded;
 INSERT INTO customer_users (user_id, customer_id) SELECT id, id FROM loaded;
 
 SET search_path = catalog;
