@@ -1,6 +1,7 @@
 //! Data compatibility: the databases of a release migrate, finish their orders in flight, and keep selling.
 
 mod continuous;
+mod disputes;
 mod retries;
 mod stock;
 
@@ -17,6 +18,7 @@ use uuid::Uuid;
 use super::snapshot::Snapshot;
 use super::time_shift::{Ids, shift};
 use crate::support::after_sale::one_unit;
+use crate::support::app::App;
 use crate::support::{Client, Shop, Transport, oracle};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -198,8 +200,12 @@ async fn migrate_and_sell(version: &str) -> Shop {
     let partly_shipped = if version == "0.4.0" { Some(stock::ship_in_part(&shop).await) } else { None };
 
     shop.run(&["migrate", "up"]);
-    shop.start("all");
+    shop.start_with("all", &[("WEBHOOKS_ALLOW_PRIVATE", "true")]);
     shop.ready().await;
+    // This comes first, because staff can ship as soon as the shop is ready.
+    if version == "0.5.0" {
+        disputes::assert_shipping_is_refused(&shop).await;
+    }
     // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
     oracle::holds(&shop, 0, TIMEOUT).await;
     if let Some(order) = &partly_shipped {
@@ -239,10 +245,35 @@ async fn the_data_of_0_3_0_migrates_and_keeps_selling() {
 #[tokio::test]
 async fn the_data_of_0_4_0_migrates_and_keeps_selling_and_serving_its_files() {
     let shop = Box::pin(migrate_and_sell("0.4.0")).await;
+    assert_serves_download(&shop).await;
+}
+
+#[tokio::test]
+async fn the_data_of_0_5_0_migrates_and_keeps_selling_with_its_disputes_and_customer_tags() {
+    let shop = Box::pin(migrate_and_sell("0.5.0")).await;
+    assert_serves_download(&shop).await;
+    disputes::ship_anyway(&shop).await;
+    assert_apps_get_customer_tags(&shop).await;
+}
+
+async fn assert_serves_download(shop: &Shop) {
     let query = r#"{ orders(tag: "reviewed") { edges { node { downloads { url } } } } }"#;
     let data = shop.client().signed_in(Role::Admin).graphql(query, json!({})).await;
     let url = data["orders"]["edges"][0]["node"]["downloads"][0]["url"].as_str().expect("a download");
     assert_eq!(shop.client().download(url).await.text().await.expect("a body"), "Steep for two minutes.");
+}
+
+/// The release has tagged the customer that [`buy`] logs in as.
+async fn assert_apps_get_customer_tags(shop: &Shop) {
+    let (app, admin) = (App::start().await, shop.client().signed_in(Role::Admin));
+    app.connect(&admin, &["CHECKOUT_RULES"]).await;
+    let password = Snapshot::of("0.5.0").json("responses.json")["password"].take();
+    let tags = eventually(TIMEOUT, || async {
+        buy(shop, password.as_str().expect("a password")).await;
+        let request = app.books().validated.pop().ok_or("the app got no checkout")?;
+        Ok(request["customer"]["tags"].clone())
+    });
+    assert_eq!(tags.await, json!(["vip", "wholesale"]));
 }
 
 /// Restores the dumps with their original ids, and migrates them. The shop is stopped.
@@ -307,6 +338,17 @@ const ROWS_SINCE_0_4_0: [&str; 6] = [
     // A restore cancels the other reminders.
     "id, kind, email FROM orders.reminders WHERE mail_id IS NOT NULL OR kind = 'back_in_stock'",
 ];
+const ROWS_SINCE_0_5_0: [&str; 9] = [
+    "id, name, sells_online, address FROM catalog.locations",
+    "product_id, location_id, on_hand FROM catalog.stock_levels",
+    "id, change, kind FROM catalog.stock_movements",
+    "id, quantity FROM catalog.incoming_stock",
+    "bundle_id, component_id, quantity FROM catalog.bundle_components",
+    "id, status, delivery_status, md5(pdf) FROM orders.labels",
+    "payment_id, reference, status FROM payments.disputes",
+    "file, md5(content) FROM cart.fonts",
+    "issuer, subject, user_id FROM users.identities",
+];
 
 /// This snapshot has no product export.
 async fn restore_and_retry_0_2_0() {
@@ -328,8 +370,10 @@ async fn restore_and_retry(version: &str, further_rows: &[&str], secrets: u32, v
 
 #[tokio::test]
 async fn the_backup_the_export_and_the_retries_of_a_release_match_its_dump() {
-    Box::pin(restore_and_retry("0.4.0", &[&ROWS_SINCE_0_3_0[..], &ROWS_SINCE_0_4_0].concat(), 10, 14)).await;
+    let rows_of_0_4_0 = [&ROWS_SINCE_0_3_0[..], &ROWS_SINCE_0_4_0].concat();
+    Box::pin(restore_and_retry("0.5.0", &[&rows_of_0_4_0[..], &ROWS_SINCE_0_5_0].concat(), 14, 17)).await;
     if testkit::is_exhaustive() {
+        Box::pin(restore_and_retry("0.4.0", &rows_of_0_4_0, 10, 14)).await;
         Box::pin(restore_and_retry("0.3.0", &ROWS_SINCE_0_3_0, 6, 10)).await;
         Box::pin(restore_and_retry_0_2_0()).await;
     }
@@ -342,7 +386,7 @@ fn every_snapshot_has_data_tests() {
     versions.sort_unstable();
     assert_eq!(
         versions,
-        ["0.1.0", "0.2.0", "0.3.0", "0.4.0"],
+        ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"],
         "add the release's tests to data.rs and data/continuous.rs"
     );
 }
