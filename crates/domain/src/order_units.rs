@@ -17,6 +17,30 @@ pub struct OrderUnits {
     /// One entry per product. A bundle counts as itself.
     #[schema(max_items = 1000)]
     pub lines: Vec<ProductUnits>,
+    /// The changes among these totals that are reported late, oldest first. Absent if there are none, and in events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 10000)]
+    pub moves: Vec<UnitsMove>,
+}
+
+/// Units of one product that one change of an order took from a shelf or put back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct UnitsMove {
+    /// The order's version with the change.
+    #[schema(examples(5))]
+    pub version: i64,
+    /// Milliseconds from the change to the report. An age, because the two services may have different clocks.
+    pub age_ms: u32,
+    /// Id of the product.
+    pub product_id: ProductId,
+    /// The location that staff named, if any.
+    pub location_id: Option<LocationId>,
+    /// Units in a new parcel. Negative for a cancelled parcel.
+    pub shipped: i32,
+    /// Units that had left, and went back into stock.
+    pub restocked: i32,
+    /// Units that were cancelled without restocking.
+    pub written_off: i32,
 }
 
 /// The totals of one product over an order's lines.

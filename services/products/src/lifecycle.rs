@@ -29,6 +29,7 @@ pub const TABLES: &[Table] = &[
     table("bundle_components", Reverted, Impersonal, Unaffected),
     table("changed_bundles", Reverted, Impersonal, Unaffected),
     table("stock_movements", Reverted, Personal("reason", Retained, Omitted), Unaffected),
+    table("stock_counts", Reverted, Impersonal, Unaffected),
     table("past_sales", Reverted, Impersonal, Unaffected),
     table("imported_variants", Reverted, Impersonal, Unaffected),
     table("old_urls", Reverted, Impersonal, Unaffected),

@@ -35,6 +35,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
     let fixed = fixed.chain(catalogue::sync::repository::ALL.iter().copied());
     let fixed = fixed.chain(stock::order_stock::repository::ALL.iter().copied());
     let fixed = fixed.chain(stock::order_stock::units::ALL.iter().copied());
+    let fixed = fixed.chain(stock::order_stock::moves::ALL.iter().copied());
     let fixed = fixed.chain(prices::price_lists::statements()).chain(stock::counts::statements());
     fixed.chain(lists).chain(facets).chain(attributes).collect()
 }

@@ -1,6 +1,7 @@
 //! Reports the units of orders to the products service, which derives the stock on hand from them. See ADR 84.
 //!
 //! Triggers fill `stock_reports`. A report holds an order's whole state and its version, so it is safe to repeat.
+//! A late one also has the times of its changes, from `stock_moves`, so that products can tell which a count included.
 
 mod locations;
 pub(crate) mod repository;
@@ -24,7 +25,7 @@ use crate::{Orders, SERVICE};
 
 /// Maximum number of orders in a report.
 const BATCH: u8 = 100;
-/// How long the response to a shipment or restock waits for its report.
+/// How long the response to a shipment or restock waits for its report. The default of `stock_moves.made_at` repeats it.
 const PROMPT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The link to the stock that the products service keeps.
@@ -73,6 +74,9 @@ impl Orders {
         let sent = tokio::time::timeout(PROMPT_TIMEOUT, Box::pin(send)).await;
         if let Err(error) = sent.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))) {
             tracing::debug!(?error, "the units of an order are reported later");
+            if let Err(error) = repository::mark_late(&self.database, ids).await {
+                tracing::warn!(?error, "failed to date the units of an order; they keep the time of the timeout");
+            }
         }
     }
 }
@@ -99,6 +103,7 @@ impl Stockroom {
 
     /// Sends the queued reports that are due, and then those of all unfinished orders if they are needed.
     pub async fn send_due(&self) -> Result<(), Error> {
+        repository::queue_left_moves(&self.database).await?;
         let mut has_more = true;
         while has_more {
             let ids = repository::lease(&self.database, BATCH.into()).await?;
@@ -144,11 +149,15 @@ impl Stockroom {
             return Ok(());
         }
         let (orders, tokens) = repository::units(&self.database.read().await?, ids).await?;
+        let mut sent = Vec::from_iter(orders.iter().map(|order| (order.order_id, order.version)));
+        let with_moves = Vec::from_iter(orders.iter().filter(|it| !it.moves.is_empty()).map(|it| it.order_id));
         let receipt =
             self.products.report_units(&self.caller()?, UnitsReport { orders, is_last_of_all: false }).await?;
         if receipt.needs_all && !self.needs_all.swap(true, Relaxed) {
             self.wake();
         }
-        Ok(repository::finish(&self.database, ids, &tokens).await?)
+        // Their moves wait for a process that reads them.
+        sent.retain(|(id, _)| receipt.has_read_moves || !with_moves.contains(id));
+        Ok(repository::finish(&self.database, &sent, &tokens).await?)
     }
 }

@@ -37,6 +37,8 @@ struct Products {
     broken: Mutex<Option<OrderId>>,
     needs_all: AtomicBool,
     has_lost_store: AtomicBool,
+    /// Whether it ignores moves, like release 0.5.0.
+    is_old: AtomicBool,
 }
 
 #[async_methods]
@@ -59,7 +61,7 @@ impl OrderStockApi for Products {
         }
         self.needs_all.fetch_and(!input.is_last_of_all, SeqCst);
         self.reports.lock().unwrap().push(input);
-        Ok(UnitsReceipt { needs_all: self.needs_all.load(SeqCst) })
+        Ok(UnitsReceipt { needs_all: self.needs_all.load(SeqCst), has_read_moves: !self.is_old.load(SeqCst) })
     }
 
     async fn check_parcels(&self, _: &Caller, input: ParcelCheck) -> Result<Vec<ShortParcel>, Error> {
@@ -201,6 +203,57 @@ async fn parcels_and_restocks_name_their_locations() {
     returns.receive_return(admin, id, at(STORE)).await.unwrap();
     assert_eq!((restocked().await, queued(&shop).await), (([2, 1, 3], Some([2, 2])), 0));
     assert_eq!(counts(&products.last(), &it), ([2, 1, 3], Some([2, 2])), "reported before the response");
+}
+
+#[tokio::test]
+async fn late_reports_have_their_moves_until_these_are_read() {
+    let (shop, products) = (Shop::open().await, Arc::<Products>::default());
+    let (it, admin) = (discounted(&shop, "10", "4.90"), &shop.admin);
+    confirm(&shop, &it).await;
+    let (orders, stockroom) = (products.orders(&shop, None).await, products.stockroom(&shop, None).await);
+    let (parcels, item_id) = (Fulfillments::new(orders.clone()), shop.order(&it).await.items[0].id.unwrap());
+    let units = |quantity| vec![ItemQuantity { item_id, quantity }];
+    let ship = |quantity, location_id| {
+        let parcel = CreateFulfillment { items: Some(units(quantity)), location_id, ..Default::default() };
+        parcels.create_fulfillment(admin, it.id(), parcel)
+    };
+    let waiting = async || shop.number("SELECT count(*) FROM orders.stock_moves").await;
+    let first = ship(1, None).await.unwrap();
+    assert_eq!(
+        (products.last().moves, waiting().await),
+        (vec![], 0),
+        "a count cannot include a parcel before its response"
+    );
+
+    *products.broken.lock().unwrap() = Some(it.id());
+    parcels.cancel_fulfillment(admin, first.fulfillment.id).await.unwrap();
+    let second = ship(2, Some(STORE)).await.unwrap();
+    let refunds = Refunds::new(orders.clone(), FakePayments::of(&shop), keys());
+    let written_off = RefundOrderItems { items: units(1), ..Default::default() };
+    let restocked = RefundOrderItems { restock: true, location_id: Some(STORE), ..written_off.clone() };
+    for refund in [written_off, restocked] {
+        refunds.refund_items(admin, it.id(), refund).await.unwrap();
+    }
+    *products.broken.lock().unwrap() = None;
+    let earlier = "UPDATE orders.stock_moves SET made_at = made_at - interval '40 seconds'";
+    shop.owner.batch_execute(earlier).await.unwrap();
+
+    products.is_old.store(true, SeqCst);
+    stockroom.send_due().await.unwrap();
+    assert_eq!(queued(&shop).await, 1);
+    // An instance of release 0.5.0 reports the totals, and leaves the moves.
+    shop.owner.batch_execute("DELETE FROM orders.stock_reports").await.unwrap();
+    products.is_old.store(false, SeqCst);
+    products.reported();
+    stockroom.send_due().await.unwrap();
+    let moves = products.last().moves;
+    assert_eq!(
+        Vec::from_iter(moves.iter().map(|it| (it.location_id, [it.shipped, it.restocked, it.written_off]))),
+        [(None, [-1, 0, 0]), (Some(STORE), [2, 0, 0]), (None, [0, 0, 1]), (Some(STORE), [0, 1, 0])]
+    );
+    assert_eq!(moves[1].version, second.order.version);
+    assert!(moves.iter().all(|it| (40_000..100_000).contains(&it.age_ms)), "{moves:?}");
+    assert_eq!((queued(&shop).await, waiting().await), (0, 0));
 }
 
 #[tokio::test]

@@ -72,6 +72,9 @@ pub struct UnitsReport {
 pub struct UnitsReceipt {
     /// True after an upgrade, until every order with unshipped units has been reported.
     pub needs_all: bool,
+    /// Whether the orders' `moves` were read. Release 0.5.0 ignores them, and omits this field.
+    #[serde(default)]
+    pub has_read_moves: bool,
 }
 
 /// Parcels that are about to leave a location.

@@ -1,6 +1,7 @@
 //! The stock on hand: the implementation of [`StockroomApi`]. See ADR 84.
 
 mod export;
+pub mod late_moves;
 pub mod model;
 pub mod parcels;
 pub mod repository;

@@ -3,6 +3,7 @@
 //! Added units join the order's reservation, so they are committed, restocked and released with it.
 
 mod model;
+pub mod moves;
 pub mod repository;
 pub mod units;
 
@@ -30,6 +31,9 @@ use crate::stock::reservations::model::ReservationState::{self, Committed, Held}
 use crate::stock::reservations::model::bundles::{goods, parts};
 use crate::stock::reservations::repository as reservations;
 
+/// Maximum number of moves in the report of one order.
+const MAX_MOVES: usize = 10_000;
+
 #[async_methods]
 impl OrderStockApi for Products {
     async fn take_stock(&self, _: &Caller, input: TakeStock) -> Result<(), Error> {
@@ -52,20 +56,24 @@ impl OrderStockApi for Products {
 
     async fn report_units(&self, _: &Caller, input: UnitsReport) -> Result<UnitsReceipt, Error> {
         validate(&input)?;
-        let is_too_long =
-            |it: &OrderUnits| it.lines.len() > MAX_IDS || it.lines.iter().any(|it| it.locations.len() > MAX_IDS);
+        let is_too_long = |it: &OrderUnits| {
+            it.lines.len() > MAX_IDS
+                || it.lines.iter().any(|it| it.locations.len() > MAX_IDS)
+                || it.moves.len() > MAX_MOVES
+        };
         if input.orders.iter().any(is_too_long) {
             return Err(Error::invalid(
                 "orders",
                 "too_many",
-                "an order has at most 1,000 lines, each with 1,000 locations",
+                "an order has at most 10,000 moves and 1,000 lines, each with 1,000 locations",
             ));
         }
         if !input.orders.is_empty() || input.is_last_of_all {
             let editor = self.editor_for_orders();
             self.database.write(move |tx| Box::pin(report(tx, editor, input))).await?;
         }
-        Ok(UnitsReceipt { needs_all: counts::repository::is_backfill_pending(&self.database.read().await?).await? })
+        let needs_all = counts::repository::is_backfill_pending(&self.database.read().await?).await?;
+        Ok(UnitsReceipt { needs_all, has_read_moves: true })
     }
 
     async fn check_parcels(&self, _: &Caller, input: ParcelCheck) -> Result<Vec<ShortParcel>, Error> {
@@ -129,6 +137,7 @@ async fn report(tx: &Transaction, editor: Editor, input: UnitsReport) -> Result<
         editor.announce_stock(tx, &Vec::from_iter(changes.corrections.iter().map(|it| it.product_id))).await?;
     }
     units::follow(tx, &editor, &reports).await?;
+    Box::pin(moves::compare_with_counts(tx, &editor, &reports)).await?;
     if input.is_last_of_all {
         counts::repository::end_backfill(tx).await?;
     }

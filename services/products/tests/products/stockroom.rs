@@ -1,5 +1,7 @@
 //! The stock on hand, locations, incoming stock and bundles.
 
+mod late_reports;
+
 use domain::{LocationId, OrderEditId, OrderUnits, ProductUnits, QuantityRule};
 use events::{Draft, StockReservationFailed};
 use products_client::bundles::{BundlesApi, NewComponent, SetBundle};
@@ -51,7 +53,8 @@ impl Shop {
                 written_off,
                 locations: vec![],
             };
-        let orders = vec![OrderUnits { order_id: order.id, version, lines: lines.iter().map(line).collect() }];
+        let orders =
+            vec![OrderUnits { order_id: order.id, version, lines: lines.iter().map(line).collect(), moves: vec![] }];
         self.products.report_units(&self.admin, UnitsReport { orders, is_last_of_all: false }).await.unwrap();
     }
 

@@ -40,7 +40,7 @@ macro_rules! with_books {
             ", entries (product_id, on_hand, committed) AS (
                  SELECT product_id, change, 0::bigint FROM catalog.inventory_history WHERE NOT has_movements
                      AND reason NOT IN (SELECT 'refunded without restocking, order ' || id FROM orders.orders)
-                 UNION ALL SELECT product_id, change, 0 FROM catalog.stock_movements WHERE order_id IS NULL
+                 UNION ALL SELECT product_id, change, 0 FROM catalog.stock_movements WHERE order_id IS NULL OR kind = 'counted'
                  UNION ALL SELECT product_id, -quantity, 0 FROM catalog.past_sales
                  UNION ALL SELECT product_id, CASE WHEN r.id IS NULL THEN unshipped ELSE u.restocked - shipped - cancelled END, unshipped
                  FROM units u LEFT JOIN catalog.inventory_reservations r USING (order_id, product_id),

@@ -13,7 +13,9 @@ database::statements! {
         RETURNING c.order_id, c.attempts";
     CHECK_BACKLOG = "SELECT coalesce(min(due_at) <= now(), false) AS is_due,
                coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS oldest_age_s,
-               coalesce((SELECT min(due_at) FROM stock_reports) <= now(), false) AS has_stock_reports
+               coalesce((SELECT min(due_at) FROM stock_reports) <= now(), false) OR EXISTS (
+                   SELECT FROM stock_moves m WHERE NOT EXISTS (SELECT FROM stock_reports WHERE order_id = m.order_id))
+                   AS has_stock_reports
         FROM sale_checks";
 }
 
@@ -28,7 +30,7 @@ pub(super) struct Check {
 pub(super) struct Backlog {
     pub is_due: bool,
     pub oldest_age_s: f64,
-    /// Whether a row of `stock_reports` is due. That queue shares this poll.
+    /// Whether a row of `stock_reports` is due or missing. That queue shares this poll.
     pub has_stock_reports: bool,
 }
 

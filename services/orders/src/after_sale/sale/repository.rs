@@ -199,7 +199,9 @@ impl Sale {
         let mut drafts = std::mem::take(&mut self.changes.drafts);
         for draft in drafts.iter_mut().filter(|draft| draft.envelope.is::<RestockRequested>()) {
             let (mut units, _) = stockroom::repository::units(tx, &[self.order.id]).await?;
-            let request = RestockRequested { units: units.pop(), ..self.restock_request() };
+            // An event may wait in a queue, so the ages of moves would be wrong.
+            let units = units.pop().map(|units| domain::OrderUnits { moves: Vec::new(), ..units });
+            let request = RestockRequested { units, ..self.restock_request() };
             draft.envelope.payload = serde_json::value::to_raw_value(&request).map_err(Error::internal)?;
         }
         if !drafts.is_empty() {

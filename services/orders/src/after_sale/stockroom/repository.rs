@@ -24,7 +24,13 @@ database::statements! {
                               UNION ALL SELECT location_id, 0, quantity FROM restock_locations
                               WHERE order_id = o.id AND product_id = i.product_id) AS moves
                         GROUP BY location_id) AS located) AS locations
-                FROM order_items i WHERE i.order_id = o.id GROUP BY i.product_id) AS totals) AS lines
+                FROM order_items i WHERE i.order_id = o.id GROUP BY i.product_id) AS totals) AS lines,
+            (SELECT coalesce(jsonb_agg(moved ORDER BY version, product_id, location_id), '[]') FROM (
+                SELECT version, product_id, location_id, sum(shipped) AS shipped, sum(restocked) AS restocked,
+                    sum(written_off) AS written_off,
+                    least(floor(extract(epoch FROM now() - max(made_at)) * 1000), 4294967295)::bigint AS age_ms
+                FROM stock_moves WHERE order_id = o.id GROUP BY version, product_id, location_id
+                HAVING max(made_at) <= now() AND (sum(shipped), sum(restocked), sum(written_off)) <> (0, 0, 0)) AS moved) AS moves
         FROM orders o WHERE o.id = ANY ($1) ORDER BY o.id";
     UNFINISHED_ORDERS = "SELECT o.id
         FROM unnest(ARRAY['PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED', 'PAYMENT_PROCESSED', 'CONFIRMED', 'FAILED',
@@ -40,8 +46,17 @@ database::statements! {
         FROM due WHERE r.order_id = due.order_id
         RETURNING r.order_id";
     /// Skips locked rows, because waiting could deadlock with a bulk shipment.
-    FINISH_STOCK_REPORTS = "DELETE FROM stock_reports WHERE order_id = ANY (ARRAY(
-        SELECT order_id FROM stock_reports WHERE order_id = ANY ($1) AND token = ANY ($2) FOR UPDATE SKIP LOCKED))";
+    FINISH_STOCK_REPORTS = "WITH moves AS (
+            DELETE FROM stock_moves WHERE id = ANY (ARRAY(
+                SELECT id FROM stock_moves m JOIN unnest($1::uuid[], $3::bigint[]) AS sent (order_id, version) USING (order_id)
+                WHERE m.order_id = ANY ($1) AND m.version <= sent.version FOR UPDATE OF m SKIP LOCKED)))
+        DELETE FROM stock_reports WHERE order_id = ANY (ARRAY(
+            SELECT order_id FROM stock_reports WHERE order_id = ANY ($1) AND token = ANY ($2) FOR UPDATE SKIP LOCKED))";
+    MARK_MOVES_LATE = "UPDATE stock_moves SET made_at = now() WHERE id = ANY (ARRAY(
+        SELECT id FROM stock_moves WHERE order_id = ANY ($1) AND made_at > now() FOR UPDATE SKIP LOCKED))";
+    QUEUE_LEFT_MOVES = "INSERT INTO stock_reports (order_id)
+        SELECT DISTINCT order_id FROM stock_moves m WHERE NOT EXISTS (SELECT FROM stock_reports WHERE order_id = m.order_id)
+        ORDER BY order_id ON CONFLICT DO NOTHING";
     QUEUE_STOCK_REPORT = "INSERT INTO stock_reports (order_id) SELECT id FROM orders WHERE id = $1
         ON CONFLICT (order_id) DO UPDATE SET token = excluded.token, due_at = now(), attempts = 0";
     LOCATE_RESTOCKS = "INSERT INTO restock_locations AS r (order_id, location_id, product_id, quantity)
@@ -54,8 +69,8 @@ database::statements! {
 pub async fn units(db: &Connection, ids: &[OrderId]) -> Result<(Vec<OrderUnits>, Vec<Uuid>), Error> {
     let (mut orders, mut tokens) = (Vec::new(), Vec::new());
     for row in db.query(ORDER_UNITS, &[&ids]).await? {
-        let Json(lines) = row.try_get("lines")?;
-        orders.push(OrderUnits { order_id: row.get("id"), version: row.get("version"), lines });
+        let (Json(lines), Json(moves)) = (row.try_get("lines")?, row.try_get("moves")?);
+        orders.push(OrderUnits { order_id: row.get("id"), version: row.get("version"), lines, moves });
         tokens.extend(row.get::<_, Option<Uuid>>("token"));
     }
     Ok((orders, tokens))
@@ -76,12 +91,23 @@ pub(super) async fn lease(database: &Database, limit: i64) -> Result<Vec<OrderId
     Ok(rows.iter().map(|row| row.get("order_id")).collect())
 }
 
-/// Deletes the reports of these orders that still have one of these tokens.
-pub(super) async fn finish(database: &Database, ids: &[OrderId], tokens: &[Uuid]) -> Result<(), Error> {
+/// Deletes the moves of these orders up to these versions, and their reports that still have one of these tokens.
+pub(super) async fn finish(database: &Database, sent: &[(OrderId, i64)], tokens: &[Uuid]) -> Result<(), Error> {
     if !tokens.is_empty() {
-        database.write_autocommit().await?.execute(FINISH_STOCK_REPORTS, &[&ids, &tokens]).await?;
+        let (ids, versions): (Vec<OrderId>, Vec<i64>) = sent.iter().copied().unzip();
+        database.write_autocommit().await?.execute(FINISH_STOCK_REPORTS, &[&ids, &tokens, &versions]).await?;
     }
     Ok(())
+}
+
+/// Records that the responses to these orders' changes no longer wait for their reports.
+pub(super) async fn mark_late(database: &Database, ids: &[OrderId]) -> Result<(), Error> {
+    database.write_autocommit().await?.execute(MARK_MOVES_LATE, &[&ids]).await.map(drop)
+}
+
+/// Queues the orders that a process of release 0.5.0 has reported without their moves.
+pub(super) async fn queue_left_moves(database: &Database) -> Result<(), Error> {
+    database.write_autocommit().await?.execute(QUEUE_LEFT_MOVES, &[]).await.map(drop)
 }
 
 /// Builds the command that queues an order whose rows have not changed.

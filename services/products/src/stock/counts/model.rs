@@ -123,6 +123,11 @@ impl Stockroom {
         }
         let change = item.on_hand.saturating_sub(before);
         self.change(item.product_id, item.location_id, change, StockMovementKind::Counted, reason)?;
+        // A count that only repeats the figure which its client read says nothing about the parcels since that read.
+        if change == 0 && item.expected_on_hand.is_none() {
+            let location = self.location(item.location_id)?.id;
+            self.movements.push(manual(item.product_id, location, 0, StockMovementKind::Counted, reason));
+        }
         self.counted.insert(item.product_id);
         Ok(change)
     }
@@ -210,7 +215,8 @@ impl Stockroom {
         online.fold(variant.available.saturating_add(variant.committed), i32::saturating_sub)
     }
 
-    /// Applies a movement without checks. An order's reservation has already changed the stock of the online locations.
+    /// Applies a movement without checks. An order's reservation has already changed the stock of the online locations,
+    /// except for the correction of a count.
     pub(super) fn record(&mut self, movement: Movement) {
         let Movement { product_id, location_id, change, .. } = movement;
         let location = self.locations.iter().find(|location| location.id == location_id).filter(|_| change != 0);
@@ -218,7 +224,7 @@ impl Stockroom {
         if !location.is_default {
             *variant.levels.entry(location_id).or_default() += change;
         }
-        match (movement.order_id, location.sells_online) {
+        match (movement.order_id.filter(|_| movement.kind != StockMovementKind::Counted), location.sells_online) {
             (None, true) => {
                 self.offer(product_id, change, movement.reason.as_deref().unwrap_or(movement.kind.as_str()))
             }

@@ -178,19 +178,21 @@ pub async fn end_backfill(tx: &Transaction) -> Result<(), Error> {
 
 /// Reads the movements that these orders have caused.
 pub async fn movements_of_orders(db: &Connection, ids: &[OrderId]) -> Result<Vec<Movement>, Error> {
-    let movement = |row: &Row| {
-        Ok(Movement {
-            product_id: row.get("product_id"),
-            location_id: row.get("location_id"),
-            change: row.get("change"),
-            kind: kind(row)?,
-            reason: None,
-            order_id: row.get("order_id"),
-            named_location_id: row.get("named_location_id"),
-            is_hidden: row.get("is_hidden"),
-        })
-    };
     db.query(MOVEMENTS_OF_ORDERS, &[&ids]).await?.iter().map(movement).collect()
+}
+
+/// Reads a movement, without its reason.
+pub fn movement(row: &Row) -> Result<Movement, Error> {
+    Ok(Movement {
+        product_id: row.get("product_id"),
+        location_id: row.get("location_id"),
+        change: row.get("change"),
+        kind: kind(row)?,
+        reason: None,
+        order_id: row.get("order_id"),
+        named_location_id: row.get("named_location_id"),
+        is_hidden: row.get("is_hidden"),
+    })
 }
 
 /// Reads a page of the changes of a variant's stock on hand, newest first.
