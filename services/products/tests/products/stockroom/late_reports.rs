@@ -176,3 +176,23 @@ async fn a_count_includes_only_the_units_that_left_its_location() {
         assert_eq!(shop.levels(&tea).await, expected, "case {number}");
     }
 }
+
+/// The recipe of `docs/developers/sync.md`.
+#[tokio::test]
+async fn a_sync_that_reads_its_precondition_before_its_snapshot_keeps_a_later_parcel() {
+    let shop = Shop::with_consumers(1).await;
+    for is_reported in [true, false] {
+        let tea = shop.product(&format!("TEA-{is_reported}"), 10).await;
+        let mut sale = Sale::of(&shop, &tea, 7).await;
+        let expected = shop.levels(&tea).await[0];
+        let snapshot = 10;
+        sale.change(None, [7, 0, 0]);
+        if is_reported {
+            sale.report_totals().await;
+        }
+        let refusal = shop.sync(&tea, snapshot, Some(expected)).await;
+        assert_eq!(refusal.as_deref(), is_reported.then_some("stock_changed"));
+        sale.report().await;
+        assert_eq!(shop.figures(&tea).await, (3, 0, 3));
+    }
+}
