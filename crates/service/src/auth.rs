@@ -93,6 +93,9 @@ pub struct Claims {
     /// Whether the token stands for an API key. `user_id` and `username` are then the key's id and name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub api_key: bool,
+    /// Whether the user was a guest when the token was signed. Release 0.5.0 omits it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guest: bool,
 }
 
 impl Claims {
@@ -111,6 +114,7 @@ impl Claims {
             ver: None,
             scopes: Permissions::NONE,
             api_key: false,
+            guest: false,
         }
     }
 

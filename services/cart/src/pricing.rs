@@ -54,7 +54,7 @@ impl Pricing {
     ) -> Self {
         let (shop, vies) = (config.shop.clone(), Vies::new(config.vies_url.clone()));
         let discounts = Arc::new(Discounts { database: database.clone(), catalogue, shop: shop.clone() });
-        let price_lists = PriceLists::new(products.clone(), keys.clone());
+        let price_lists = PriceLists::new(database.clone(), products.clone(), keys.clone());
         let apps = ::apps::Apps::new(database.clone(), config.apps.clone());
         let apps = AppCalls::new(Directory::new(apps, database.clone(), products.clone(), keys));
         Pricing { database, shop, locations: products, discounts, rules: Arc::default(), price_lists, vies, apps }

@@ -106,6 +106,7 @@ fn claims(user: &User, signed_at: DateTime<Utc>) -> Claims {
         ver: Some(user.updated_at.timestamp_micros()),
         scopes: user.permissions,
         api_key: false,
+        guest: user.is_guest,
     }
 }
 

@@ -81,7 +81,7 @@ impl CartApi for Carts {
         let product = self.catalogue.find(caller, input.product_id).await?;
         let Some(cart_id) = input.cart_id else {
             let cart = self.new_cart(caller, None).await?;
-            let prices = match self.uses_lists(&cart).await {
+            let prices = match self.uses_lists(caller, &cart).await {
                 true => Some(self.prices_of(caller, &cart, Some(input.product_id)).await?),
                 false => None,
             };
@@ -95,7 +95,7 @@ impl CartApi for Carts {
             let request = additions::Request::new(caller, cart_id, Addition::Item(input.clone(), prices));
             self.additions.submit((operation.clone(), request))
         };
-        self.with_prices(|| self.prices_of_cart(caller, cart_id, Some(input.product_id)), submit).await
+        self.with_prices(caller, || self.prices_of_cart(caller, cart_id, Some(input.product_id)), submit).await
     }
 
     async fn update_item(&self, caller: &Caller, item_id: CartItemId, input: UpdateItem) -> Result<Cart, Error> {
@@ -108,7 +108,7 @@ impl CartApi for Carts {
                 Box::pin(async move { update_item(tx, &caller, item_id, input, prices.as_ref()).await })
             })
         };
-        self.with_prices(|| self.prices_by_item(caller, item_id), update).await
+        self.with_prices(caller, || self.prices_by_item(caller, item_id), update).await
     }
 
     async fn remove_item(&self, caller: &Caller, item_id: CartItemId) -> Result<Cart, Error> {
@@ -174,7 +174,7 @@ impl CartApi for Carts {
                 Box::pin(async move { adopt(tx, &shop, &caller, user, cart_id, prices.as_ref()).await })
             })
         };
-        self.with_prices(|| self.prices_to_adopt(caller, user, cart_id), merge).await
+        self.with_prices(caller, || self.prices_to_adopt(caller, user, cart_id), merge).await
     }
 
     async fn checkout(
@@ -207,7 +207,7 @@ impl CartApi for Carts {
                         .submit((operation.clone(), Request { prices: prices.clone(), replies, ..request.clone() }))
                 }))
             };
-            let submit = || self.with_prices(fetch, attempt);
+            let submit = || self.with_prices(caller, fetch, attempt);
             Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
         })
         .await

@@ -13,10 +13,11 @@ use crate::catalogue::promptly;
 use crate::pricing::markets::ListPrices;
 
 impl Carts {
-    /// Runs `attempt` with the prices that `fetch` returns, or with none in a shop without price lists. If the locked
+    /// Runs `attempt` with the prices that `fetch` returns, or with none if no list can apply. If the locked
     /// cart turns out to need other prices, fetches them and runs it once more.
     pub(crate) async fn with_prices<T, P, F>(
         &self,
+        caller: &Caller,
         fetch: impl Fn() -> P,
         attempt: impl Fn(Option<ListPrices>) -> F,
     ) -> Result<T, Error>
@@ -24,7 +25,7 @@ impl Carts {
         P: Future<Output = Result<Option<ListPrices>, Error>>,
         F: Future<Output = Result<T, Error>>,
     {
-        let prices = if self.pricing.price_lists.exist().await { Box::pin(fetch()).await? } else { None };
+        let prices = if self.pricing.price_lists.may_apply_to(caller).await { Box::pin(fetch()).await? } else { None };
         match attempt(prices).await {
             Err(error) if StalePrices::caused(&error) => {}
             result => return result,
@@ -34,8 +35,9 @@ impl Carts {
     }
 
     /// Returns whether price lists may concern this cart.
-    pub(crate) async fn uses_lists(&self, stored: &StoredCart) -> bool {
-        stored.check_changeable().is_ok() && (stored.cart.has_list_prices || self.pricing.price_lists.exist().await)
+    pub(crate) async fn uses_lists(&self, caller: &Caller, stored: &StoredCart) -> bool {
+        stored.check_changeable().is_ok()
+            && (stored.cart.has_list_prices || self.pricing.price_lists.may_apply_to(caller).await)
     }
 
     /// Reads a cart that the caller may use. Refusing is left to the transaction, which may have a response to replay.
@@ -66,7 +68,7 @@ impl Carts {
         caller: &Caller,
         id: CartItemId,
     ) -> Result<Option<ListPrices>, Error> {
-        if !self.pricing.price_lists.exist().await {
+        if !self.pricing.price_lists.may_apply_to(caller).await {
             return Ok(None);
         }
         let has_others =
@@ -137,7 +139,7 @@ impl Carts {
     pub(crate) async fn shown(&self, caller: &Caller, stored: StoredCart) -> Result<Cart, Error> {
         let is_shopper = stored.check_usable(caller.user_id()).is_ok();
         let is_open = is_shopper && !stored.cart.items.is_empty() && stored.check_changeable().is_ok();
-        let uses_lists = is_open && self.uses_lists(&stored).await;
+        let uses_lists = is_open && self.uses_lists(caller, &stored).await;
         if !(uses_lists || (is_open && stored.has_inputs())) {
             return Ok(stored.cart);
         }

@@ -179,10 +179,10 @@ impl Carts {
         offers: &Offers<'_>,
     ) -> Result<(Cow<'a, StoredCart>, Option<ListPrices>), Error> {
         let (mut quoted, country) = (Cow::Borrowed(stored), to.filter(|to| *to != Region::Elsewhere));
-        let follows_lists = country.is_some() && self.uses_lists(stored).await;
+        let follows_lists = country.is_some() && self.uses_lists(caller, stored).await;
         let own = self.config.shop.get().currency;
         let is_foreign = stored.cart.total.currency() != own || offers.discounts.iter().any(|it| !it.is_in(own));
-        let needs_rate = is_foreign && self.pricing.price_lists.exist().await;
+        let needs_rate = is_foreign && self.pricing.price_lists.may_apply_to(caller).await;
         if !(follows_lists || needs_rate || offers.discounts.iter().any(|discount| discount.needs_listing())) {
             return Ok((quoted, None));
         }

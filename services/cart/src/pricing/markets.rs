@@ -2,6 +2,7 @@
 
 mod list_prices;
 mod price_lists;
+pub(crate) mod repository;
 
 use std::collections::BTreeSet;
 

@@ -11,6 +11,7 @@ mod net_prices;
 mod pages;
 mod payment;
 mod posts;
+mod price_lists;
 mod product_details;
 mod pruning;
 mod rest;

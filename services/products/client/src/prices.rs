@@ -48,6 +48,9 @@ pub struct ListMarket {
     pub ends_at: Option<DateTime<Utc>>,
     /// Whether the list alone lets any shopper buy in its currency: it has no group, minimum quantity or percentage.
     pub opens_market: bool,
+    /// Whether the list applies only to a customer group. Release 0.5.0 omits it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_for_group: bool,
     /// The list's exchange rate, or else its invoice rate; absent if it has neither.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rate: Option<SellerRate>,

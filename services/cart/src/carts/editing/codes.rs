@@ -24,7 +24,7 @@ impl CartCodesApi for Carts {
             let addition = Addition::Code(code.clone(), customer.clone(), prices);
             self.additions.submit((operation.clone(), Request::new(caller, cart_id, addition)))
         };
-        let submit = || self.with_prices(|| self.prices_of_cart(caller, cart_id, None), attempt);
+        let submit = || self.with_prices(caller, || self.prices_of_cart(caller, cart_id, None), attempt);
         Box::pin(self.with_fresh_details(caller, &[cart_id], submit)).await
     }
 

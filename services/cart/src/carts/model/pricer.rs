@@ -115,6 +115,8 @@ impl<'a> Pricer<'a> {
             Place::of(&input.shipping_address).ok_or_else(|| Error::internal("a valid address has no country"))?;
         let apps = self.app_terms(&place, input.shipping_method_id)?;
         let mut checkout = self.cart.snapshot(user, input, self.tariff(&apps), &offered)?;
+        // The stock reservation checks the prices of this country, also against lists that were not asked for.
+        checkout.market.country_code = Some(checkout.shipping_address.country_code.clone());
         let mut context = PricingContext { same_net_prices: shop.same_net_prices, ..PricingContext::default() };
         if let Some(prices) = prices {
             prices.record_in(&mut checkout, shop.currency);

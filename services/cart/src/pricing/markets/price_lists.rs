@@ -1,16 +1,17 @@
-//! Access to the price lists of the products service. Only their markets are cached, so that a shop without lists
-//! fetches no prices. Call nothing here inside a transaction.
+//! Access to the price lists of the products service. Only their markets are stored, so that a cart which no list can
+//! affect fetches no prices. Call nothing here inside a transaction.
 
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use chrono::Utc;
+use database::Database;
 use domain::{ExchangeRates, Market, PricingContext, ProductId, UserId};
 use products_client::prices::{LineToPrice, PriceLookup, PriceMarkets, PricesApi, RegularPrice, RegularPriceLookup};
 use service::jobs::Jobs;
 use service::{Caller, Error, TokenKeys};
 
-use super::ListPrices;
+use super::{ListPrices, repository};
 use crate::SERVICE;
 use crate::catalogue::promptly;
 
@@ -18,15 +19,17 @@ const POLL_EVERY: Duration = Duration::from_millis(500);
 
 /// The price lists of the products service.
 pub struct PriceLists {
+    database: Database,
     api: Arc<dyn PricesApi>,
     keys: TokenKeys,
-    cached: RwLock<Arc<PriceMarkets>>,
+    /// `None` until the stored markets have been read.
+    cached: RwLock<Option<Arc<PriceMarkets>>>,
 }
 
 impl PriceLists {
     /// Creates the access. `keys` sign the service's own calls.
-    pub fn new(api: Arc<dyn PricesApi>, keys: TokenKeys) -> PriceLists {
-        PriceLists { api, keys, cached: RwLock::default() }
+    pub fn new(database: Database, api: Arc<dyn PricesApi>, keys: TokenKeys) -> PriceLists {
+        PriceLists { database, api, keys, cached: RwLock::default() }
     }
 
     /// Returns whether a list is known to be running or scheduled.
@@ -34,9 +37,15 @@ impl PriceLists {
         !self.known().await.lists.is_empty()
     }
 
+    /// Returns whether a known list may apply to a cart that this caller can use. Customer groups are for accounts.
+    pub async fn may_apply_to(&self, caller: &Caller) -> bool {
+        let has_account = caller.authenticated().is_ok_and(|claims| !claims.guest);
+        self.known().await.lists.iter().any(|list| has_account || !list.is_for_group)
+    }
+
     /// Returns the lists' markets with every change made in this process, and the others up to the last poll.
     pub async fn known(&self) -> Arc<PriceMarkets> {
-        let cached = self.cached();
+        let cached = self.cached().await;
         match self.api.known_price_revision() {
             Some(revision) if revision > cached.revision => self.current().await,
             _ => cached,
@@ -53,15 +62,19 @@ impl PriceLists {
         if let Err(error) = self.refresh().await {
             tracing::debug!(%error, "could not fetch the markets of the price lists");
         }
-        self.cached()
+        self.cached().await
     }
 
     async fn refresh(&self) -> Result<(), Error> {
         let fetch = async { self.api.price_markets(&Caller::of_service(SERVICE, &self.keys)?).await };
         let markets = promptly(Box::pin(fetch)).await?;
+        let known = self.cached().await;
+        if markets.revision >= known.revision && markets.lists != known.lists {
+            repository::store(&self.database, &markets.lists).await?;
+        }
         let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
-        if markets.revision >= cached.revision {
-            *cached = Arc::new(markets);
+        if cached.as_ref().is_none_or(|cached| markets.revision >= cached.revision) {
+            *cached = Some(Arc::new(markets));
         }
         Ok(())
     }
@@ -111,7 +124,21 @@ impl PriceLists {
         jobs.every(POLL_EVERY, "read price lists").interruptible().run(|| self.refresh()).await;
     }
 
-    fn cached(&self) -> Arc<PriceMarkets> {
-        Arc::clone(&self.cached.read().unwrap_or_else(PoisonError::into_inner))
+    /// The stored markets have revision 0, so that any poll replaces them, also after products was restored.
+    async fn cached(&self) -> Arc<PriceMarkets> {
+        if let Some(cached) = self.cached.read().unwrap_or_else(PoisonError::into_inner).clone() {
+            return cached;
+        }
+        match Box::pin(repository::read(&self.database)).await {
+            Ok(lists) => {
+                let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
+                Arc::clone(cached.get_or_insert(Arc::new(PriceMarkets { revision: 0, lists })))
+            }
+            // No cart can be read or changed without the database either.
+            Err(error) => {
+                tracing::warn!(%error, "could not read the stored markets of the price lists");
+                Arc::default()
+            }
+        }
     }
 }

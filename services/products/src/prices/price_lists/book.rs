@@ -92,6 +92,7 @@ impl Book {
             starts_at: list.terms.starts_at,
             ends_at: list.terms.ends_at,
             opens_market: list.opens_market(),
+            is_for_group: list.terms.customer_group_id.is_some(),
             rate: list.rate(shop),
         });
         PriceMarkets { revision: self.revision, lists: lists.collect() }
