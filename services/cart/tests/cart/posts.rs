@@ -99,7 +99,7 @@ async fn only_uploads_in_use_are_kept(shop: &Shop) {
         ),
     ] {
         let refused = format!("{:?}", refused.expect(field));
-        assert!(refused.contains(&format!("{field:?}")) && refused.contains("no such image"), "{refused}");
+        assert!(refused.contains(&format!("{field}: no such image")), "{refused}");
     }
 
     let gone = SavePost { markdown: images("12345"), image_url: Some(url('0')), ..post("news", "gone", 2020) };
