@@ -304,7 +304,7 @@ services:
       CART_AMQP_URL: *cart-broker
       USERS_URL: *users-url
       PRODUCTS_URL: *products-url
-      # For the customer tags that apps get.
+      # Only for a cart process of 0.5.0, during an upgrade or a rollback.
       ORDERS_URL: *orders-url
       CART_VIES_URL:
     # Checks VAT IDs with VIES, and calls apps.

@@ -24,6 +24,7 @@ use std::time::Duration;
 
 use apps::api::AppReplicaApi;
 use cart_client::CartApi;
+use cart_client::customer_tags::CustomerTagsApi;
 use cart_client::demo_samples::DemoSamplesApi;
 use cart_client::discounts::{CartCodesApi, DiscountsApi};
 use cart_client::imports::DiscountImportsApi;
@@ -51,7 +52,6 @@ use shop_settings::CurrentShop;
 pub use crate::carts::Carts;
 pub use crate::carts::consumers::consumers;
 pub use crate::carts::jobs::background;
-pub use crate::pricing::apps::LateOrders;
 pub use crate::start::start;
 
 /// Name of the service: its role, queues and URL.
@@ -80,6 +80,7 @@ pub fn api(carts: Arc<Carts>) -> Api {
         .with::<dyn AppReplicaApi>(Arc::new(replica))
         .with::<dyn CartApi>(carts.clone())
         .with::<dyn CartMetadataApi>(carts.clone())
+        .with::<dyn CustomerTagsApi>(carts.pricing.apps.directory.clone())
         .with::<dyn DemoSamplesApi>(carts.pricing.clone())
         .with::<dyn DiscountsApi>(carts.pricing.discounts.clone())
         .with::<dyn CartCodesApi>(carts.clone())
@@ -110,10 +111,12 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         carts::repository::carts::ALL,
         carts::repository::checkouts::ALL,
         catalogue::repository::ALL,
+        pricing::apps::customer_tags::ALL,
         pricing::discounts::imports::repository::ALL,
         pricing::discounts::repository::redemptions::ALL,
         pricing::discounts::repository::ALL,
         pricing::discounts::wrong_codes::ALL,
+        pricing::markets::repository::ALL,
         pricing::repository::names::ALL,
         pricing::repository::revision::ALL,
         pricing::shipping::methods::repository::ALL,

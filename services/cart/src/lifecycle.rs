@@ -16,6 +16,7 @@ pub const TABLES: &[Table] = &[
     table("inventory_locks", Reverted, Impersonal, Unaffected),
     table("destinations", Reverted, Impersonal, Unaffected),
     table("destination_revisions", Reverted, Impersonal, Unaffected),
+    table("price_markets", Reverted, Impersonal, Unaffected),
     table("shipping_methods", Reverted, Impersonal, Unaffected),
     table("tax_rates", Reverted, Impersonal, Unaffected),
     table("discounts", Kept(&[DISABLED_DISCOUNTS]), Impersonal, Unaffected),
@@ -25,7 +26,13 @@ pub const TABLES: &[Table] = &[
     table("redemptions", Kept(&[ERASED_USES]), Personal("email_hash", Retained, Omitted), Unaffected),
     table("redemption_keys", Reverted, Impersonal, Unaffected),
     table("wrong_codes", Reverted, Personal("address", Expires, Omitted), Unaffected),
+    table("customer_tags", Kept(&[CUSTOMER_TAGS]), Personal("keys tags", Erased, Exported("customer")), Unaffected),
+    table("customer_tag_feed", Kept(&[CUSTOMER_TAGS]), Impersonal, Unaffected),
 ];
+
+/// A restore ends with `migrate up`, which copies the tags of the restored customers, without those who stay erased.
+const CUSTOMER_TAGS: Keep =
+    Keep { subject: "the customer tags for apps", source: Source::AnyShop, save: "", merge: FORGET_TAGS };
 
 const DISABLED_DISCOUNTS: Keep = Keep {
     subject: "disabled discounts",
@@ -55,3 +62,20 @@ pub const REVISE_RULES: &str = "UPDATE destination_revisions SET revision = gen_
 
 /// Erases the hash of the email address from the redemptions of the user `$1`.
 pub const ERASE_REDEMPTIONS: &str = "UPDATE redemptions SET email_hash = '' WHERE user_id = $1";
+
+/// Empties the read model of customer tags.
+pub const FORGET_TAGS: &str =
+    "UPDATE customer_tag_feed SET position = 0, is_complete = false; DELETE FROM customer_tags";
+
+/// Locks that read model, and selects its `position` and whether it `is_complete`.
+pub const LOCK_TAG_FEED: &str = "SELECT position, is_complete FROM customer_tag_feed FOR UPDATE";
+
+/// Applies the `TagChanges` `$1` to the locked read model. Returns the columns of [`LOCK_TAG_FEED`].
+pub const STORE_TAGS: &str = "WITH changed AS (
+        SELECT DISTINCT ON (id) * FROM jsonb_to_recordset($1::jsonb -> 'customers') AS page (id uuid, keys text[], tags text[])),
+    removed AS (DELETE FROM customer_tags WHERE customer_id = ANY (ARRAY(SELECT id FROM changed WHERE tags = '{}'))),
+    stored AS (
+        INSERT INTO customer_tags (customer_id, keys, tags) SELECT * FROM changed WHERE tags <> '{}'
+        ON CONFLICT (customer_id) DO UPDATE SET keys = excluded.keys, tags = excluded.tags)
+    UPDATE customer_tag_feed SET position = ($1 -> 'until')::bigint, is_complete = is_complete OR ($1 -> 'is_last')::boolean
+    RETURNING position, is_complete";

@@ -8,15 +8,10 @@ use content::ShopSettings;
 use products_client::ProductsClient;
 use shop_settings::SettingsApi;
 
-use crate::{CartConfig, Carts, LateOrders, api, background, consumers};
+use crate::{CartConfig, Carts, api, background, consumers};
 
-/// Builds the service, and starts its workers. It also serves `settings`. The caller sets the client of orders.
-pub fn start(
-    host: &Host,
-    config: CartConfig,
-    products: Arc<ProductsClient>,
-    settings: Arc<ShopSettings>,
-) -> (Started, LateOrders) {
+/// Builds the service, and starts its workers. It also serves `settings`.
+pub fn start(host: &Host, config: CartConfig, products: Arc<ProductsClient>, settings: Arc<ShopSettings>) -> Started {
     let carts = Carts::new(host.database.clone(), products, host.keys.clone(), config);
     host.tasks.spawn("cart", background(carts.clone(), host.jobs.clone()));
     let problems = vec![
@@ -24,5 +19,5 @@ pub fn start(
         Source::new(Kind::VatChecksRefused, carts.clone(), |carts| async move { Ok(carts.pricing.vies_refusal()) }),
     ];
     let api = api(carts.clone()).with::<dyn SettingsApi>(settings);
-    (Started { api, consumers: consumers(&carts), problems }, Arc::clone(&carts.pricing.apps.directory.orders))
+    Started { api, consumers: consumers(&carts), problems }
 }

@@ -3,10 +3,12 @@
 pub mod imported;
 pub(crate) mod repository;
 pub(crate) mod summaries;
+pub mod tags;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use cart_client::customer_tags::CustomerTagsApi;
 use database::{BoxFuture, Connection, Database};
 use domain::UserId;
 use payments_client::erasure::PaymentErasureApi;
@@ -19,6 +21,7 @@ use users_client::changes::UserChangesApi;
 use users_client::{MAX_IDS, User, UsersApi};
 
 use self::repository::{feed, projection};
+use self::tags::TagSender;
 use crate::lifecycle::erasure;
 use crate::record::repository::reminder_queue;
 use crate::{Orders, SERVICE};
@@ -31,8 +34,8 @@ const MAX_PAUSE: Duration = Duration::from_secs(10);
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a request waits that must know all of a customer's users.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(8);
-/// How often erased orders are passed on to the payments service.
-const ERASURE_INTERVAL: Duration = Duration::from_secs(2);
+/// How often erased orders are passed on to payments, and changed tags to cart.
+const FORWARD_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Keeps the customer records.
 pub struct Customers {
@@ -42,6 +45,7 @@ pub struct Customers {
     feed: Arc<dyn UserChangesApi>,
     payments: Arc<dyn PaymentErasureApi>,
     pub(crate) reviews: Arc<dyn ReviewsApi>,
+    pub(crate) tags: TagSender,
     /// Keeps concurrent readers from applying the same batch.
     applying: Mutex<()>,
 }
@@ -55,8 +59,10 @@ impl Customers {
         feed: Arc<dyn UserChangesApi>,
         payments: Arc<dyn PaymentErasureApi>,
         reviews: Arc<dyn ReviewsApi>,
+        cart: Arc<dyn CustomerTagsApi>,
     ) -> Arc<Customers> {
-        Arc::new(Customers { orders, keys, accounts, feed, payments, reviews, applying: Mutex::new(()) })
+        let tags = TagSender::new(orders.database.clone(), cart, keys.clone());
+        Arc::new(Customers { orders, keys, accounts, feed, payments, reviews, tags, applying: Mutex::new(()) })
     }
 
     pub(crate) fn database(&self) -> &Database {
@@ -133,7 +139,7 @@ impl Customers {
     }
 }
 
-/// Applies changes of users and orders to the customer records, and passes erasures on, until shutdown.
+/// Applies changes of users and orders to the customer records, and passes erasures and tags on, until shutdown.
 pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let apply = || async {
@@ -150,7 +156,11 @@ pub fn follow_changes(customers: Arc<Customers>, jobs: Jobs) -> BoxFuture<'stati
                 .interruptible()
                 .run(apply),
             jobs.every(HOUR, "prune customer events").interruptible().run(|| feed::prune(customers.database())),
-            jobs.every(ERASURE_INTERVAL, "erase the texts of payments")
+            jobs.every(FORWARD_INTERVAL, "send customer tags")
+                .slower_when_idle()
+                .interruptible()
+                .run(|| customers.tags.send()),
+            jobs.every(FORWARD_INTERVAL, "erase the texts of payments")
                 .slower_when_idle()
                 .interruptible()
                 .run(|| customers.forward_erasures())

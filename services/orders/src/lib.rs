@@ -97,6 +97,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         customers::repository::ALL,
         customers::repository::projection::ALL,
         customers::repository::feed::ALL,
+        customers::tags::ALL,
         drafts::repository::ALL,
         drafts::feed::ALL,
         after_sale::edits::repository::ALL,

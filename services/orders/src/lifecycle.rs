@@ -109,6 +109,7 @@ pub const TABLES: &[Table] = &[
     table("customer_changes", Kept(&[ERASED_IMPORTS]), Impersonal, Unaffected),
     table("draft_order_events", Reverted, Impersonal, Unaffected),
     table("customer_events", Reverted, Impersonal, Unaffected),
+    table("tag_changes", Reverted, Impersonal, Unaffected),
     table("customer_merges", Kept(&[CUSTOMERS]), Impersonal, Unaffected),
     table("user_feed", Reverted, Impersonal, Unaffected),
     table("imported_buyers", Kept(&[ERASED_IMPORTS]), Personal("record consent_at", Erased, Omitted), Unaffected),
@@ -142,3 +143,14 @@ pub const REBUILD_CUSTOMERS: &str = "INSERT INTO customer_changes (user_id) SELE
 /// Replaces the read model of disputed orders with the revision `$1` and the ids `$2`.
 pub const STORE_DISPUTED_ORDERS: &str = "INSERT INTO disputed_orders (revision, order_ids) VALUES ($1, $2)
     ON CONFLICT (singleton) DO UPDATE SET revision = $1, order_ids = $2";
+
+/// Selects the page of changed customer tags after the position `$1`, as the JSON of cart's `TagChanges`. A guest's id is
+/// no key, because a guest can enter anybody's address.
+pub const TAG_CHANGES: &str = "SELECT jsonb_build_object(
+        'after', $1::bigint, 'until', coalesce(max(position), $1), 'is_last', count(*) < 100,
+        'customers', coalesce(jsonb_agg(jsonb_build_object('id', customer_id, 'keys', coalesce(keys, '{}'), 'tags', coalesce(tags, '{}'))), '[]'))
+    FROM (SELECT customer_id, position FROM tag_changes WHERE position > $1 ORDER BY position LIMIT 100) AS page
+    LEFT JOIN LATERAL (
+        SELECT tags, array_remove(ARRAY[lower(email COLLATE \"C\"), account_id::text], NULL) || ARRAY(
+            SELECT user_id::text FROM customer_users WHERE customer_id = customers.id AND substr(user_id::text, 15, 1) = '8') AS keys
+        FROM customers WHERE id = page.customer_id AND tags <> '{}' OFFSET 0) AS tagged ON true";

@@ -89,8 +89,15 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
     };
     let orders = Orders::with_peers(database.clone(), cart.clone(), cart.clone(), peers, config);
     let links = Links::new(orders.clone(), users.clone(), keys.clone());
-    let customers =
-        Customers::new(orders.clone(), keys.clone(), users.clone(), users.clone(), payments.clone(), products.clone());
+    let customers = Customers::new(
+        orders.clone(),
+        keys.clone(),
+        users.clone(),
+        users.clone(),
+        payments.clone(),
+        products.clone(),
+        cart.clone(),
+    );
     let reminders = Reminders::new(customers.clone(), products.clone());
     let edits = Edits::new(orders.clone(), cart.clone(), products.clone(), payments.clone(), keys.clone());
     let downloads = Downloads::new(links.clone(), products.clone());

@@ -62,7 +62,6 @@ pub async fn serve(
             _ => process.mount(service).await?,
         };
         process.start_imports()?;
-        process.connect_cart();
         // Before the first request, and after users is mounted, which comes first if it runs here.
         if servers.is_empty() {
             revocations::follow(&settings, process.users_database.take(), &process.tasks, &process.jobs).await?;
@@ -200,8 +199,6 @@ struct Process<'a> {
     users_database: Option<Database>,
     /// The importer of the products service, until its worker starts.
     imports: Option<(Arc<Imports>, Jobs)>,
-    /// The cart service's client of orders, until that is set.
-    orders_of_cart: Option<cart::LateOrders>,
 }
 
 impl<'a> Process<'a> {
@@ -246,7 +243,6 @@ impl<'a> Process<'a> {
             has_users: services.contains(&ServiceName::Users),
             users_database: None,
             imports: None,
-            orders_of_cart: None,
         })
     }
 
@@ -300,13 +296,6 @@ impl<'a> Process<'a> {
         self.tasks.spawn("maintenance", maintain(database.clone(), self.settings.tunables.retention.clone(), jobs));
         let checks = vec![database_check(database), self.messages_check(service, transport)];
         Ok(api.into_router().merge(standard_routes(self.standard(service, checks), service.openapi())))
-    }
-
-    /// Gives cart its client of orders, which starts after it.
-    fn connect_cart(&mut self) {
-        if let Some(orders) = self.orders_of_cart.take_if(|_| self.clients.0.contains_key(&ServiceName::Orders)) {
-            orders.get_or_init(|| self.clients.get(ServiceName::Orders).into());
-        }
     }
 
     /// Returns the shop settings and the mailer, which the services share. `database` is that of the service that asks.
@@ -396,9 +385,7 @@ impl<'a> Process<'a> {
                 let products = clients.of::<ProductsClient>(ServiceName::Products);
                 let shop_settings =
                     content::ShopSettings::new(host.database.clone(), defaults, shop.clone(), products.clone());
-                let (started, orders) = cart::start(host, tunables.cart(shop)?, products, shop_settings);
-                self.orders_of_cart = Some(orders);
-                started
+                cart::start(host, tunables.cart(shop)?, products, shop_settings)
             }
             ServiceName::Orders => {
                 let clients = orders::Clients {

@@ -99,6 +99,7 @@ async fn personal_data_is_stored_as_documented_until_the_account_is_closed() {
     shopper.mutate("RequestReturn", "", request).await;
     admin.invoice(&sent).await;
     withdraw(&admin, &shopper).await;
+    admin.mutate("UpdateCustomer", "", json!({"id": registered["registerUser"]["user"]["id"], "tags": ["vip"]})).await;
     let invoice = invoice(&admin, &shopper, &sent).await;
     for (bearer, status) in [(Some(token), 200), (None, 404)] {
         assert_eq!(download(&shop, &invoice, bearer).await, status, "only the buyer gets the invoice");

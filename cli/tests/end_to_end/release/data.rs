@@ -200,6 +200,9 @@ async fn migrate_and_sell(version: &str) -> Shop {
     let partly_shipped = if version == "0.4.0" { Some(stock::ship_in_part(&shop).await) } else { None };
 
     shop.run(&["migrate", "up"]);
+    if version == "0.5.0" {
+        assert_read_models_are_filled(&shop).await;
+    }
     shop.start_with("all", &[("WEBHOOKS_ALLOW_PRIVATE", "true")]);
     shop.ready().await;
     // This comes first, because staff can ship as soon as the shop is ready.
@@ -254,6 +257,17 @@ async fn the_data_of_0_5_0_migrates_and_keeps_selling_with_its_disputes_and_cust
     assert_serves_download(&shop).await;
     disputes::ship_anyway(&shop).await;
     assert_apps_get_customer_tags(&shop).await;
+}
+
+/// Cart and orders must not wait for another service of this release.
+async fn assert_read_models_are_filled(shop: &Shop) {
+    let owner = shop.database.owner().await;
+    for rows in [
+        "cart.customer_tags, cart.customer_tag_feed WHERE is_complete AND 'ada@example.com' = ANY (keys) AND tags = '{vip,wholesale}'",
+        "orders.disputed_orders WHERE cardinality(order_ids) = 3",
+    ] {
+        assert_eq!(oracle::count(&owner, &format!("SELECT count(*) FROM {rows}")).await, 1, "{rows}");
+    }
 }
 
 async fn assert_serves_download(shop: &Shop) {
@@ -338,7 +352,9 @@ const ROWS_SINCE_0_4_0: [&str; 6] = [
     // A restore cancels the other reminders.
     "id, kind, email FROM orders.reminders WHERE mail_id IS NOT NULL OR kind = 'back_in_stock'",
 ];
-const ROWS_SINCE_0_5_0: [&str; 9] = [
+const ROWS_SINCE_0_5_0: [&str; 11] = [
+    "customer_id, keys, tags FROM cart.customer_tags",
+    "unnest(order_ids) FROM orders.disputed_orders",
     "id, name, sells_online, address FROM catalog.locations",
     "product_id, location_id, on_hand FROM catalog.stock_levels",
     "id, change, kind FROM catalog.stock_movements",

@@ -393,6 +393,12 @@ const RULES: &[(&str, &str)] = &[
            AND lower(c.email) IS DISTINCT FROM CASE WHEN u.deleted_at IS NULL THEN lower(u.email) END",
     ),
     (
+        "cart has the tags of exactly the tagged customers, under their address and account",
+        "SELECT coalesce(c.id, t.customer_id)::text FROM (SELECT * FROM orders.customers WHERE tags <> '{}') c
+         FULL JOIN cart.customer_tags t ON t.customer_id = c.id
+         WHERE (c.tags = t.tags AND t.keys @> array_remove(ARRAY[lower(c.email), c.account_id::text], NULL)) IS NOT TRUE",
+    ),
+    (
         "a live order that staff entered is the only one of its draft, has its total, and is in the audit log",
         "SELECT o.id::text FROM orders.orders o LEFT JOIN orders.draft_orders d ON d.order_id = o.id
          WHERE o.entered_by IS NOT NULL AND o.status <> 'COMPENSATED'

@@ -824,7 +824,7 @@ put("payments", "/order-payments/{order_id}/delivery", ADMIN).at("/order-payment
                 "parcels": [{"carrier": "DHL", "number": "1"}],
             })).responds(204),
         get("payments", "/refunds-due", staff(RefundsRead)),
-        get("payments", "/disputed-orders", ADMIN),
+        get("payments", "/disputed-orders", staff(OrdersRead)),
         // Nobody can guess a page's token.
         get("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
         post("payments", "/test-payments/{token}", ABSENT).at("/test-payments/$unique"),
@@ -1029,6 +1029,8 @@ fn daily_work() -> Vec<Rule> {
         delete("orders", "/customers/{id}", staff(CustomersWrite)).at("/customers/$customer"),
         get("orders", "/customers/{id}/data", staff(CustomersRead).and(OrdersRead)).at("/customers/$customer/data"),
         get("cart", "/active-apps", ADMIN),
+        post("cart", "/customer-tags", ADMIN).body(json!({"after": 999_999, "until": 999_999, "is_last": false,
+            "customers": [{"id": "$uuid", "keys": ["ines@example.com"], "tags": ["trade"]}]})),
         post("cart", "/order-checks", ADMIN)
             .body(json!({"order": {"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
                 "shipping": {"price": price}, "tax_included": true, "total": price}, "source": "edit"}))

@@ -35,8 +35,10 @@ const UNFINISHED: &str = "SELECT
 /// Tables that may change on their own: the gateway's own short-lived queues, the counts of failed logins and wrong
 /// codes, refund checks, webhook deliveries, calls of apps, and reports, which may be built anew in the background.
 /// Customer records, read models and group members follow other tables; a change by staff shows in the audit log.
-const VOLATILE: [&str; 22] = [
+const VOLATILE: [&str; 25] = [
     "cart.app_calls",
+    "cart.customer_tags",
+    "cart.customer_tag_feed",
     "catalog.customer_group_members",
     "catalog.price_indexes",
     "catalog.indexed_prices",
@@ -47,6 +49,7 @@ const VOLATILE: [&str; 22] = [
     "orders.customer_changes",
     "orders.customer_events",
     "orders.disputed_orders",
+    "orders.tag_changes",
     "messaging.queues",
     "messaging.bindings",
     "users.login_failures",

@@ -1,5 +1,6 @@
 //! Interface of the cart service: its operations, their types, and [`CartClient`].
 
+pub mod customer_tags;
 pub mod demo_samples;
 mod destinations;
 pub mod discounts;

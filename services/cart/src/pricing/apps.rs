@@ -6,6 +6,7 @@
 
 mod calls;
 mod checkout_rules;
+pub mod customer_tags;
 mod directory;
 pub mod discounts;
 mod facts;
@@ -20,7 +21,7 @@ use domain::UserId;
 
 pub use self::calls::{AppCalls, unstored};
 pub use self::checkout_rules::check_rules;
-pub use self::directory::{Directory, LateOrders};
+pub use self::directory::Directory;
 pub use self::replies::{Pending, Replies};
 pub use self::shipping::app_methods;
 

@@ -12,6 +12,7 @@ use axum::http::StatusCode;
 use axum::routing::post;
 use axum::{Json, Router};
 use cart::CartConfig;
+use cart_client::customer_tags::CustomerTagsApi;
 use cart_client::quotes::{QuotesApi, ShippingOption};
 use cart_client::shipping::ShippingApi;
 use cart_client::vat_ids::{SetVatId, VatIdsApi};
@@ -87,7 +88,15 @@ impl Fixture {
         let cart = shop.cart_with(&ada.with_idempotency_key(None), shop.product("11.00").await, 2).await;
         let mut fixture = Fixture { shop, settings, double, app, ada, cart };
         fixture.save_app().await;
+        fixture.store_tags(0, 0, json!([])).await;
         fixture
+    }
+
+    /// Sends the last page of the feed of tags. Returns cart's position.
+    async fn store_tags(&self, after: i64, until: i64, customers: Value) -> i64 {
+        let page = from_value(json!({"after": after, "until": until, "is_last": true, "customers": customers}));
+        let cart = self.shop.over_http().await;
+        cart.store_customer_tags(&self.shop.someone(Role::Admin), page.expect("valid")).await.expect("stored").position
     }
 
     /// Saves the app as another process would.
@@ -341,6 +350,29 @@ async fn many_quotes_leave_room_for_a_checkout() {
         drop(paused);
     };
     tokio::join!(quotes, buy, resume);
+}
+
+#[tokio::test]
+async fn apps_get_the_stored_tags_or_are_not_asked() {
+    let it = Fixture::open(&[CheckoutRules, Capability::Discounts]).await;
+    it.reply(RULES, json!({"errors": [{"message": "Blocked."}]}));
+    it.reply("discounts.list", json!({"discounts": []}));
+    it.shop.testbed.owner().await.batch_execute("UPDATE cart.customer_tag_feed SET is_complete = false").await.unwrap();
+    assert_eq!(refusal(it.quote(&london(None)).await), "unavailable");
+    assert_eq!(refusal(it.check_out(None).await), "unavailable");
+    assert!(it.requests().is_empty());
+
+    let user = it.ada.user().unwrap().user_id;
+    for (after, until, tags, position, expected) in [
+        (0, 5, json!(["blocked"]), 5, json!(["blocked"])),
+        (0, 3, json!(["late"]), 5, json!(["blocked"])),
+        (5, 6, json!([]), 6, json!([])),
+    ] {
+        assert_eq!(it.store_tags(after, until, json!([{"id": user, "keys": [user], "tags": tags}])).await, position);
+        assert_eq!(refusal(it.check_out(None).await), "checkout_refused");
+        assert_eq!(Vec::from_iter(it.requests().iter().map(|it| &it["data"]["customer"]["tags"])), [&expected; 2]);
+    }
+    assert_eq!(it.shop.number("SELECT count(*) FROM customer_tags").await, 0);
 }
 
 #[tokio::test]

@@ -49,14 +49,16 @@ impl CustomersApi for Customers {
         let (id, actor) = (CustomerId::new(), caller.actor()?);
         let exists = || Error::conflict("customer_exists", "a customer with this email address already exists");
         self.catch_up().await?;
-        idempotency::write(self.database(), operation, move |tx| {
+        let created = idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 projection::lock(tx).await?;
                 repository::insert(tx, id, &email).await.on_constraint("customers_email", exists)?;
                 save(tx, id, input, actor, CREATE).await
             })
         })
-        .await
+        .await?;
+        self.tags.send_now().await;
+        Ok(created)
     }
 
     async fn update_customer(&self, caller: &Caller, id: CustomerId, input: CustomerFields) -> Result<Customer, Error> {
@@ -84,7 +86,7 @@ impl CustomersApi for Customers {
             (customer, _) = self.with_users(CustomerId(users[0].uuid())).await?;
         }
         let actor = caller.actor()?;
-        idempotency::write(self.database(), operation, move |tx| {
+        let updated = idempotency::write(self.database(), operation, move |tx| {
             Box::pin(async move {
                 projection::lock(tx).await?;
                 let id = match email {
@@ -97,7 +99,9 @@ impl CustomersApi for Customers {
                 save(tx, id, input, actor, UPDATE).await
             })
         })
-        .await
+        .await?;
+        self.tags.send_now().await;
+        Ok(updated)
     }
 
     async fn update_record_metadata(
@@ -151,7 +155,9 @@ impl CustomersApi for Customers {
                 record(tx, id, actor, ERASE).await
             })
         })
-        .await
+        .await?;
+        self.tags.send_now().await;
+        Ok(())
     }
 
     async fn customer_data(&self, caller: &Caller, id: CustomerId) -> Result<CustomerData, Error> {

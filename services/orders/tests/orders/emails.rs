@@ -121,8 +121,16 @@ async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
 pub async fn reminders(shop: &Shop, keys: service::TokenKeys, url: &str) -> Arc<Reminders> {
     let (users, products) = (crate::returns::users().await, Arc::new(ProductsClient::http(url).unwrap()));
     let erasures = Arc::new(payments_client::PaymentsClient::http(url).unwrap());
-    let customers =
-        orders::customers::Customers::new(shop.orders.clone(), keys, users.clone(), users, erasures, products.clone());
+    let cart = Arc::new(cart_client::CartClient::http(url).unwrap());
+    let customers = orders::customers::Customers::new(
+        shop.orders.clone(),
+        keys,
+        users.clone(),
+        users,
+        erasures,
+        products.clone(),
+        cart,
+    );
     Reminders::new(customers, products)
 }
 

@@ -15,6 +15,7 @@ use crate::surface::{Response, World};
 /// rebuild cannot be stopped twice, and a payment webhook only triggers a read. Viewing an order by its link, previews
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
+    ("cart", Method::POST, "/customer-tags"),
     ("cart", Method::POST, "/edit-prices"),
     ("cart", Method::POST, "/edit-shipping"),
     ("cart", Method::POST, "/purchase-rules/refresh"),

@@ -14,7 +14,7 @@ const OLD_ROWS: &str = "INSERT INTO orders.withdrawals (id, name, order_number, 
         VALUES (gen_random_uuid(), 'Wren', '1', 'sender@example.com', false);
     INSERT INTO orders.invoices (id, kind, series, sequence, number, issued_on, order_id, order_number, user_id, buyer_name, currency, net, tax, total, document, has_xml)
         SELECT id, 'invoice', 'OLD', 1, 'OLD-1', '2015-12-31', id, '1', id, 'Wren', 'EUR', 1, 0, 1, '{}', false FROM gen_random_uuid() id";
-const ROWS: [&str; 8] = [
+const ROWS: [&str; 9] = [
     "orders.withdrawals WHERE name = 'Wren'",
     "orders.invoices WHERE buyer_name = 'Wren'",
     "orders.draft_orders WHERE email = 'wren@example.com'",
@@ -23,6 +23,7 @@ const ROWS: [&str; 8] = [
     "orders.customers WHERE email = 'imported@example.com' AND consent_at IS NOT NULL",
     "payments.refunds WHERE reason = 'Wren'",
     "cart.redemptions WHERE email_hash <> ''",
+    "cart.customer_tags WHERE tags = '{Wren}'",
 ];
 
 async fn import_consent(shop: &Shop, consent: serde_json::Value) {
@@ -49,6 +50,7 @@ pub async fn create(shop: &Shop, admin: &Client, product: &str) -> String {
     admin.mutate("TagOrders", "", json!({"orderIds": [order], "add": ["Wren"]})).await;
     admin.mutate("RefundPayment", "", json!({"paymentId": order, "amount": eur("1.00"), "reason": "Wren"})).await;
     admin.draft(EMAIL, json!({})).await;
+    admin.mutate("CreateCustomer", "", json!({"email": "tagged@example.com", "tags": ["Wren"]})).await;
     import_consent(shop, json!(true)).await;
     shop.database.owner().await.batch_execute(OLD_ROWS).await.expect("add rows to erase");
     wait_for_rows(shop, 1).await;
@@ -70,6 +72,8 @@ pub async fn erase(shop: &Shop, admin: &Client, order: &str) {
     // The backup has this customer's draft, but not their record.
     let created = admin.mutate("CreateCustomer", "customer { id }", json!({"email": EMAIL})).await;
     admin.mutate("EraseCustomer", "", created["customer"].clone()).await;
+    let tagged = admin.graphql(r#"{ customers(tag: "Wren") { edges { node { id } } } }"#, json!({})).await;
+    admin.mutate("EraseCustomer", "", tagged["customers"]["edges"][0]["node"].clone()).await;
     import_consent(shop, json!(false)).await;
 }
 

@@ -1,5 +1,6 @@
 use serde_json::{Value, json};
 use service::Role;
+use testkit::eventually;
 use uuid::Uuid;
 
 use super::customers::{PASSWORD, register};
@@ -63,6 +64,13 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
         assert_eq!(desk.list(&format!(r#"importedOrders(q: "{text}")"#), "number").await, found, "{text}");
     }
 
+    let owner = desk.shop.database.owner().await;
+    let cart_has = async |rows: &str| {
+        let sql = format!("SELECT count(*) FROM cart.customer_tags WHERE {rows}");
+        (oracle::count(&owner, &sql).await == 1).then_some(()).ok_or(sql)
+    };
+    eventually(SOON, || cart_has("keys = '{ines@example.com}' AND tags = '{vip}'")).await;
+
     let [_, otto, ines] = &desk.list("customers", "id").await[..] else { panic!("three customers") };
     let edit = json!({"id": ines, "email": "i@example.com", "name": "Ines P.", "tags": [], "newsletterConsent": false});
     desk.admin.mutate("UpdateCustomer", "", edit).await;
@@ -88,6 +96,10 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
     );
     assert_eq!(desk.list("customers(newsletterConsent: true)", "id").await.len(), 0);
     assert!(desk.get(&format!("customerData(id: {ines})")).await.as_str().unwrap().contains("Ring twice"));
+    eventually(SOON, || cart_has("keys = '{i@example.com}' AND tags = '{trade}'")).await;
+    desk.admin.mutate("UpdateCustomer", "", json!({"id": otto, "tags": ["phone"]})).await;
+    let buyer = "ARRAY(SELECT user_id::text FROM orders.imported_orders WHERE record ->> 'number' = '#3')";
+    cart_has(&format!("keys && {buyer} AND tags = '{{phone}}'")).await.unwrap();
     oracle::holds(&desk.shop, 0, SOON).await;
 
     for id in [ines, otto] {
@@ -106,8 +118,8 @@ async fn importing_again_updates_history_and_keeps_edits_and_erasures() {
         WHERE text ~* 'ines|probst|otto|ring twice|\+1 ?202'";
     let effects = "SELECT count(*) FROM (SELECT FROM orders.orders UNION ALL SELECT FROM orders.sales
         UNION ALL SELECT FROM orders.events UNION ALL SELECT FROM orders.mails) AS rows";
-    for sql in [traces, effects] {
-        assert_eq!(oracle::count(&desk.shop.database.owner().await, sql).await, 0, "{sql}");
+    for sql in [traces, effects, "SELECT count(*) FROM cart.customer_tags"] {
+        assert_eq!(oracle::count(&owner, sql).await, 0, "{sql}");
     }
     assert_eq!(
         desk.get(

@@ -29,7 +29,7 @@ pub fn check_rules(
     let apps = || rules.apps_with(Capability::CheckoutRules);
     // Without the facts, an app would take a group's member for a customer without a group.
     match facts {
-        Some(facts) => facts.fill(&mut purchase.lines, purchase.customer.as_mut()),
+        Some(facts) => facts.fill(&mut purchase.lines, purchase.customer.as_mut())?,
         None if apps().all(|app| app.allow_on_failure) => return Ok(()),
         None => return Err(Error::unavailable("checkout rules need the products service")),
     }

@@ -1,22 +1,21 @@
 //! Looks up what requests to apps need beside a cart: groups, categories, tags and claimed keys.
 
 use std::collections::HashMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use apps::Apps;
 use apps::protocol::{Named, Source};
 use cache::{Bounds, SyncCache};
 use database::Database;
-use domain::{CustomerId, ProductId, UserId};
-use orders_client::OrdersClient;
-use orders_client::customers::{CustomerFilter, CustomersApi};
+use domain::{ProductId, UserId};
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::prices::{LineToPrice, PriceLookup, PricesApi};
 use products_client::{ProductsApi, ProductsClient};
-use service::{Caller, Error, Found, PageQuery, TokenKeys, email_address};
+use service::{Caller, Error, TokenKeys, email_address};
 use uuid::Uuid;
 
+use super::customer_tags;
 use super::facts::{Facts, Subject};
 use crate::SERVICE;
 use crate::catalogue::promptly;
@@ -25,14 +24,10 @@ use crate::pricing::discounts::repository::redemptions;
 /// How long the name of a category or group is reused.
 const NAMED_FOR: Duration = Duration::from_secs(30);
 
-/// The client of the orders service, which has the customers' tags. It is set later, because orders starts after cart.
-pub type LateOrders = Arc<OnceLock<OrdersClient>>;
-
 /// The receivers of a price's calls. Never use it in a transaction or while holding a connection.
 pub struct Directory {
     pub(super) apps: Arc<Apps>,
-    pub(crate) orders: LateOrders,
-    database: Database,
+    pub(super) database: Database,
     products: Arc<ProductsClient>,
     keys: TokenKeys,
     names: SyncCache<Uuid, String>,
@@ -41,7 +36,7 @@ pub struct Directory {
 impl Directory {
     pub fn new(apps: Arc<Apps>, database: Database, products: Arc<ProductsClient>, keys: TokenKeys) -> Directory {
         let names = SyncCache::new(Bounds::of(100_000).aged(NAMED_FOR));
-        Directory { apps, orders: LateOrders::default(), database, products, keys, names }
+        Directory { apps, database, products, keys, names }
     }
 
     /// Returns those of these redemption keys that an order holds.
@@ -49,15 +44,14 @@ impl Directory {
         redemptions::claimed(&self.database.read().await?, keys).await
     }
 
-    /// Fetches the facts. Only the tags may stay unknown, because a cart process need not be able to reach orders.
+    /// Fetches the facts. Errors: those of the products service.
     pub(super) async fn facts(&self, subject: &Subject) -> Result<Facts, Error> {
         let caller = &Caller::of_service(SERVICE, &self.keys)?;
         let (categories, group, tags) = tokio::join!(
             promptly(Box::pin(self.categories(caller, subject))),
             promptly(Box::pin(self.group(caller, subject.user_id))),
-            promptly(Box::pin(self.tags(caller, subject))),
+            self.tags(subject),
         );
-        let tags = tags.inspect_err(|error| tracing::warn!(%error, "apps get no customer tags; check ORDERS_URL")).ok();
         Ok(Facts { categories: categories?, group: group?, tags })
     }
 
@@ -90,22 +84,13 @@ impl Directory {
     }
 
     /// A guest can enter anybody's address, so only staff can choose a customer by it.
-    async fn tags(&self, caller: &Caller, subject: &Subject) -> Result<Vec<String>, Error> {
-        let orders = self.orders.get().ok_or_else(|| Error::unavailable("the orders service has not started"))?;
-        let is_staff = subject.source != Source::Cart;
-        let customer = match (&subject.email, subject.user_id) {
-            (Some(email), _) if is_staff => {
-                let filter = CustomerFilter { q: Some(email.clone()), ..CustomerFilter::default() };
-                let found = orders.customers(caller, filter, PageQuery::first(100)).await?.items;
-                found.into_iter().find(|customer| email_address::is_same(&customer.email, email))
-            }
-            (_, Some(user)) => {
-                let found = orders.customer(caller, CustomerId(user.uuid())).await.found()?;
-                found.filter(|customer| is_staff || customer.account_id == Some(user))
-            }
-            (_, None) => None,
+    async fn tags(&self, subject: &Subject) -> Result<Vec<String>, Error> {
+        let key = match (&subject.email, subject.user_id) {
+            (Some(email), _) if subject.source != Source::Cart => email_address::normalize(email).to_ascii_lowercase(),
+            (_, Some(user)) => user.to_string(),
+            (_, None) => return Ok(Vec::new()),
         };
-        Ok(customer.map(|customer| customer.tags).unwrap_or_default())
+        customer_tags::find(&self.database, &key).await
     }
 
     fn named(&self, id: Uuid) -> Option<Named> {

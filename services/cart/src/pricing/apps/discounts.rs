@@ -108,7 +108,7 @@ fn offered(rules: &Rules, replies: &Replies, mut request: ListDiscounts) -> Resu
     let market = Market { country_code: request.country_code.clone(), currency: Some(request.currency_code) };
     let subject = Subject::new(request.source, market, &request.lines, request.customer.as_ref());
     let Some(facts) = replies.facts(subject)? else { return Ok(Vec::new()) };
-    facts.fill(&mut request.lines, request.customer.as_mut());
+    facts.fill(&mut request.lines, request.customer.as_mut())?;
     let apps = || rules.apps_with(Capability::Discounts);
     let (received, mut offers) = (Pending::join(apps().map(|app| replies.to(app, &request)))?, Vec::new());
     for (app, reply) in apps().zip(received) {

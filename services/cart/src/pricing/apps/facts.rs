@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use apps::protocol::{Customer, Line, Named, Source};
 use domain::{Market, ProductId, UserId};
 use serde::Serialize;
+use service::Error;
 
 /// The buyer and the products of a purchase.
 #[derive(Clone, Serialize)]
@@ -28,19 +29,19 @@ impl Subject {
 pub struct Facts {
     pub categories: HashMap<ProductId, Vec<Named>>,
     pub group: Option<Named>,
-    /// `None` if they could not be fetched.
-    pub tags: Option<Vec<String>>,
+    pub tags: Result<Vec<String>, Error>,
 }
 
 impl Facts {
-    /// Completes a request.
-    pub fn fill(&self, lines: &mut [Line], customer: Option<&mut Customer>) {
+    /// Completes a request. Errors: 503 if the tags are unknown, because an app would take that for no tags.
+    pub fn fill(&self, lines: &mut [Line], customer: Option<&mut Customer>) -> Result<(), Error> {
         for line in lines {
             line.categories =
                 Some(line.product_id.and_then(|id| self.categories.get(&id)).cloned().unwrap_or_default());
         }
         if let Some(customer) = customer {
-            (customer.group, customer.tags) = (self.group.clone(), self.tags.clone());
+            (customer.group, customer.tags) = (self.group.clone(), Some(self.tags.clone()?));
         }
+        Ok(())
     }
 }

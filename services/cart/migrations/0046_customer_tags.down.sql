@@ -1,0 +1,1 @@
+DROP TABLE customer_tags, customer_tag_feed;
