@@ -16,7 +16,8 @@ const BUDGET: usize = 108;
 const LIMIT: Duration = Duration::from_secs(60);
 const DOCUMENTS: &str = include_str!("../../../commands/src/bench/storefront.json");
 /// Parts of the statements whose number depends on timing or on a cache.
-const VARYING: [&str; 8] = [
+const VARYING: [&str; 9] = [
+    "COMMIT",
     "set_config",
     "pg_notify",
     "messaging.ack",

@@ -222,6 +222,7 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
         "created_at": payments[0].created_at}]);
     payments[0].disputes = serde_json::from_value(dispute).unwrap();
     let routes = Router::new().route("/payments/by-orders", get(move || std::future::ready(Json(payments.clone()))));
+    let routes = routes.fallback(async || Error::not_found("not_found", "no such route"));
     let previous_release = shop.replica_with_payments(routes).await;
     let list = json!({"revision": uuid::Uuid::new_v4(), "order_ids": [id]});
     let routes = Router::new().route("/disputed-orders", get(move || std::future::ready(Json(list.clone()))));
@@ -229,7 +230,7 @@ async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
     let orders = shop.replica_with_payments(Router::new().fallback(async || StatusCode::SERVICE_UNAVAILABLE)).await;
     let api = Fulfillments::new(orders.clone());
 
-    current.poll_disputes(admin).await.unwrap();
+    assert_eq!(refusal(current.ship(admin, id, ShipOrder::default()).await), "payment_disputed", "before any poll");
     previous_release.poll_disputes(admin).await.unwrap();
     assert_eq!(refusal(previous_release.ship(admin, id, ShipOrder::default()).await), "payment_disputed");
     assert_eq!(refusal(orders.ship(admin, id, ShipOrder::default()).await), "unavailable", "no list is stored");
