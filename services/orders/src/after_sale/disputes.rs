@@ -15,8 +15,10 @@ use service::{Caller, Error, Found, TokenKeys};
 
 use crate::{Orders, SERVICE};
 
-/// The longest time for which a new dispute does not stop a shipment, while payments is reachable.
+/// A dispute that arrives within this time before payments goes down is unknown until it is back.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// How long a shipment waits for the latest list, before it goes by the stored one.
+const REFRESH_TIMEOUT: Duration = Duration::from_secs(1);
 
 database::statements! {
     DISPUTE_REVISION = "SELECT revision FROM disputed_orders";
@@ -51,8 +53,17 @@ impl Orders {
         Ok(())
     }
 
-    /// Returns those of these orders that have a disputed payment. Only without a stored list does it ask payments.
+    /// Returns those of these orders that have a disputed payment. It needs payments only if no list is stored.
     pub(crate) async fn disputed(&self, caller: &Caller, ids: &[OrderId]) -> Result<Vec<OrderId>, Error> {
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        // A dispute that the console already shows must stop the parcel, without waiting for the next poll.
+        let reader = caller.with_idempotency_key(None);
+        let refreshed = tokio::time::timeout(REFRESH_TIMEOUT, self.poll_disputes(&reader)).await;
+        if let Err(error) = refreshed.map_err(Error::unavailable).flatten() {
+            tracing::debug!(?error, "going by the stored list of disputed orders");
+        }
         let stored = self.database.read().await?.query_opt(DISPUTED_AMONG, &[&ids]).await?;
         match stored {
             Some(row) => Ok(row.get(0)),

@@ -30,7 +30,7 @@ pub trait ProtectionApi: Send + Sync {
     async fn payments_to_review(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
 
     /// List the orders that have an undecided or lost dispute ({access}). The orders service polls this.
-    #[get("/disputed-orders", admin)]
+    #[get("/disputed-orders", staff(OrdersRead))]
     async fn disputed_orders(&self, caller: &Caller, query: KnownDisputes) -> Result<DisputedOrders, Error>;
 }
 
