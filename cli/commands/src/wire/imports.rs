@@ -16,7 +16,8 @@ use users_client::UsersClient;
 use users_client::imports::UserImportsApi;
 
 use super::error::Error;
-use super::open::{few, open_catalogue, open_database};
+use super::open::{few, open_database};
+use super::operators::open_catalogue;
 use super::settings::Settings;
 use super::{schemas, shop};
 use crate::service_name::ServiceName;

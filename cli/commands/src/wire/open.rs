@@ -8,7 +8,7 @@ use shop_settings::CurrentShop;
 
 use super::error::Error;
 use super::settings::{Messages, Settings};
-use super::{names, schemas, shop};
+use super::{names, schemas};
 use crate::service_name::ServiceName;
 
 /// Opens a service's connection pool and checks its schema.
@@ -63,13 +63,6 @@ pub async fn catalogue(
         }
         None => products::Products::new(database, config),
     })
-}
-
-/// Opens the products service for a command.
-pub async fn open_catalogue(settings: &Settings) -> Result<Arc<products::Products>, Error> {
-    let database = open_database(settings, ServiceName::Products).await?;
-    let shop = shop::for_command(settings, &database).await?;
-    catalogue(settings, database, &shop).await
 }
 
 /// Pool limits for a command: at most two connections, none kept warm.

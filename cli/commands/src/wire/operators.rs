@@ -11,7 +11,7 @@ use users_client::UsersApi;
 
 use super::error::Error;
 use super::names;
-use super::open::{few, open_database, transport};
+use super::open::{catalogue, few, open_database, transport};
 use super::schemas::tables;
 use super::settings::Settings;
 use super::shop;
@@ -47,6 +47,13 @@ pub async fn sagas(settings: &Settings) -> Result<Arc<dyn OrdersApi>, Error> {
     let cart = Arc::new(cart_client::CartClient::http(&settings.url_or_default(ServiceName::Cart)?)?);
     let config = settings.tunables.orders(&shop::for_command(settings, &database).await?)?;
     Ok(orders::Orders::new(database, cart.clone(), cart, config))
+}
+
+/// Opens the products service for a command.
+pub async fn open_catalogue(settings: &Settings) -> Result<Arc<products::Products>, Error> {
+    let database = open_database(settings, ServiceName::Products).await?;
+    let shop = shop::for_command(settings, &database).await?;
+    catalogue(settings, database, &shop).await
 }
 
 /// Opens the analytics service.

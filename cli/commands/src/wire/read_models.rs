@@ -3,6 +3,11 @@
 //! The services keep them up to date. That is not enough after an upgrade or a restore: the source may be down, or
 //! still run a release that knows no such read model.
 
+use content::StoredSettings;
+use database::migrate::Step;
+use database::{Database, Login, PoolLimits};
+use serde_json::{Value, json};
+use shop_settings::Shop;
 use tokio_postgres::Client;
 use uuid::Uuid;
 
@@ -12,12 +17,12 @@ use super::owner::connect;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 
-/// Updates the read models after migrating one service or all.
-pub(super) async fn fill(settings: &Settings, service: Option<ServiceName>) -> Result<(), Error> {
-    if service.is_some_and(|one| !matches!(one, ServiceName::Payments | ServiceName::Orders)) {
-        return Ok(());
+/// Updates the read models after one service or all were migrated with these `steps`.
+pub(super) async fn fill(settings: &Settings, service: Option<ServiceName>, steps: &[Step]) -> Result<(), Error> {
+    let mut results = vec![copy_settings(settings, service).await];
+    if service.is_none_or(|one| matches!(one, ServiceName::Cart | ServiceName::Payments | ServiceName::Orders)) {
+        results.extend([copy_disputes(settings).await, copy_tags(settings, steps).await]);
     }
-    let results = [copy_disputes(settings).await];
     match results.into_iter().collect() {
         // The other schema may be out of reach, or not migrated yet.
         Err(error) if service.is_some() => {
@@ -28,12 +33,60 @@ pub(super) async fn fill(settings: &Settings, service: Option<ServiceName>) -> R
     }
 }
 
+/// Replaces any other revision, so that a restore leaves no newer one behind.
+async fn copy_settings(settings: &Settings, only: Option<ServiceName>) -> Result<(), Error> {
+    const STORE: &str = "INSERT INTO shop_settings_cache AS cache (revision, settings) VALUES ($1, $2)
+        ON CONFLICT (only_row) DO UPDATE SET revision = $1, settings = $2 WHERE cache.revision <> $1";
+    let stored = stored_settings(settings).await?;
+    let mut shop = json!(stored.shop(&Shop::default())?.without_password());
+    // This command may lack the services' CART_CURRENCY, so a currency that the merchant has not set is left to them.
+    shop["currency"] = stored.settings["currency"].clone();
+    for service in
+        Settings::with_database().filter(|it| *it != ServiceName::Cart && only.is_none_or(|only| only == *it))
+    {
+        open(settings, service).await?.execute(STORE, &[&stored.revision, &shop]).await?;
+    }
+    Ok(())
+}
+
+async fn stored_settings(settings: &Settings) -> Result<StoredSettings, Error> {
+    // A shop whose cart service has yet to be migrated has set nothing.
+    let is_new = "SELECT to_regclass('shop_settings') IS NULL";
+    if open(settings, ServiceName::Cart).await?.query_one(is_new, &[]).await?.get(0) {
+        return Ok(StoredSettings::default());
+    }
+    let url = names::migration_url(settings, ServiceName::Cart).await?;
+    let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
+    let database = Database::connect(&Login::of_service(&url, cart::SERVICE, cart::SCHEMA), &limits)?;
+    let stored = content::stored_settings(&database).await;
+    database.close();
+    Ok(stored?)
+}
+
 async fn copy_disputes(settings: &Settings) -> Result<(), Error> {
     let (from, to) = (open(settings, ServiceName::Payments).await?, open(settings, ServiceName::Orders).await?);
     let list = from.query_one(payments::lifecycle::DISPUTED_ORDERS, &[&None::<Uuid>]).await?;
     let (revision, ids): (Uuid, Vec<Uuid>) = (list.get("revision"), list.get("order_ids"));
     to.execute(orders::lifecycle::STORE_DISPUTED_ORDERS, &[&revision, &ids]).await?;
     Ok(())
+}
+
+/// Works in one transaction, so a running cart service keeps its tags until all are copied.
+async fn copy_tags(settings: &Settings, steps: &[Step]) -> Result<(), Error> {
+    let (from, mut to) = (open(settings, ServiceName::Orders).await?, open(settings, ServiceName::Cart).await?);
+    let tx = to.transaction().await?;
+    // A feed that was rolled back and created again has other positions.
+    if steps.iter().any(|step| step.schema == orders::SCHEMA) {
+        tx.batch_execute(cart::lifecycle::FORGET_TAGS).await?;
+    }
+    let mut position: i64 = tx.query_one(cart::lifecycle::LOCK_TAG_FEED, &[]).await?.get("position");
+    loop {
+        let page: Value = from.query_one(orders::lifecycle::TAG_CHANGES, &[&position]).await?.get(0);
+        position = tx.query_one(cart::lifecycle::STORE_TAGS, &[&page]).await?.get("position");
+        if page["is_last"] == true {
+            return Ok(tx.commit().await?);
+        }
+    }
 }
 
 async fn open(settings: &Settings, service: ServiceName) -> Result<Client, Error> {

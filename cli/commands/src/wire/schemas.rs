@@ -138,14 +138,7 @@ pub async fn migrate_up(settings: &Settings, service: Option<ServiceName>) -> Re
     });
     let steps = migrate::up_everywhere(&targets, "declaring the queues", declare).await?;
     let_services_in(settings, service).await?;
-    Box::pin(super::read_models::fill(settings, service)).await?;
-    match Box::pin(super::shop::cache::fill(settings, both())).await {
-        // One service's migration may have no access to cart's database.
-        Err(error) if service.is_some() => {
-            tracing::info!(%error, "cannot cache the shop settings; the service's first start needs the cart service");
-        }
-        filled => filled?,
-    }
+    Box::pin(super::read_models::fill(settings, service, &steps)).await?;
     if service.is_none_or(|wanted| wanted == ServiceName::Analytics) {
         Box::pin(super::webhook_owners::settle(settings)).await?;
     }

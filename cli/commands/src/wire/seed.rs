@@ -3,7 +3,8 @@
 use super::accounts::open_users;
 use super::demo::shown_logins;
 use super::error::Error;
-use super::open::{open_catalogue, open_database};
+use super::open::open_database;
+use super::operators::open_catalogue;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 

@@ -250,7 +250,12 @@ async fn a_shop_on_rabbitmq_is_replaced_only_with_consent_and_finishes_its_order
     assert_refused(&restore(&shop, &[&unloadable, "--yes"]), "No data was replaced");
     assert_eq!(oracle::count(&owner, ORDERS).await, orders);
 
+    let rename =
+        "UPDATE cart.shop_settings SET revision = revision + 1, settings = settings || '{\"name\": \"Later\"}'";
+    owner.batch_execute(rename).await.expect("change a setting");
     let printed = succeeded(&restore(&shop, &[&file, "--yes"]));
+    let current_caches = "SELECT count(*) FROM orders.shop_settings_cache JOIN cart.shop_settings USING (revision)";
+    assert_eq!(oracle::count(&owner, current_caches).await, 1, "the restore has started a new revision");
     assert!(printed.contains("INV-2020 continues after number 9") && !printed.contains("may be undone"), "{printed}");
     assert!(!printed.contains("signing secret"), "it is unchanged: {printed}");
     assert_eq!(oracle::count(&owner, LAST_ORDER_NUMBER).await, last_order);

@@ -36,7 +36,8 @@ fn a_restore_rule_writes_only_the_tables_that_name_it() {
 #[test]
 fn a_restore_does_not_undo_going_live() {
     for (_, table) in declared_tables().iter().filter(|(_, table)| matches!(table.live, StoresMode | RevokesDemo)) {
-        assert!(!rules(table).is_empty(), "a restore reverts {}", table.name);
+        // A restore ends by filling these from cart's settings.
+        assert!(!rules(table).is_empty() || table.name == SETTINGS_CACHE.name, "a restore reverts {}", table.name);
     }
 }
 

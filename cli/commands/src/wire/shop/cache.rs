@@ -2,18 +2,10 @@
 
 use std::sync::Arc;
 
-use content::StoredSettings;
-use database::{Database, Login};
+use database::Database;
 use serde_json::{Value, json};
 use service::Error;
 use shop_settings::Shop;
-use tokio_postgres::Client;
-
-use crate::service_name::ServiceName;
-use crate::wire::open::few;
-use crate::wire::schemas::{ShopDatabase, migrate_status};
-use crate::wire::settings::Settings;
-use crate::wire::{self, names};
 
 database::statements! {
     READ = "SELECT settings FROM shop_settings_cache";
@@ -53,41 +45,4 @@ impl Cache {
         }
         Ok(())
     }
-}
-
-/// Copies cart's settings to the caches in these freshly migrated databases, each given with its owner. So a service can
-/// start without cart even the first time, and a restore leaves no other revision behind.
-pub async fn fill<'a>(
-    settings: &Settings,
-    databases: impl Iterator<Item = (&'a ShopDatabase, &'a Client)>,
-) -> Result<(), wire::Error> {
-    let stored = stored_settings(settings).await?;
-    let mut shop = json!(stored.shop(&Shop::default())?.without_password());
-    // This command may lack the services' CART_CURRENCY, so a currency that the merchant has not set is left to them.
-    shop["currency"] = stored.settings["currency"].clone();
-    for (database, owner) in databases {
-        for schema in database.schemas.iter().filter(|it| ![cart::SERVICE, "messaging"].contains(&it.service())) {
-            let fill = format!(
-                "INSERT INTO {}.shop_settings_cache AS cache (revision, settings) VALUES ($1, $2)
-                 ON CONFLICT (only_row) DO UPDATE SET revision = $1, settings = $2 WHERE cache.revision <> $1",
-                schema.schema()
-            );
-            owner.execute(&fill, &[&stored.revision, &shop]).await?;
-        }
-    }
-    Ok(())
-}
-
-async fn stored_settings(settings: &Settings) -> Result<StoredSettings, wire::Error> {
-    let url = names::migration_url(settings, ServiceName::Cart).await?;
-    let database = Database::connect(&Login::of_service(&url, cart::SERVICE, cart::SCHEMA), &few())?;
-    let stored = content::stored_settings(&database).await;
-    database.close();
-    // A shop whose cart service has yet to be migrated has set nothing.
-    if stored.is_err()
-        && migrate_status(settings, Some(ServiceName::Cart)).await?.iter().all(|it| it.applied_at.is_none())
-    {
-        return Ok(StoredSettings::default());
-    }
-    Ok(stored?)
 }
