@@ -4,3 +4,4 @@ pub mod chaos;
 mod compensation;
 mod crash;
 mod oracle_rules;
+mod outages;

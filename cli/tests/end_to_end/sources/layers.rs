@@ -1,9 +1,10 @@
-//! Dependencies run one way: cli -> gateway, services -> service, messaging -> database -> traces -> events.
+//! Dependencies run one way: cli -> gateway, services, modules -> service, messaging -> database -> events -> domain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use cargo_metadata::{DependencyKind, MetadataCommand};
 
+mod calls;
 mod modules;
 
 const SERVICES: &str = "users products cart orders payments analytics webhooks";
@@ -67,7 +68,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("content shop-import", "domain events database service shop-settings cart-client products-client");
     allow("shop-import", "products users-client orders-client payments-client spreadsheets catalogue-files");
     allow("products", "users-client demo-catalogue product-images cache");
-    allow("cart", "orders-client products-client pricing content");
+    allow("cart", "products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");
 

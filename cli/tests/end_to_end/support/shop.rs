@@ -286,11 +286,24 @@ impl Shop {
     /// the service cannot drain if they stall.
     pub async fn stop_gracefully(&mut self, service: &str) {
         self.signal(service, Signal::SIGTERM);
+        self.wait_for_exit(service).await;
+    }
+
+    async fn wait_for_exit(&mut self, service: &str) {
         let child = self.processes.get_mut(service).expect("it runs");
         while child.try_wait().expect("look at the process").is_none() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         self.processes.remove(service);
+    }
+
+    /// Stops all processes at once, as `stop_gracefully` does.
+    pub async fn stop_all(&mut self) {
+        let running = Vec::from_iter(self.processes.keys().cloned());
+        running.iter().for_each(|service| self.signal(service, Signal::SIGTERM));
+        for service in running {
+            self.wait_for_exit(&service).await;
+        }
     }
 
     /// Kills the service's process with SIGKILL.

@@ -5,11 +5,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Each module, and those beside it that it imports.
-type Imports = BTreeMap<String, BTreeSet<String>>;
+pub type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// Returns the Rust files below a folder of the repository: their relative paths, and their code without comment lines
 /// and inline tests.
-fn sources(folder: &str) -> Vec<(PathBuf, String)> {
+pub fn sources(folder: &str) -> Vec<(PathBuf, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder);
     let (mut paths, mut sources) = (vec![root.clone()], Vec::new());
     while let Some(path) = paths.pop() {
@@ -68,7 +68,7 @@ fn imports(folder: &str, prefix: &str) -> Imports {
 }
 
 /// A module in a cycle both imports and is imported. Removes all others until nothing changes.
-fn cycles(mut imports: Imports) -> Imports {
+pub fn cycles(mut imports: Imports) -> Imports {
     loop {
         let before = imports.clone();
         imports.retain(|module, others| {
