@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{AppId, Charges, DiscountId, Money, Percent, ReverseCharge, ShippingMethodId};
+use crate::{AppId, Charges, DiscountId, LocationId, Money, Percent, ReverseCharge, ShippingMethodId};
 
 /// The tax class of a product that names none.
 pub const STANDARD_TAX_CLASS: &str = "standard";
@@ -203,6 +203,10 @@ pub struct ChosenShipping {
     /// Whether the shopper collects the order.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub pickup: bool,
+    /// The stock location that a pickup method had at checkout; absent if it had none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
+    pub location_id: Option<LocationId>,
     /// The place at which a pickup is taxed; absent if the shipping address decides the tax.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]

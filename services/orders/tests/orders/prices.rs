@@ -66,6 +66,7 @@ pub fn discounted_at(shop: &Shop, percent_off: &str, shipping: &str, [goods, boo
         id: ShippingMethodId::new(),
         name: Some("Express".to_owned()),
         pickup: false,
+        location_id: None,
         taxed_at: None,
         app_option_id: None,
         description: None,

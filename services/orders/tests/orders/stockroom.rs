@@ -89,13 +89,14 @@ impl Products {
     }
 
     /// Links an instance to this stub, and to a cart service whose method of `pickup` belongs to the store.
+    /// Without a `pickup`, cart is down.
     async fn stockroom(self: &Arc<Self>, shop: &Shop, pickup: Option<&Checkout>) -> Stockroom {
         let method = |it: &Checkout| {
             json!({"id": it.0.breakdown.as_ref().unwrap().shipping_method.as_ref().unwrap().id, "country_code": "DE",
                 "is_default": false, "pickup": true, "location_id": STORE, "price": eur("0")})
         };
-        let methods = json!({"items": Vec::from_iter(pickup.map(method))});
-        let routes = Router::new().route("/shipping-methods", get(move || std::future::ready(Json(methods.clone()))));
+        let methods = pickup.map(|it| Json(json!({"items": [method(it)]}))).ok_or(axum::http::StatusCode::BAD_GATEWAY);
+        let routes = Router::new().route("/shipping-methods", get(move || std::future::ready(methods.clone())));
         let cart = Arc::new(cart_client::CartClient::http(&listen(routes).await).unwrap());
         Stockroom::new(shop.database.clone(), self.clone(), cart, keys())
     }
@@ -273,6 +274,14 @@ async fn a_pickup_takes_the_stock_of_its_location_while_that_exists() {
     let codes = Vec::from_iter(results.iter().map(|it| Some(&*it.error.as_ref()?.error)));
     assert_eq!(codes, [None, Some("insufficient_stock")]);
     assert_eq!(counts(&products.last(), &first), ([3, 0, 0], Some([3, 0])));
+
+    let mut third = discounted(&shop, "10", "0");
+    let chosen = third.0.breakdown.as_mut().unwrap().shipping_method.as_mut().unwrap();
+    (chosen.pickup, chosen.location_id) = (true, Some(STORE));
+    confirm(&shop, &third).await;
+    let without_cart = products.orders(&shop, None).await;
+    without_cart.ship(&shop.admin, third.id(), ShipOrder::default()).await.unwrap();
+    assert_eq!(counts(&products.last(), &third), ([3, 0, 0], Some([3, 0])), "the location of its checkout");
 
     products.has_lost_store.store(true, SeqCst);
     orders.ship(&shop.admin, second.id(), ShipOrder::default()).await.unwrap();

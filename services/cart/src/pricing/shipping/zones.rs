@@ -163,6 +163,7 @@ pub fn for_pricing(
             app_option_id,
             name: name.clone(),
             pickup: *pickup,
+            location_id: method.terms.location_id,
             taxed_at: pickup_place
                 .map(|place| TaxRegion { country_code: place.country_code.to_string(), region_code: region_of(place) }),
             description: description.clone(),

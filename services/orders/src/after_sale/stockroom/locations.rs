@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use domain::{LocationId, OrderId};
+use domain::{ChosenShipping, LocationId, OrderId};
 use orders_client::{ItemQuantity, Order, OrderItem};
 use products_client::order_stock::{ParcelCheck, PlannedParcel, ShortParcel};
 use service::{Error, Found};
@@ -44,19 +44,21 @@ impl Orders {
         let mut origins = Origins::default();
         let Some(stockroom) = &self.stockroom else { return Ok(origins) };
         let found = record::repository::by_id(&self.database.read().await?, ids).await?;
-        let pickup = |order: &Order| order.shipping_method.as_ref().filter(|it| it.pickup).map(|it| it.id);
-        let mut methods = Vec::new();
+        let mut methods = None;
         if named.is_none() && found.values().any(|order| pickup(order).is_some()) {
             match stockroom.cart.shipping_methods(&stockroom.caller()?).await {
-                Ok(found) => methods = found,
-                // A customer at the counter must not wait for the cart service. The total stock stays right.
-                Err(error) => tracing::warn!(?error, "failed to read a pickup's location; shipping without one"),
+                Ok(found) => methods = Some(found),
+                // A customer at the counter must not wait for the cart service.
+                Err(error) => tracing::warn!(?error, "failed to read a pickup's location; using that of its checkout"),
             }
         }
         let mut parcels: BTreeMap<LocationId, Vec<PlannedParcel>> = BTreeMap::new();
         for order in ids.iter().filter_map(|id| found.get(id)) {
-            let method = methods.iter().find(|method| Some(method.id) == pickup(order));
-            if let Some(location) = named.or(method.and_then(|method| method.terms.location_id)) {
+            let of_pickup = pickup(order).and_then(|chosen| match &methods {
+                Some(methods) => methods.iter().find(|method| method.id == chosen.id)?.terms.location_id,
+                None => chosen.location_id,
+            });
+            if let Some(location) = named.or(of_pickup) {
                 parcels.entry(location).or_default().push(planned(order, items));
             }
         }
@@ -88,6 +90,10 @@ impl Stockroom {
             result => result,
         }
     }
+}
+
+fn pickup(order: &Order) -> Option<&ChosenShipping> {
+    order.shipping_method.as_ref().filter(|method| method.pickup)
 }
 
 /// Returns the goods of a parcel. Invalid `items` are left to the shipment, which rejects them.
