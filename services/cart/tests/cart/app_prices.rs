@@ -353,7 +353,7 @@ async fn many_quotes_leave_room_for_a_checkout() {
 }
 
 #[tokio::test]
-async fn apps_get_the_stored_tags_or_are_not_asked() {
+async fn apps_get_all_facts_or_are_not_asked() {
     let it = Fixture::open(&[CheckoutRules, Capability::Discounts]).await;
     it.reply(RULES, json!({"errors": [{"message": "Blocked."}]}));
     it.reply("discounts.list", json!({"discounts": []}));
@@ -373,6 +373,10 @@ async fn apps_get_the_stored_tags_or_are_not_asked() {
         assert_eq!(Vec::from_iter(it.requests().iter().map(|it| &it["data"]["customer"]["tags"])), [&expected; 2]);
     }
     assert_eq!(it.shop.number("SELECT count(*) FROM customer_tags").await, 0);
+
+    // Without categories and groups, the quote would lack the app's discounts.
+    it.shop.catalogue.is_down.store(true, std::sync::atomic::Ordering::Relaxed);
+    assert_eq!(refusal(it.quote(&london(None)).await), "unavailable");
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -31,6 +31,8 @@ pub const SOON: Duration = Duration::from_secs(20);
 pub struct OtherCatalogue {
     products: Arc<Mutex<HashMap<ProductId, Product>>>,
     pub calls: Arc<AtomicUsize>,
+    /// Whether lookups of prices fail.
+    pub is_down: Arc<AtomicBool>,
 }
 
 impl OtherCatalogue {
@@ -47,6 +49,15 @@ impl OtherCatalogue {
             let products = catalogue.products.lock().expect("not poisoned");
             Json(query.ids.iter().filter_map(|id| products.get(id).cloned()).collect())
         }
+        async fn prices(
+            State(catalogue): State<OtherCatalogue>,
+            _: String,
+        ) -> Result<Json<serde_json::Value>, service::Error> {
+            match catalogue.is_down.load(Ordering::Relaxed) {
+                true => Err(service::Error::unavailable("down")),
+                false => Ok(Json(serde_json::json!({"currency": "EUR", "prices": []}))),
+            }
+        }
         /// Every upload exists, except [`MISSING_IMAGE`].
         async fn image(uri: axum::http::Uri) -> axum::response::Response {
             use axum::response::IntoResponse;
@@ -61,7 +72,7 @@ impl OtherCatalogue {
             .route("/products/batch", get(batch))
             .route("/locations", locations)
             .route("/pictures/{file}", get(image))
-            .route("/prices/lookup", post(async |_: String| Json(serde_json::json!({"currency": "EUR", "prices": []}))))
+            .route("/prices/lookup", post(prices))
             .route("/memberships/{id}", get(async || Json(serde_json::json!({"show_net_prices": false}))))
             .with_state(self.clone());
         format!("http://{}", listen(router).await)

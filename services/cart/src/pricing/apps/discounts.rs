@@ -107,7 +107,7 @@ pub fn unavailable() -> Error {
 fn offered(rules: &Rules, replies: &Replies, mut request: ListDiscounts) -> Result<Vec<AppliedDiscount>, Error> {
     let market = Market { country_code: request.country_code.clone(), currency: Some(request.currency_code) };
     let subject = Subject::new(request.source, market, &request.lines, request.customer.as_ref());
-    let Some(facts) = replies.facts(subject)? else { return Ok(Vec::new()) };
+    let facts = replies.facts(subject)?.ok_or_else(|| Error::unavailable("discount apps need the products service"))?;
     facts.fill(&mut request.lines, request.customer.as_mut())?;
     let apps = || rules.apps_with(Capability::Discounts);
     let (received, mut offers) = (Pending::join(apps().map(|app| replies.to(app, &request)))?, Vec::new());
