@@ -522,9 +522,9 @@ async fn keep_pool(pool: WeakPool, limits: PoolLimits, name: String) {
 }
 
 async fn warm_up(pool: &Pool, warm: usize) {
-    let missing = warm.saturating_sub(pool.status().size);
-    let mut held: Vec<Object> = Vec::with_capacity(missing);
-    for _ in 0..missing {
+    let mut held: Vec<Object> = Vec::new();
+    // Requests open connections too. Asking for more than are still missing would wait for those held here.
+    while pool.status().size < warm && held.len() < warm {
         match pool.get().await {
             Ok(object) => held.push(object),
             Err(error) => {
