@@ -154,6 +154,15 @@ CREATE TABLE secret_encryption (
     CONSTRAINT secret_encryption_pkey PRIMARY KEY (shop)
 );
 
+-- The last known shop settings, for a start while the cart service is down (ADR 39)
+CREATE TABLE shop_settings_cache (
+    only_row boolean NOT NULL DEFAULT true,
+    revision bigint NOT NULL,
+    settings jsonb NOT NULL,
+    CONSTRAINT shop_settings_cache_pkey PRIMARY KEY (only_row),
+    CONSTRAINT shop_settings_cache_only_row_check CHECK (only_row)
+);
+
 CREATE TABLE visit_orders (
     order_id uuid NOT NULL,
     day date NOT NULL,

@@ -98,6 +98,26 @@ CREATE INDEX carts_active_of_user ON carts (user_id) WHERE status = 'active'::te
 CREATE UNIQUE INDEX carts_of_order ON carts (order_id) WHERE order_id IS NOT NULL;
 CREATE INDEX carts_reopened ON carts (reopened_at) WHERE status = 'active'::text AND reopened_at IS NOT NULL;
 
+-- How far customer_tags has followed the changes in the orders service
+CREATE TABLE customer_tag_feed (
+    singleton boolean NOT NULL DEFAULT true,
+    "position" bigint NOT NULL DEFAULT 0,
+    -- Whether it has ever reached their end. Until then, no tags are known
+    is_complete boolean NOT NULL DEFAULT false,
+    CONSTRAINT customer_tag_feed_pkey PRIMARY KEY (singleton),
+    CONSTRAINT customer_tag_feed_singleton_check CHECK (singleton)
+);
+
+-- The tagged customers of the orders service, for apps
+CREATE TABLE customer_tags (
+    customer_id uuid NOT NULL,
+    -- The email address in lower case, and the ids of the account and of buyers without an address
+    keys text[] NOT NULL,
+    tags text[] NOT NULL,
+    CONSTRAINT customer_tags_pkey PRIMARY KEY (customer_id)
+);
+CREATE INDEX customer_tags_keys ON customer_tags USING gin (keys) WITH (fastupdate=off);
+
 -- one row; whoever changes destinations, by hand too, writes another revision; none before the first
 CREATE TABLE destination_revisions (
     latest boolean NOT NULL DEFAULT true,
@@ -379,6 +399,14 @@ CREATE TABLE posts (
     CONSTRAINT posts_blog_slug_key UNIQUE (blog, slug)
 );
 CREATE INDEX posts_by_date ON posts (published_at, id);
+
+-- The markets of the price lists as last polled, for a start while the products service is down
+CREATE TABLE price_markets (
+    latest boolean NOT NULL DEFAULT true,
+    lists jsonb NOT NULL,
+    CONSTRAINT price_markets_pkey PRIMARY KEY (latest),
+    CONSTRAINT price_markets_latest_check CHECK (latest)
+);
 
 -- Copy of names and prices, from ProductCreated and ProductUpdated; only newer versions are written, rows are never deleted
 CREATE TABLE products (

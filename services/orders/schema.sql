@@ -4,6 +4,8 @@
 
 CREATE SEQUENCE order_numbers START 100001;
 
+CREATE SEQUENCE tag_positions START 1;
+
 -- The last position given out. Its row lock makes positions commit in ascending order
 CREATE TABLE change_feed (
     singleton boolean NOT NULL DEFAULT true,
@@ -68,6 +70,10 @@ CREATE INDEX customer_users_customer ON customer_users (customer_id);
 CREATE TRIGGER customer_users_erase_imported AFTER DELETE ON customer_users
     FOR EACH ROW
     EXECUTE FUNCTION erase_imported();
+-- Last defined in migration 0077_tag_changes
+CREATE TRIGGER customer_users_record_tag_change AFTER INSERT OR UPDATE OF customer_id ON customer_users
+    FOR EACH ROW WHEN (substr(new.user_id::text, 15, 1) = '8'::text)
+    EXECUTE FUNCTION record_tag_change();
 
 CREATE TABLE customers (
     id uuid NOT NULL,
@@ -106,10 +112,18 @@ CREATE INDEX customers_words ON customers USING gin (words) WITH (gin_pending_li
 CREATE TRIGGER changes_record_customer_event AFTER UPDATE ON customers
     FOR EACH ROW WHEN (new.words IS NOT NULL AND (old.words IS NULL OR old.email IS DISTINCT FROM new.email OR old.name IS DISTINCT FROM new.name OR old.phone IS DISTINCT FROM new.phone OR old.tags IS DISTINCT FROM new.tags OR old.addresses IS DISTINCT FROM new.addresses OR old.account_id IS DISTINCT FROM new.account_id OR old.consent_at IS DISTINCT FROM new.consent_at))
     EXECUTE FUNCTION record_customer_event();
+-- Last defined in migration 0077_tag_changes
+CREATE TRIGGER changes_record_tag_change AFTER UPDATE ON customers
+    FOR EACH ROW WHEN (old.tags <> new.tags OR new.tags <> '{}'::text[] AND (old.email IS DISTINCT FROM new.email OR old.account_id IS DISTINCT FROM new.account_id))
+    EXECUTE FUNCTION record_tag_change();
 -- Last defined in migration 0059_customer_integrations
 CREATE TRIGGER deletions_record_customer_event AFTER DELETE ON customers
     FOR EACH ROW WHEN (old.words IS NOT NULL)
     EXECUTE FUNCTION record_customer_event();
+-- Last defined in migration 0077_tag_changes
+CREATE TRIGGER deletions_record_tag_change AFTER DELETE ON customers
+    FOR EACH ROW WHEN (old.tags <> '{}'::text[])
+    EXECUTE FUNCTION record_tag_change();
 
 -- Each row counts against its network's limit until it expires
 CREATE TABLE declined_payments (
@@ -131,6 +145,15 @@ CREATE TABLE delivery_reports (
     CONSTRAINT delivery_reports_pkey PRIMARY KEY (order_id)
 );
 CREATE INDEX delivery_reports_due ON delivery_reports (due_at);
+
+-- the payments service's last list of orders with an undecided or lost dispute; without a row, they are unknown
+CREATE TABLE disputed_orders (
+    singleton boolean NOT NULL DEFAULT true,
+    revision uuid NOT NULL,
+    order_ids uuid[] NOT NULL,
+    CONSTRAINT disputed_orders_pkey PRIMARY KEY (singleton),
+    CONSTRAINT disputed_orders_singleton_check CHECK (singleton)
+);
 
 -- completions that may have redeemed discounts; deleted when the order is stored or the release is requested
 CREATE TABLE draft_completions (
@@ -250,10 +273,18 @@ CREATE TABLE fulfillments (
     CONSTRAINT fulfillments_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
     CONSTRAINT fulfillments_number_check CHECK (number > 0)
 );
+-- Last defined in migration 0076_stock_moves
+CREATE CONSTRAINT TRIGGER cancelled_parcels_record_moves AFTER UPDATE OF cancelled_at ON fulfillments DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (old.cancelled_at IS NULL AND new.cancelled_at IS NOT NULL)
+    EXECUTE FUNCTION record_parcel_moves();
 -- Last defined in migration 0057_delivery_reports
 CREATE TRIGGER fulfillments_queue_delivery_reports AFTER INSERT OR UPDATE OF tracking, cancelled_at ON fulfillments
     FOR EACH ROW WHEN (new.tracking IS NOT NULL)
     EXECUTE FUNCTION queue_delivery_report('order_id');
+-- Last defined in migration 0076_stock_moves
+CREATE CONSTRAINT TRIGGER parcels_record_moves AFTER INSERT ON fulfillments DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (new.id <> new.order_id)
+    EXECUTE FUNCTION record_parcel_moves();
 -- Last defined in migration 0061_search_words
 CREATE TRIGGER parcels_update_words AFTER INSERT OR UPDATE OF tracking ON fulfillments
     FOR EACH ROW
@@ -623,6 +654,10 @@ CREATE TRIGGER edits_queue_stock_reports AFTER INSERT ON order_items
 CREATE TRIGGER edits_update_words AFTER INSERT ON order_items
     FOR EACH ROW WHEN (new.edit_id IS NOT NULL)
     EXECUTE FUNCTION update_order_words();
+-- Last defined in migration 0076_stock_moves
+CREATE CONSTRAINT TRIGGER restocks_record_moves AFTER UPDATE OF restocked, written_off ON order_items DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (old.restocked <> new.restocked OR old.written_off <> new.written_off)
+    EXECUTE FUNCTION record_restock_moves();
 -- Last defined in migration 0067_stock_reports
 CREATE TRIGGER units_queue_stock_reports AFTER UPDATE OF shipped, cancelled, restocked, written_off ON order_items
     FOR EACH ROW WHEN (old.shipped <> new.shipped OR old.cancelled <> new.cancelled OR old.restocked <> new.restocked OR old.written_off <> new.written_off)
@@ -961,6 +996,10 @@ CREATE TABLE restock_locations (
     CONSTRAINT restock_locations_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE,
     CONSTRAINT restock_locations_quantity_check CHECK (quantity > 0)
 );
+-- Last defined in migration 0076_stock_moves
+CREATE CONSTRAINT TRIGGER locations_record_moves AFTER INSERT OR UPDATE OF quantity ON restock_locations DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW
+    EXECUTE FUNCTION locate_restock_moves();
 
 CREATE TABLE return_items (
     return_id uuid NOT NULL,
@@ -1101,6 +1140,33 @@ CREATE TABLE schema_migrations (
     CONSTRAINT schema_migrations_pkey PRIMARY KEY (version)
 );
 
+-- The last known shop settings, for a start while the cart service is down (ADR 39)
+CREATE TABLE shop_settings_cache (
+    only_row boolean NOT NULL DEFAULT true,
+    revision bigint NOT NULL,
+    settings jsonb NOT NULL,
+    CONSTRAINT shop_settings_cache_pkey PRIMARY KEY (only_row),
+    CONSTRAINT shop_settings_cache_only_row_check CHECK (only_row)
+);
+
+-- changes to the units on the shelves, until the products service has their times
+CREATE TABLE stock_moves (
+    id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    order_id uuid NOT NULL,
+    -- the version of the order with the change
+    version bigint NOT NULL,
+    product_id uuid NOT NULL,
+    location_id uuid,
+    shipped integer NOT NULL DEFAULT 0,
+    restocked integer NOT NULL DEFAULT 0,
+    written_off integer NOT NULL DEFAULT 0,
+    -- when the response to the change stops waiting for its report
+    made_at timestamp with time zone NOT NULL DEFAULT clock_timestamp() + '00:00:02'::interval,
+    CONSTRAINT stock_moves_pkey PRIMARY KEY (id),
+    CONSTRAINT stock_moves_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE
+);
+CREATE INDEX stock_moves_of_order ON stock_moves (order_id);
+
 -- orders whose units must be reported to the products service
 CREATE TABLE stock_reports (
     order_id uuid NOT NULL,
@@ -1118,6 +1184,14 @@ CREATE TABLE suppressions (
     mailbox uuid NOT NULL,
     unsubscribed_at timestamp with time zone NOT NULL DEFAULT now(),
     CONSTRAINT suppressions_pkey PRIMARY KEY (mailbox)
+);
+
+-- the latest change of each customer who has or had tags; the feed of the cart service's read model
+CREATE TABLE tag_changes (
+    customer_id uuid NOT NULL,
+    "position" bigint NOT NULL DEFAULT next_tag_position(),
+    CONSTRAINT tag_changes_pkey PRIMARY KEY (customer_id),
+    CONSTRAINT tag_changes_position_key UNIQUE ("position")
 );
 
 -- what happened to an order, across services: each event that moved its saga, each it caused, and each correction of its address
@@ -1492,6 +1566,19 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- Last defined in migration 0076_stock_moves
+CREATE FUNCTION locate_restock_moves()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+BEGIN
+    INSERT INTO stock_moves (order_id, version, product_id, location_id, restocked)
+    SELECT id, version, NEW.product_id, side.location_id, side.sign * (NEW.quantity - coalesce(OLD.quantity, 0))
+    FROM orders, (VALUES (NEW.location_id, 1), (NULL, -1)) AS side (location_id, sign) WHERE id = NEW.order_id;
+    RETURN NULL;
+END $function$;
+
 -- Hash of an address without its case, its +tag and Gmail's dots
 -- Last defined in migration 0065_reminders
 CREATE FUNCTION mailbox_of(email text)
@@ -1540,6 +1627,17 @@ CREATE FUNCTION name_words(name text)
  LANGUAGE sql
  IMMUTABLE PARALLEL SAFE STRICT
 RETURN array_remove(regexp_split_to_array(regexp_replace("left"(fold_text(name), 400), '[\u3041-\u30FF\u3400-\u9FFF\uAC00-\uD7A3]'::text, ' \& '::text, 'g'::text), '[\u0001-\u002F\u003A-\u0040\u005B-\u0060\u007B-\u00BF\u02BC\u2000-\u206F\u3000-\u3003]+'::text), ''::text);
+
+-- Last defined in migration 0077_tag_changes
+CREATE FUNCTION next_tag_position()
+ RETURNS bigint
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('orders.customers')::bigint);
+    RETURN nextval('tag_positions');
+END $function$;
 
 -- Gives the next positions to committed changes. Rows that stay locked are left for a later call
 -- Last defined in migration 0028_changes
@@ -1727,6 +1825,39 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- Last defined in migration 0076_stock_moves
+CREATE FUNCTION record_parcel_moves()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+BEGIN
+    INSERT INTO stock_moves (order_id, version, product_id, location_id, shipped)
+    SELECT o.id, o.version, i.product_id,
+        CASE WHEN (i.price_details @> '{"needs_no_shipping": true}') IS NOT TRUE THEN NEW.location_id END,
+        CASE TG_OP WHEN 'INSERT' THEN p.quantity ELSE -p.quantity END
+    FROM orders o JOIN order_items i ON i.order_id = o.id
+        JOIN fulfillment_items p ON p.fulfillment_id = NEW.id AND p.product_id = coalesce(i.line_key, i.product_id)
+    WHERE o.id = NEW.order_id;
+    RETURN NULL;
+END $function$;
+
+-- Last defined in migration 0076_stock_moves
+CREATE FUNCTION record_restock_moves()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+AS $function$
+DECLARE
+    lost integer := NEW.written_off - OLD.written_off;
+    -- Cancelled units never left their shelf.
+    came_back integer := NEW.restocked - OLD.restocked + lost - (NEW.cancelled - OLD.cancelled);
+BEGIN
+    INSERT INTO stock_moves (order_id, version, product_id, restocked, written_off)
+    SELECT id, version, NEW.product_id, came_back, lost FROM orders WHERE id = NEW.order_id AND (came_back, lost) <> (0, 0);
+    RETURN NULL;
+END $function$;
+
 -- Last defined in migration 0058_payment_pages
 CREATE FUNCTION record_sales(sold uuid[], copied_time timestamp with time zone)
  RETURNS void
@@ -1760,6 +1891,24 @@ BEGIN
         WHERE order_id = orders.id) AS items
     WHERE id = ANY (sold)
     ON CONFLICT DO NOTHING;
+END $function$;
+
+-- Last defined in migration 0077_tag_changes
+CREATE FUNCTION record_tag_change()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'orders'
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+    IF TG_TABLE_NAME = 'customers' THEN
+        INSERT INTO tag_changes (customer_id) VALUES (OLD.id)
+            ON CONFLICT (customer_id) DO UPDATE SET position = excluded.position;
+    ELSE
+        INSERT INTO tag_changes (customer_id) SELECT id FROM customers WHERE id IN (OLD.customer_id, NEW.customer_id) AND tags <> '{}'
+            ON CONFLICT (customer_id) DO UPDATE SET position = excluded.position;
+    END IF;
+    RETURN NULL;
 END $function$;
 
 -- Last defined in migration 0026_invoices

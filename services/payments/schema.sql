@@ -106,6 +106,14 @@ CREATE TABLE connections (
     CONSTRAINT connections_name_check CHECK (name = ANY (ARRAY['stripe'::text, 'paypal'::text]))
 );
 
+-- Replaced by each change of a dispute. It is random, so that none repeats after a restore
+CREATE TABLE dispute_revision (
+    singleton boolean NOT NULL DEFAULT true,
+    revision uuid NOT NULL DEFAULT gen_random_uuid(),
+    CONSTRAINT dispute_revision_pkey PRIMARY KEY (singleton),
+    CONSTRAINT dispute_revision_singleton_check CHECK (singleton)
+);
+
 -- Disputes as the provider reports them; withdrawn money is also a row in refunds
 CREATE TABLE disputes (
     payment_id uuid NOT NULL,
@@ -127,6 +135,10 @@ CREATE TABLE disputes (
     CONSTRAINT disputes_status_check CHECK (status = ANY (ARRAY['inquiry'::text, 'closed'::text, 'open'::text, 'lost'::text, 'won'::text]))
 );
 CREATE INDEX disputes_open ON disputes (created_at) WHERE status = ANY (ARRAY['inquiry'::text, 'open'::text]);
+-- Last defined in migration 0032_dispute_revision
+CREATE TRIGGER disputes_revise AFTER INSERT OR DELETE OR UPDATE OF status ON disputes
+    FOR EACH ROW
+    EXECUTE FUNCTION revise_disputes();
 
 -- Audit trail: append-only; envelope is what was published, byte for byte (hence json, not jsonb)
 CREATE TABLE events (
@@ -449,6 +461,15 @@ CREATE TABLE shop_mode (
     CONSTRAINT shop_mode_only_row_check CHECK (only_row)
 );
 
+-- The last known shop settings, for a start while the cart service is down (ADR 39)
+CREATE TABLE shop_settings_cache (
+    only_row boolean NOT NULL DEFAULT true,
+    revision bigint NOT NULL,
+    settings jsonb NOT NULL,
+    CONSTRAINT shop_settings_cache_pkey PRIMARY KEY (only_row),
+    CONSTRAINT shop_settings_cache_only_row_check CHECK (only_row)
+);
+
 -- The payment intent of each payment through Stripe; never changed once it is there
 CREATE TABLE stripe_intents (
     payment_id uuid NOT NULL,
@@ -572,4 +593,15 @@ BEGIN
     DELETE FROM events_default
     WHERE recorded_at < (today - days_kept)::timestamp AT TIME ZONE 'UTC'
       AND NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.event_id = events_default.event_id);
+END $function$;
+
+-- Last defined in migration 0032_dispute_revision
+CREATE FUNCTION revise_disputes()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'payments'
+AS $function$
+BEGIN
+    UPDATE dispute_revision SET revision = DEFAULT;
+    RETURN NULL;
 END $function$;

@@ -533,6 +533,10 @@ CREATE TABLE order_holds (
     units_version bigint,
     -- The contents of its bundles as they were sold; null without any
     bundles jsonb,
+    -- When each reported version of the order was applied
+    report_times jsonb,
+    -- Moves up to this version of the order have been compared with the counts
+    dated_version bigint,
     CONSTRAINT order_holds_pkey PRIMARY KEY (order_id),
     CONSTRAINT order_holds_answer CHECK ( CASE status WHEN 'refused'::text THEN refusal IS NOT NULL AND reservation_id IS NULL WHEN 'released'::text THEN true ELSE reservation_id IS NOT NULL AND expires_at IS NOT NULL END),
     CONSTRAINT order_holds_status CHECK (status = ANY (ARRAY['held'::text, 'committed'::text, 'refused'::text, 'released'::text]))
@@ -541,6 +545,10 @@ CREATE TABLE order_holds (
 CREATE TRIGGER releases_forget_untracked_sales AFTER UPDATE OF status ON order_holds
     FOR EACH ROW WHEN (new.status = 'released'::text)
     EXECUTE FUNCTION forget_untracked_sales();
+-- Last defined in migration 0059_count_times
+CREATE TRIGGER reports_record_time BEFORE UPDATE OF units_version ON order_holds
+    FOR EACH ROW WHEN (new.units_version > COALESCE(old.units_version, 0::bigint))
+    EXECUTE FUNCTION record_report_time();
 
 -- Unsent events; a leased row has its next_attempt_at in the future
 CREATE TABLE outbox (
@@ -957,11 +965,28 @@ CREATE TABLE search_vocabulary (
 );
 CREATE INDEX search_vocabulary_by_word ON search_vocabulary (word);
 
+-- The last known shop settings, for a start while the cart service is down (ADR 39)
+CREATE TABLE shop_settings_cache (
+    only_row boolean NOT NULL DEFAULT true,
+    revision bigint NOT NULL,
+    settings jsonb NOT NULL,
+    CONSTRAINT shop_settings_cache_pkey PRIMARY KEY (only_row),
+    CONSTRAINT shop_settings_cache_only_row_check CHECK (only_row)
+);
+
 -- Has a row until the open orders from before 0.5.0 have been reported
 CREATE TABLE stock_backfill (
     pending boolean NOT NULL,
     CONSTRAINT stock_backfill_pkey PRIMARY KEY (pending),
     CONSTRAINT stock_backfill_pending_check CHECK (pending)
+);
+
+-- The latest count of each variant at each location
+CREATE TABLE stock_counts (
+    product_id uuid NOT NULL,
+    location_id uuid NOT NULL,
+    counted_at timestamp with time zone NOT NULL,
+    CONSTRAINT stock_counts_pkey PRIMARY KEY (product_id, location_id)
 );
 
 -- Units at each location except the default one, which has available + committed - those of the other online locations
@@ -995,6 +1020,10 @@ CREATE TABLE stock_movements (
 );
 CREATE INDEX stock_movements_of_order ON stock_movements (order_id) WHERE order_id IS NOT NULL;
 CREATE INDEX stock_movements_of_product ON stock_movements (product_id, id);
+-- Last defined in migration 0059_count_times
+CREATE TRIGGER counts_record_time BEFORE INSERT ON stock_movements
+    FOR EACH ROW WHEN (new.kind = 'counted'::text AND new.order_id IS NULL)
+    EXECUTE FUNCTION record_count_time();
 
 CREATE TABLE translations (
     language text NOT NULL,
@@ -1504,6 +1533,19 @@ CREATE FUNCTION published_product_path(product_group uuid)
  STABLE PARALLEL SAFE STRICT
 RETURN (SELECT ('/products/'::text || product_groups.slug) FROM product_groups WHERE ((product_groups.id = published_product_path.product_group) AND (SELECT bool_or(((products.deleted_at IS NULL) AND (NOT products.is_draft))) AS bool_or FROM products WHERE (products.group_id = published_product_path.product_group))));
 
+-- Last defined in migration 0059_count_times
+CREATE FUNCTION record_count_time()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'catalog'
+AS $function$
+BEGIN
+    INSERT INTO stock_counts VALUES (NEW.product_id, NEW.location_id, clock_timestamp())
+        ON CONFLICT (product_id, location_id) DO UPDATE SET counted_at = excluded.counted_at;
+    -- A count without a difference stays out of the history.
+    RETURN CASE WHEN NEW.change <> 0 THEN NEW END;
+END $function$;
+
 -- Last defined in migration 0015_variants
 CREATE FUNCTION record_past_price()
  RETURNS trigger
@@ -1524,6 +1566,18 @@ AS $function$
 BEGIN
     INSERT INTO price_changes (product_id) VALUES (NEW.id) ON CONFLICT (product_id) DO UPDATE SET changed_in = DEFAULT;
     RETURN NULL;
+END $function$;
+
+-- Last defined in migration 0059_count_times
+CREATE FUNCTION record_report_time()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'catalog'
+AS $function$
+BEGIN
+    NEW.report_times := coalesce(OLD.report_times, '{}') || jsonb_build_object(NEW.units_version, clock_timestamp());
+    NEW.dated_version := coalesce(OLD.dated_version, OLD.units_version, 0);
+    RETURN NEW;
 END $function$;
 
 -- Last defined in migration 0026_redirects

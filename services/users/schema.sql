@@ -246,6 +246,15 @@ CREATE TABLE setup (
     CONSTRAINT setup_one_row CHECK (id)
 );
 
+-- The last known shop settings, for a start while the cart service is down (ADR 39)
+CREATE TABLE shop_settings_cache (
+    only_row boolean NOT NULL DEFAULT true,
+    revision bigint NOT NULL,
+    settings jsonb NOT NULL,
+    CONSTRAINT shop_settings_cache_pkey PRIMARY KEY (only_row),
+    CONSTRAINT shop_settings_cache_only_row_check CHECK (only_row)
+);
+
 CREATE TABLE staff_invitations (
     id uuid NOT NULL,
     email text NOT NULL,
