@@ -63,6 +63,10 @@ pub const REVISE_RULES: &str = "UPDATE destination_revisions SET revision = gen_
 /// Erases the hash of the email address from the redemptions of the user `$1`.
 pub const ERASE_REDEMPTIONS: &str = "UPDATE redemptions SET email_hash = '' WHERE user_id = $1";
 
+/// Replaces the stored markets of the price lists with the JSON `$1`.
+pub const STORE_MARKETS: &str =
+    "INSERT INTO price_markets (lists) VALUES ($1) ON CONFLICT (latest) DO UPDATE SET lists = excluded.lists";
+
 /// Empties the read model of customer tags.
 pub const FORGET_TAGS: &str =
     "UPDATE customer_tag_feed SET position = 0, is_complete = false; DELETE FROM customer_tags";

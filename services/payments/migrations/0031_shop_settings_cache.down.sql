@@ -1,1 +1,2 @@
+DROP FUNCTION cache_shop_mode CASCADE;
 DROP TABLE shop_settings_cache;

@@ -6,7 +6,11 @@
 use content::StoredSettings;
 use database::migrate::Step;
 use database::{Database, Login, PoolLimits};
+use domain::CorrelationId;
+use products::Products;
+use products_client::prices::PricesApi;
 use serde_json::{Value, json};
+use service::Caller;
 use shop_settings::Shop;
 use tokio_postgres::Client;
 use uuid::Uuid;
@@ -19,9 +23,12 @@ use crate::service_name::ServiceName;
 
 /// Updates the read models after one service or all were migrated with these `steps`.
 pub(super) async fn fill(settings: &Settings, service: Option<ServiceName>, steps: &[Step]) -> Result<(), Error> {
-    let mut results = vec![copy_settings(settings, service).await];
+    let mut results = vec![copy_settings(settings, service, steps).await];
     if service.is_none_or(|one| matches!(one, ServiceName::Cart | ServiceName::Payments | ServiceName::Orders)) {
         results.extend([copy_disputes(settings).await, copy_tags(settings, steps).await]);
+    }
+    if service.is_none_or(|one| one == ServiceName::Cart) {
+        results.push(Box::pin(copy_markets(settings)).await);
     }
     match results.into_iter().collect() {
         // The other schema may be out of reach, or not migrated yet.
@@ -34,10 +41,18 @@ pub(super) async fn fill(settings: &Settings, service: Option<ServiceName>, step
 }
 
 /// Replaces any other revision, so that a restore leaves no newer one behind.
-async fn copy_settings(settings: &Settings, only: Option<ServiceName>) -> Result<(), Error> {
+async fn copy_settings(settings: &Settings, only: Option<ServiceName>, steps: &[Step]) -> Result<(), Error> {
     const STORE: &str = "INSERT INTO shop_settings_cache AS cache (revision, settings) VALUES ($1, $2)
         ON CONFLICT (only_row) DO UPDATE SET revision = $1, settings = $2 WHERE cache.revision <> $1";
-    let stored = stored_settings(settings).await?;
+    let cart = pool(settings, ServiceName::Cart).await?;
+    let stored = content::stored_settings(&cart).await;
+    cart.close();
+    let is_new = steps.iter().any(|step| step.version == 1 && step.schema != "messaging");
+    let stored = match stored {
+        // A service whose schema was only just created belongs to a new shop, even if cart has yet to be migrated.
+        Err(_) if only.is_some() && is_new => StoredSettings::default(),
+        stored => stored?,
+    };
     let mut shop = json!(stored.shop(&Shop::default())?.without_password());
     // This command may lack the services' CART_CURRENCY, so a currency that the merchant has not set is left to them.
     shop["currency"] = stored.settings["currency"].clone();
@@ -49,18 +64,16 @@ async fn copy_settings(settings: &Settings, only: Option<ServiceName>) -> Result
     Ok(())
 }
 
-async fn stored_settings(settings: &Settings) -> Result<StoredSettings, Error> {
-    // A shop whose cart service has yet to be migrated has set nothing.
-    let is_new = "SELECT to_regclass('shop_settings') IS NULL";
-    if open(settings, ServiceName::Cart).await?.query_one(is_new, &[]).await?.get(0) {
-        return Ok(StoredSettings::default());
-    }
-    let url = names::migration_url(settings, ServiceName::Cart).await?;
-    let limits = PoolLimits { max: 1, warm: 0, ..PoolLimits::default() };
-    let database = Database::connect(&Login::of_service(&url, cart::SERVICE, cart::SCHEMA), &limits)?;
-    let stored = content::stored_settings(&database).await;
+/// Until its first poll, cart needs to know only which carts a list may apply to. That depends on no shop setting.
+async fn copy_markets(settings: &Settings) -> Result<(), Error> {
+    let database = pool(settings, ServiceName::Products).await?;
+    let config = settings.tunables.products(&settings.tunables.shop_defaults.clone().into())?;
+    let caller = Caller::anonymous(CorrelationId::new());
+    let markets = Products::new(database.clone(), config).price_markets(&caller).await;
     database.close();
-    Ok(stored?)
+    let (cart, lists) = (open(settings, ServiceName::Cart).await?, json!(markets?.lists));
+    cart.execute(cart::lifecycle::STORE_MARKETS, &[&lists]).await?;
+    Ok(())
 }
 
 async fn copy_disputes(settings: &Settings) -> Result<(), Error> {
@@ -93,4 +106,11 @@ async fn open(settings: &Settings, service: ServiceName) -> Result<Client, Error
     let client = connect(&names::migration_url(settings, service).await?).await?;
     client.batch_execute(&format!("SET search_path = {}", names::login(settings, service).await?.schema)).await?;
     Ok(client)
+}
+
+/// Like [`open`], for a service's own code.
+async fn pool(settings: &Settings, service: ServiceName) -> Result<Database, Error> {
+    let (url, schema) = (names::migration_url(settings, service).await?, names::login(settings, service).await?.schema);
+    let limits = PoolLimits { max: 2, warm: 0, ..PoolLimits::default() };
+    Ok(Database::connect(&Login::of_service(&url, service.as_str(), &schema), &limits)?)
 }

@@ -30,4 +30,22 @@ async fn a_long_migration_reports_how_many_are_left() {
     owner.execute("SELECT pg_advisory_unlock($1)", &[&DEPLOY_LOCK]).await.expect("let it go on");
     while lines.next_line().await.expect("read stderr").is_some() {}
     assert!(child.wait().await.expect("wait for prost").success());
+    only_carts_own_settings_fill_a_cache(&shop, &owner).await;
+}
+
+async fn only_carts_own_settings_fill_a_cache(shop: &Shop, owner: &tokio_postgres::Client) {
+    let cached = async |changes: &str| {
+        owner.batch_execute(changes).await.expect(changes);
+        shop.run(&["migrate", "up", "--service", "payments"]);
+        let row =
+            owner.query_one("SELECT settings ->> 'name', settings ->> 'live' FROM payments.shop_settings_cache", &[]);
+        row.await.map(|row| [row.get::<_, String>(0), row.get(1)]).expect("a cache")
+    };
+    assert_eq!(crate::support::oracle::count(owner, "SELECT count(*) FROM cart.price_markets").await, 1);
+    let named = r#"INSERT INTO cart.shop_settings (revision, settings) VALUES (7, '{"name": "Teahouse"}')"#;
+    assert_eq!(cached(named).await, ["Teahouse", "false"]);
+    // Release 0.5.0 goes live, and cart's database is then out of the command's reach.
+    let live =
+        "INSERT INTO payments.shop_mode (live) VALUES (true); ALTER TABLE cart.shop_settings RENAME TO elsewhere";
+    assert_eq!(cached(live).await, ["Teahouse", "true"]);
 }

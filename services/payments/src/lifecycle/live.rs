@@ -24,8 +24,7 @@ pub(crate) async fn run(worker: &Worker, jobs: &Jobs) {
 }
 
 async fn store_change(worker: &Worker, stored: &mut Option<bool>) -> Result<(), Error> {
-    let live = worker.config.shop.get().live;
-    if Some(live) != *stored {
+    if let Some(live) = worker.config.shop.confirmed().map(|shop| shop.live).filter(|live| Some(*live) != *stored) {
         worker.database.write_autocommit().await?.execute(STORE_MODE, &[&live]).await?;
         *stored = Some(live);
     }

@@ -6,7 +6,7 @@ use products_client::prices::ListMarket;
 
 database::statements! {
     READ_MARKETS = "SELECT lists FROM price_markets";
-    STORE_MARKETS = "INSERT INTO price_markets (lists) VALUES ($1) ON CONFLICT (latest) DO UPDATE SET lists = excluded.lists";
+    STORE_MARKETS = crate::lifecycle::STORE_MARKETS;
 }
 
 /// Reads the markets that were stored last.
