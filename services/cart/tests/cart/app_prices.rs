@@ -389,6 +389,9 @@ async fn rules_that_fail_refuse_unless_the_merchant_allows_it() {
     it.reply(RULES, json!({"errors": [{"message": "Closed."}]}));
     assert_eq!(refusal(it.check_out(None).await), "checkout_refused");
     it.reply(RULES, Value::Null);
+    it.shop.catalogue.is_down.store(true, std::sync::atomic::Ordering::Relaxed);
+    assert_eq!(refusal(it.check_out(None).await), "unavailable", "it is not the app that has failed");
+    it.shop.catalogue.is_down.store(false, std::sync::atomic::Ordering::Relaxed);
     it.check_out(None).await.unwrap();
 }
 

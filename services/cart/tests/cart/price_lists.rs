@@ -40,6 +40,10 @@ async fn lists_for_groups_let_a_guest_check_out_without_products_after_a_restart
     let mut for_group = for_all.clone();
     for_group["is_for_group"] = json!(true);
 
+    let polling = instance(&shop, Some(json!([for_group]))).await;
+    polling.markets(&anyone).await.unwrap();
+    assert_eq!(refusal(polling.add_item(&guest, add.clone()).await), "unavailable", "it asks for the guest's prices");
+
     let carts = restarted_with(json!([for_group])).await;
     let cart = carts.add_item(&anyone, add.clone()).await.unwrap();
     carts.update_item(&guest, cart.items[0].id, set(2)).await.unwrap();

@@ -28,11 +28,8 @@ pub fn check_rules(
     let facts = replies.facts(Subject::new(purchase.source, market, &purchase.lines, purchase.customer.as_ref()))?;
     let apps = || rules.apps_with(Capability::CheckoutRules);
     // Without the facts, an app would take a group's member for a customer without a group.
-    match facts {
-        Some(facts) => facts.fill(&mut purchase.lines, purchase.customer.as_mut())?,
-        None if apps().all(|app| app.allow_on_failure) => return Ok(()),
-        None => return Err(Error::unavailable("checkout rules need the products service")),
-    }
+    let facts = facts.ok_or_else(|| Error::unavailable("checkout rules need the products service"))?;
+    facts.fill(&mut purchase.lines, purchase.customer.as_mut())?;
     purchase.billing_address = order.billing_address.as_ref().map(purchase::address).transpose()?;
     if let Some(customer) = &mut purchase.customer {
         customer.vat_id.clone_from(&order.vat_id);

@@ -1,6 +1,7 @@
 //! Access to the price lists of the products service. Only their markets are stored, so that a cart which no list can
 //! affect fetches no prices. Call nothing here inside a transaction.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
@@ -24,12 +25,14 @@ pub struct PriceLists {
     keys: TokenKeys,
     /// `None` until the stored markets have been read.
     cached: RwLock<Option<Arc<PriceMarkets>>>,
+    /// Whether the last poll got a response.
+    is_reachable: AtomicBool,
 }
 
 impl PriceLists {
     /// Creates the access. `keys` sign the service's own calls.
     pub fn new(database: Database, api: Arc<dyn PricesApi>, keys: TokenKeys) -> PriceLists {
-        PriceLists { database, api, keys, cached: RwLock::default() }
+        PriceLists { database, api, keys, cached: RwLock::default(), is_reachable: AtomicBool::new(false) }
     }
 
     /// Returns whether a list is known to be running or scheduled.
@@ -37,10 +40,12 @@ impl PriceLists {
         !self.known().await.lists.is_empty()
     }
 
-    /// Returns whether a known list may apply to a cart that this caller can use. Customer groups are for accounts.
+    /// Returns whether a known list may apply to a cart that this caller can use. Customer groups are meant for accounts,
+    /// but the API can put a guest into one. So a guest's is looked up too, unless the products service is down.
     pub async fn may_apply_to(&self, caller: &Caller) -> bool {
-        let has_account = caller.authenticated().is_ok_and(|claims| !claims.guest);
-        self.known().await.lists.iter().any(|list| has_account || !list.is_for_group)
+        let may_have_group =
+            self.is_reachable.load(Ordering::Relaxed) || caller.authenticated().is_ok_and(|claims| !claims.guest);
+        self.known().await.lists.iter().any(|list| may_have_group || !list.is_for_group)
     }
 
     /// Returns the lists' markets with every change made in this process, and the others up to the last poll.
@@ -67,7 +72,9 @@ impl PriceLists {
 
     async fn refresh(&self) -> Result<(), Error> {
         let fetch = async { self.api.price_markets(&Caller::of_service(SERVICE, &self.keys)?).await };
-        let markets = promptly(Box::pin(fetch)).await?;
+        let markets = promptly(Box::pin(fetch)).await;
+        self.is_reachable.store(markets.is_ok(), Ordering::Relaxed);
+        let markets = markets?;
         let known = self.cached().await;
         if markets.revision >= known.revision && markets.lists != known.lists {
             repository::store(&self.database, &markets.lists).await?;
