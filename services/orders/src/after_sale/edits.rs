@@ -208,6 +208,8 @@ impl Edits {
             let terms = shipping::terms(&sale.order, checkout.pricing_context(), versions, plan.input.shipping_change)?;
             let needs_tax = terms.entered.is_some();
             let quoted = match self.pricing.edit_shipping(&service, terms).await {
+                // An outage of cart is no reason to leave out a change that was asked for.
+                Err(error) if plan.input.adjust_shipping && error.status.is_server_error() => Err(error),
                 Err(error) if !needs_tax => {
                     tracing::warn!(%error, "could not quote the shipping of an edit; no change is proposed");
                     Ok(EditShipping { change: None, parts: Vec::new() })

@@ -44,12 +44,15 @@ impl Withdrawals {
         if caller.user_id() == Some(customer) {
             return Ok(Some(order));
         }
-        // A withdrawal has a deadline, so it is stored even if the users service is down.
-        let account = self.links.customer(customer).await.unwrap_or_else(|error| {
-            tracing::warn!(?error, "the customer could not be looked up; the withdrawal opens no return");
-            None
-        });
-        Ok(account.filter(|account| account.email.eq_ignore_ascii_case(&input.email)).map(|_| order))
+        let email = match self.links.customer(customer).await {
+            Ok(account) => account.map(|account| account.email),
+            // A withdrawal has a deadline, so it is stored even if the users service is down.
+            Err(error) => {
+                tracing::warn!(?error, "the customer could not be looked up; comparing with the customer record");
+                repository::recorded_email(&self.orders.database.read().await?, customer).await?
+            }
+        };
+        Ok(email.filter(|email| email.eq_ignore_ascii_case(&input.email)).map(|_| order))
     }
 }
 

@@ -86,10 +86,13 @@ impl EditPricesApi for Catalogue {
         Ok(EditPrices { variants: terms.variants.iter().map(variant).collect(), ..EditPrices::default() })
     }
 
-    /// Each unit ships for 2.00.
+    /// Each unit ships for 2.00. With four more units, cart goes down.
     async fn edit_shipping(&self, _: &Caller, terms: EditShippingTerms) -> Result<EditShipping, Error> {
         let [before, after] = [terms.before, terms.after]
             .map(|it| eur("2").times(it.lines.iter().map(|line| line.quantity).sum()).unwrap());
+        if after.minus(before) == Ok(eur("8")) {
+            return Err(Error::unavailable("down"));
+        }
         let part = ShippingPart { rate: Some(AppliedRate::plain("10".parse().unwrap())), gross: after, tax: eur("0") };
         Ok(EditShipping { change: after.minus(before).ok(), parts: vec![part] })
     }
@@ -250,6 +253,7 @@ async fn shipping_changes_only_on_request_and_never_falls_below_zero() {
     assert_eq!((preview.shipping, preview.proposed_shipping_change, preview.refund), (None, None, eur("26.97")));
     let preview = desk.edits.preview_edit(admin, it.id(), adjusted(released)).await.unwrap();
     assert_eq!((preview.proposed_shipping_change, preview.refund), (Some(eur("-4.90")), eur("31.87")));
+    assert_eq!(refusal(desk.edit(&it, adjusted(desk.swap(&it, 4, &[]).await)).await), "unavailable");
     assert_eq!(refusal(desk.edit(&it, entered("-4.91")).await), "validation_failed");
 
     let order = desk.edit(&it, entered("11")).await.unwrap().order;

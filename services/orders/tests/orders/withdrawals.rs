@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use domain::CorrelationId;
 use orders::OrdersConfig;
+use orders::after_sale::links::Links;
 use orders::after_sale::withdrawals::Withdrawals;
 use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
 use service::{Caller, PageQuery};
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop, default_config, refusal, with_key};
+use crate::support::{Checkout, Shop, default_config, listen, refusal, with_key};
 
 async fn offering_the_form() -> (Shop, Arc<Withdrawals>) {
     let config = OrdersConfig { sends_email: true.into(), ..default_config() };
@@ -56,6 +57,28 @@ async fn a_withdrawal_is_kept_and_acknowledged_with_or_without_a_matching_order(
     assert_eq!(withdrawals.open_withdrawals(&shop.admin).await.unwrap().count, 1);
     assert_eq!(shop.number("SELECT count(*) FROM orders.operator_acts WHERE action = 'withdrawal.complete'").await, 1);
     assert_eq!(refusal(withdrawals.complete_withdrawal(&shop.admin, Uuid::new_v4()).await), "withdrawal_not_found");
+}
+
+#[tokio::test]
+async fn a_withdrawal_opens_its_return_while_users_is_down() {
+    let (shop, _) = offering_the_form().await;
+    shop.consume(&shop.orders);
+    let it = shop.order_in(domain::OrderStatus::Confirmed).await;
+    let record = format!(
+        "INSERT INTO orders.customers (id, email) VALUES ('{0}', 'ines@example.com');
+         INSERT INTO orders.customer_users (user_id, customer_id) VALUES ('{0}', '{0}')",
+        it.0.user_id
+    );
+    shop.test.owner().await.batch_execute(&record).await.unwrap();
+    let down = axum::Router::new().fallback(async || axum::http::StatusCode::SERVICE_UNAVAILABLE);
+    let users = Arc::new(users_client::UsersClient::http(&listen(down).await).unwrap());
+    let withdrawals = Withdrawals::new(Links::new(shop.orders.clone(), users, crate::returns::keys()));
+    let own = statement(&shop.order(&it).await.number_or_short());
+    for (email, returns) in [("other@example.com", 0), ("ines@example.com", 1)] {
+        let sent = SubmitWithdrawal { email: email.to_owned(), ..own.clone() };
+        withdrawals.submit_withdrawal(&from("203.0.113.1"), sent).await.unwrap();
+        assert_eq!(shop.number("SELECT count(*) FROM orders.returns").await, returns);
+    }
 }
 
 #[tokio::test]

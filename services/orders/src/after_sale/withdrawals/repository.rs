@@ -29,6 +29,7 @@ macro_rules! is_to_do {
 }
 
 database::statements! {
+    RECORDED_EMAIL = "SELECT email FROM customers WHERE id = (SELECT customer_id FROM customer_users WHERE user_id = $1)";
     /// Serialises submissions, so that concurrent ones cannot exceed the limits.
     LOCK_WITHDRAWALS: WriteSql = "SELECT pg_advisory_xact_lock(hashtext('orders.withdrawals')::bigint)";
     RECENT_WITHDRAWALS = "SELECT
@@ -164,4 +165,9 @@ fn withdrawal(row: &Row) -> Withdrawal {
 /// Lists the withdrawals that name this email address, or are proven to come from these users.
 pub async fn of_customer(db: &Connection, email: &str, users: &[UserId]) -> Result<Vec<Withdrawal>, Error> {
     Ok(db.query(WITHDRAWALS_OF_ADDRESS, &[&email, &users]).await?.iter().map(withdrawal).collect())
+}
+
+/// Returns the email address in the customer record of a user.
+pub async fn recorded_email(db: &Connection, user: UserId) -> Result<Option<String>, Error> {
+    Ok(db.query_opt(RECORDED_EMAIL, &[&user]).await?.and_then(|row| row.get(0)))
 }
