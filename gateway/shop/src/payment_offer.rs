@@ -7,7 +7,7 @@ use cache::{Bounds, MemoryCache};
 use payments_client::PaymentsClient;
 use payments_client::gift_cards::GiftCardsApi;
 use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
-use service::Caller;
+use service::{Caller, Error, Found};
 
 /// How long the offer, or the failure to get it, is cached.
 const MAX_AGE: Duration = Duration::from_secs(3);
@@ -32,16 +32,15 @@ impl OfferCache {
     /// Returns the offer; `None` while the payments service is unavailable.
     pub(crate) async fn get(&self, payments: &PaymentsClient, caller: &Caller) -> Option<Arc<Offer>> {
         let load = async {
-            let status = payments.provider_status(caller).await;
-            let status = status
-                .inspect_err(|error| tracing::debug!(?error, "the payment provider's status is unavailable"))
-                .ok()?;
+            let provider = payments.provider_status(caller).await?;
             // The payments service of 0.2.0 has no gift cards.
-            let cards = payments.gift_card_status(caller).await;
+            let gift_cards = payments.gift_card_status(caller).await.found()?.is_some_and(|cards| cards.issued);
             // Without the rules, as in 0.3.0, the checkout decides.
-            let rules = payments.minimum_charges(caller).await.unwrap_or_default();
-            Some(Arc::new(Offer { provider: status, gift_cards: cards.is_ok_and(|cards| cards.issued), rules }))
+            let rules = payments.minimum_charges(caller).await.found()?.unwrap_or_default();
+            Ok::<_, Error>(Arc::new(Offer { provider, gift_cards, rules }))
         };
+        let load =
+            async { load.await.inspect_err(|error| tracing::debug!(?error, "the payment offer is unavailable")).ok() };
         Box::pin(self.0.get_with((), load)).await
     }
 

@@ -199,8 +199,11 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
     let text = shell.as_ref().map(|shell| String::from_utf8_lossy(&shell.bytes)).unwrap_or_default();
     let page = site.pages.get(&site, &text, &route, &edition).await?;
     if page.status == StatusCode::NOT_FOUND {
-        if let Some(redirect) = redirects::find(&site, &edition, &uri).await {
-            return Ok(redirect);
+        match redirects::find(&site, &edition, &uri).await {
+            Ok(Some(redirect)) => return Ok(redirect),
+            // A 404 would remove a moved page from search engines.
+            Err(error) if error.status.is_server_error() => return Err(error),
+            Ok(None) | Err(_) => {}
         }
         if route == Route::Unknown && !accepts_html(&headers) {
             return Err(path_not_found());

@@ -9,7 +9,7 @@ use cache::{Bounds, MemoryCache};
 use cart_client::pages::PagesApi;
 use gateway_core::paths::page_path;
 use products_client::redirects::{RedirectsApi, ResolveRedirects, WORDPRESS_PARAMETERS, split_locale};
-use service::Error;
+use service::{Error, Found};
 
 use crate::Site;
 use crate::catalogue::visitor;
@@ -30,10 +30,10 @@ pub fn overrides() -> Overrides {
     MemoryCache::new(Bounds::of(1000).aged(Duration::from_secs(1)))
 }
 
-/// Returns the redirect of a URL without a page. If there is none, counts the URL as missing.
-pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Option<Response> {
+/// Returns the redirect of a URL without a page. If there is none, counts the URL as missing. Errors: 503.
+pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Result<Option<Response>, Error> {
     let (language, local) = split_locale(uri.path()).unwrap_or(("", uri.path().to_owned()));
-    let mut target = within(READ_TIMEOUT, resolve(site, lookup(uri))).await?;
+    let mut target = within(READ_TIMEOUT, resolve(site, lookup(uri))).await.found()?.flatten();
     if target.is_none() && could_be_page(uri.path()) {
         let pages = within(READ_TIMEOUT, site.clients.cart.list_pages(&visitor())).await?;
         target = pages.at_old_path(&local).map(|page| page_path(&page.slug));
@@ -43,20 +43,21 @@ pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Option<Response>
         }
     }
     // `/de-ch/…` leads to the German page.
-    let offered = site.gate.shop.get().ok()?.languages.iter().skip(1).copied().find(|one| one.as_str() == language);
-    let target = Edition { prefix: edition.prefix.or(offered), ..edition.clone() }.path(&target?);
-    (local == "/" || path_of(&target) != uri.path()).then(|| moved(&target, uri))
+    let offered = site.gate.shop.get()?.languages.iter().skip(1).copied().find(|one| one.as_str() == language);
+    let Some(target) = target else { return Ok(None) };
+    let target = Edition { prefix: edition.prefix.or(offered), ..edition.clone() }.path(&target);
+    Ok((local == "/" || path_of(&target) != uri.path()).then(|| moved(&target, uri)))
 }
 
 /// Returns the redirect of a URL that has a page: one such as `/?p=12`, or one that is stored with its language.
 pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) -> Option<Response> {
     // Share links also use `s`. A product search has `post_type` beside it.
     if local.path() == "/" && pairs(uri).any(|pair| names_a_page(pair) && !pair.starts_with("s=")) {
-        return find(site, edition, uri).await;
+        return find(site, edition, uri).await.ok().flatten();
     }
     if local.path().starts_with("/products/") && pairs(uri).any(names_an_old_variant) {
         let stored = ResolveRedirects { stored_only: true, ..lookup(local) };
-        let target = within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.flatten();
+        let target = within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.ok().flatten();
         // Another redirect of this path applies only while it has no page.
         if let Some(target) =
             target.filter(|target| target.contains("?variant=") && !target.split('?').any(names_an_old_variant))
@@ -66,7 +67,7 @@ pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) 
     }
     edition.prefix?;
     let stored = ResolveRedirects { stored_only: true, ..lookup(uri) };
-    let read = async { within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.flatten() };
+    let read = async { within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.ok().flatten() };
     let target = site.state.overrides.get_with(uri.to_string(), Box::pin(read)).await?;
     // A redirect that only drops the language would hide the translation.
     (![uri.path(), local.path()].contains(&path_of(&target))).then(|| moved(&target, uri))
@@ -98,9 +99,9 @@ async fn resolve(site: &Site, lookup: ResolveRedirects) -> Result<Option<String>
     Ok(site.clients.products.resolve_redirects(&visitor(), lookup).await?.targets.pop().flatten())
 }
 
-async fn within<T>(timeout: Duration, read: impl Future<Output = Result<T, Error>>) -> Option<T> {
+async fn within<T>(timeout: Duration, read: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
     let result = tokio::time::timeout(timeout, read).await.unwrap_or_else(|late| Err(Error::unavailable(late)));
-    result.inspect_err(|error| tracing::debug!(%error, "redirects are unavailable")).ok()
+    result.inspect_err(|error| tracing::debug!(%error, "redirects are unavailable"))
 }
 
 fn pairs(uri: &Uri) -> impl Iterator<Item = &str> {
