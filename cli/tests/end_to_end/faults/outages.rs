@@ -168,6 +168,9 @@ async fn an_outage_stops_only_the_services_own_job() {
             staff_view = tasks.staff_view().await;
             assert_eq!(staff_view["product"]["price"]["amount"], "75.00");
         }
+        // As in Compose and Helm, no other process can read the database of users.
+        let refusing = format!("postgres://nobody@127.0.0.1:{}/none", shop.setting("USERS_PORT"));
+        shop.change_setting("USERS_DATABASE_URL", (stopped == "Users").then_some(&refusing));
         restart(&mut shop, stopped).await;
         for ((task, healthy), cell) in TASKS.into_iter().zip(&healthy).zip(row(stopped)) {
             match (tasks.run(task, goods).await, cell) {
@@ -178,7 +181,7 @@ async fn an_outage_stops_only_the_services_own_job() {
                     placed.push(order);
                 }
                 (Ok((result, None)), "yes") if result == *healthy => {}
-                (Err(error), "UNAVAILABLE") if error.contains(r#""code":"UNAVAILABLE""#) => {}
+                (Err(error), "UNAVAILABLE") if error.to_uppercase().contains(r#":"UNAVAILABLE""#) => {}
                 (result, _) => wrong.push(format!("{stopped}, {task}: expected {cell} of {healthy}, got {result:?}")),
             }
         }
@@ -197,8 +200,12 @@ async fn an_outage_stops_only_the_services_own_job() {
         tasks.shopper.order_in(order, &["CONFIRMED"], SOON).await;
     }
     for (stopped, goods) in STOPPED.into_iter().zip(&all_goods) {
-        let unshipped = if stopped == "Orders" { 5 } else { 0 };
-        tasks.admin.wait_for_stock(&goods.product, [15, unshipped, 15 - unshipped]).await;
+        let expected = match stopped {
+            "Orders" => [15, 5, 10],
+            "Users" => [20, 5, 15],
+            _ => [15, 0, 15],
+        };
+        tasks.admin.wait_for_stock(&goods.product, expected).await;
     }
     tasks.shopper.mutate("CancelOrder", "", json!({"id": tasks.orders["unpaid"]})).await;
     oracle::holds(&shop, 0, SOON).await;
