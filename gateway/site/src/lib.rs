@@ -74,6 +74,11 @@ const NOT_BUILT: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-
     Node.js is installed, or build them yourself, then rebuild the shop:</p>\n\
     <pre>cd web/shop\nnpm ci\nnpm run build\ncd ../..\ncargo build</pre>\n</html>\n";
 
+/// It has one language, because the shop's may be unknown.
+const UNAVAILABLE: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">\
+    <meta name=\"viewport\" content=\"width=device-width\"><title>Temporarily unavailable</title>\n\
+    <h1>The shop is temporarily unavailable</h1>\n<p>Please try again in a few minutes.</p>\n</html>\n";
+
 const XML: &str = "application/xml; charset=utf-8";
 
 /// The dependencies of the storefront's pages, sitemap and feed.
@@ -145,13 +150,25 @@ pub fn router(site: Site) -> Router {
         // Swagger UI's page links to these.
         .route("/docs/favicon-16x16.png", get(icon::icon))
         .route("/docs/favicon-32x32.png", get(icon::icon))
-        .fallback(page_or_file)
+        .fallback(fallback)
         .with_state(site)
 }
 
-/// Fallback handler. Serves a file of the bundle if the path names one, and the app's page for a browser navigation or
+/// Like [`page_or_file`], and shows an outage to a browser as a page.
+async fn fallback(State(site): State<Arc<Site>>, request: Parts) -> Response {
+    let is_browser = accepts_html(&request.headers);
+    match page_or_file(site, request).await {
+        Err(error) if is_browser && error.status == StatusCode::SERVICE_UNAVAILABLE => {
+            tracing::warn!(?error, "a page is unavailable");
+            (error.status, [(CACHE_CONTROL, "no-store")], Html(UNAVAILABLE)).into_response()
+        }
+        result => result.into_response(),
+    }
+}
+
+/// Serves a file of the bundle if the path names one, and the app's page for a browser navigation or
 /// a public page, with a redirect or status 404 if the app has no such page. Everything else is a 404 in JSON.
-async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Result<Response, Error> {
+async fn page_or_file(site: Arc<Site>, mut request: Parts) -> Result<Response, Error> {
     // Pages are the same for everyone, and a proxy's basic authentication is no token.
     request.headers.remove(AUTHORIZATION);
     let caller = Caller::from_request_parts(&mut request, &()).await;
@@ -202,7 +219,7 @@ async fn page_or_file(State(site): State<Arc<Site>>, mut request: Parts) -> Resu
         match redirects::find(&site, &edition, &uri).await {
             Ok(Some(redirect)) => return Ok(redirect),
             // A 404 would remove a moved page from search engines.
-            Err(error) if error.status.is_server_error() => return Err(error),
+            Err(error) if error.status == StatusCode::SERVICE_UNAVAILABLE => return Err(error),
             Ok(None) | Err(_) => {}
         }
         if route == Route::Unknown && !accepts_html(&headers) {

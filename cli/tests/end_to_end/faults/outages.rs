@@ -190,6 +190,15 @@ async fn an_outage_stops_only_the_services_own_job() {
             tasks.admin.mutate("CountStock", "", count(&all_goods[0])).await;
         } else if stopped.starts_with("Cart") {
             assert_eq!(tasks.staff_view().await, staff_view);
+            for (path, status) in [("/", 503), ("/console", 200)] {
+                let page =
+                    tasks.shopper.request_to(reqwest::Method::GET, path).header("accept", "text/html").send().await;
+                let page = page.expect("a page");
+                assert!(
+                    page.status() == status && page.headers()["content-type"] == "text/html; charset=utf-8",
+                    "{page:?}"
+                );
+            }
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
