@@ -31,6 +31,10 @@ const CORRUPTIONS: &[(&str, &str)] = &[
         r#"UPDATE orders.customers SET spent = '{"EUR": 1}'"#,
     ),
     (
+        "cart has the tags of exactly the tagged customers, under their address and account",
+        "INSERT INTO cart.customer_tags VALUES (gen_random_uuid(), '{erased@example.com}', '{vip}')",
+    ),
+    (
         "each open user who has ordered belongs to the customer of their address, and no closed user to any",
         "DELETE FROM orders.customer_users",
     ),

@@ -63,7 +63,7 @@ impl OtherCatalogue {
             use axum::response::IntoResponse;
             match uri.path() == MISSING_IMAGE {
                 true => service::Error::not_found("picture_not_found", "picture not found").into_response(),
-                false => ([("content-type", "image/png")], "an image").into_response(),
+                false => ([("content-type", "image/png"), ("etag", "\"1\"")], "an image").into_response(),
             }
         }
         let store = serde_json::json!([{"id": STORE, "name": "Store", "sells_online": true, "is_default": true}]);

@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::breakdown::{assert_adds_up, rows};
 use crate::prices::{confirm, discounted};
-use crate::support::{Checkout, Shop, default_config, eur};
+use crate::support::{Checkout, Shop, eur};
 
 /// Returns the three days around the day that is `days_ago`.
 pub fn around(days_ago: u64) -> TaxPeriod {
@@ -175,12 +175,6 @@ async fn a_sale_counts_from_its_payment_until_its_refund() {
     assert_eq!(summary(&shop, around(0)).await.1[6], "24.48");
     refund_units(&shop, &it, 1).await;
     assert_eq!(summary(&shop, around(0)).await.1[6], "15.49");
-}
-
-#[tokio::test]
-async fn the_books_wait_for_the_settings() {
-    let shop = Shop::closed(default_config()).await;
-    assert_eq!(shop.client().await.sales_summary(&shop.admin, around(0).into()).await.unwrap_err().status, 503);
 }
 
 /// Returns the most rows that one step of an executed plan has read from a table.

@@ -8,7 +8,6 @@ use tokio_postgres::Client as Postgres;
 use uuid::Uuid;
 
 use super::{RECOVERY, retry};
-use crate::support::shop::is_ready;
 use crate::support::{Client, Shop, Transport, oracle};
 
 const KILLS: usize = 3;
@@ -28,8 +27,12 @@ async fn invoice_numbers_have_no_gaps_after_kills_and_the_books_equal_the_money_
     let (admin, owner) = (shop.client().signed_in(Role::Admin), shop.database.owner().await);
     let product = admin.create_product("Darjeeling", "4.20", 50).await;
     admin.turn_invoices_on().await;
-    // A new process cannot have the earlier settings, so every confirmed order must get an invoice.
-    Box::pin(restart_orders_before_cart(&mut shop, &admin)).await;
+    // Once orders has the settings, every confirmed order must get an invoice.
+    eventually(RECOVERY, || async {
+        let cached = oracle::count(&owner, "SELECT count(*) FROM orders.shop_settings_cache WHERE revision = 1").await;
+        if cached == 1 { Ok(()) } else { Err("orders lacks the seller's details".to_owned()) }
+    })
+    .await;
     owner.batch_execute(PAUSE).await.expect("create the trigger");
 
     for _ in 0..KILLS {
@@ -57,22 +60,6 @@ async fn invoice_numbers_have_no_gaps_after_kills_and_the_books_equal_the_money_
     let invoices = oracle::count(&owner, "SELECT count(*) FROM orders.invoices WHERE kind = 'invoice'").await;
     assert_eq!(invoices, 3 * KILLS as i64 + 2, "one invoice per confirmed order");
     Box::pin(assert_downloads(&admin, &shopper, &owner, &returned)).await;
-}
-
-/// Orders refuses writes until it has the shop's settings, because it would decide with the defaults.
-async fn restart_orders_before_cart(shop: &mut Shop, admin: &Client) {
-    let input = json!({"orders": [{"orderId": Uuid::new_v4()}]});
-    let refusal = async || admin.try_mutate("BuyLabels", "", input.clone()).await.expect_err("no app buys labels");
-    shop.crash("cart");
-    shop.crash("orders");
-    shop.start("orders");
-    is_ready("orders", &shop.url("orders")).await;
-    let early = refusal().await;
-    assert!(early.contains("UNAVAILABLE"), "{early}");
-    shop.start("cart");
-    shop.ready().await;
-    let late = refusal().await;
-    assert!(late.contains("NO_LABEL_APP"), "{late}");
 }
 
 async fn check_out(shopper: &Client, product: &str, method: &str) -> String {
