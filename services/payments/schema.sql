@@ -460,6 +460,10 @@ CREATE TABLE shop_mode (
     CONSTRAINT shop_mode_pkey PRIMARY KEY (only_row),
     CONSTRAINT shop_mode_only_row_check CHECK (only_row)
 );
+-- Last defined in migration 0031_shop_settings_cache
+CREATE TRIGGER shop_mode_caches AFTER INSERT OR UPDATE ON shop_mode
+    FOR EACH ROW WHEN (new.live)
+    EXECUTE FUNCTION cache_shop_mode();
 
 -- The last known shop settings, for a start while the cart service is down (ADR 39)
 CREATE TABLE shop_settings_cache (
@@ -551,6 +555,17 @@ CREATE FUNCTION app_name(method text)
 AS $function$
     SELECT name FROM apps WHERE id = substring(method FROM '^app_([0-9a-f]{32})$')::uuid
 $function$;
+
+-- Last defined in migration 0031_shop_settings_cache
+CREATE FUNCTION cache_shop_mode()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'payments'
+AS $function$
+BEGIN
+    UPDATE shop_settings_cache SET settings = settings || jsonb_build_object('live', NEW.live);
+    RETURN NULL;
+END $function$;
 
 -- Last defined in migration 0001_foundation
 CREATE FUNCTION keep_event_partitions(days_ahead integer, days_kept integer)
