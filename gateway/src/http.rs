@@ -364,7 +364,7 @@ impl Gateway {
         if let Some(cookie) = session.cookie() {
             answer.headers_mut().append(SET_COOKIE, cookie);
         }
-        if session.is_begun() {
+        if session.has_secret() {
             answer.extensions_mut().insert(HoldsToken);
         }
         answer

@@ -47,7 +47,7 @@ pub struct Session {
     accept_language: Option<HeaderValue>,
     presented: Option<Secret>,
     leaving: Mutex<Option<HeaderValue>>,
-    is_begun: AtomicBool,
+    has_secret: AtomicBool,
     /// The cookie of the password page.
     pub(crate) pass: Option<Secret>,
     pub(crate) user_agent: Option<HeaderValue>,
@@ -110,7 +110,7 @@ impl Session {
 
     /// Sets the cookie to a refresh token, until that token expires.
     pub fn keep(&self, token: &Secret, until: DateTime<Utc>) {
-        self.is_begun.store(true, Ordering::Relaxed);
+        self.has_secret.store(true, Ordering::Relaxed);
         if let Some(headers) = &self.mismatch {
             tracing::warn!(
                 headers,
@@ -123,7 +123,7 @@ impl Session {
 
     /// Notes that the response contains a secret other than a session's token, so that it is not compressed.
     pub fn mark_secret(&self) {
-        self.is_begun.store(true, Ordering::Relaxed);
+        self.has_secret.store(true, Ordering::Relaxed);
     }
 
     /// Clears the cookie.
@@ -131,9 +131,9 @@ impl Session {
         self.leave("", 0);
     }
 
-    /// Whether the response contains a token. It can do so even for clients that get no cookie.
-    pub fn is_begun(&self) -> bool {
-        self.is_begun.load(Ordering::Relaxed)
+    /// Whether the response contains a token or another secret. It can do so even for clients that get no cookie.
+    pub fn has_secret(&self) -> bool {
+        self.has_secret.load(Ordering::Relaxed)
     }
 
     /// Returns the response's `Set-Cookie` value, if the session changed.
@@ -209,7 +209,7 @@ mod tests {
         assert!(!format!("{:?}", own.cookie().unwrap()).contains("ab12"), "it is in no log");
 
         let plain = session(&[(HOST, "localhost:8080"), (ORIGIN, "http://localhost:8080")]);
-        assert!(!kept(&plain).unwrap().contains("Secure") && plain.is_begun());
+        assert!(!kept(&plain).unwrap().contains("Secure") && plain.has_secret());
         plain.end();
         assert!(plain.cookie().unwrap().to_str().unwrap().starts_with("prost_refresh=; HttpOnly"));
         assert!(plain.cookie().unwrap().to_str().unwrap().ends_with("Max-Age=0"));
@@ -225,8 +225,8 @@ mod tests {
         }
         assert!(session(&[(COOKIE, "prost_refresh=x1")]).refresh_token().is_some(), "no browser, no origin");
         let foreign = Session::default();
-        assert!(!foreign.is_begun());
-        assert_eq!((kept(&foreign), foreign.is_begun()), (None, true), "the answer holds a token nevertheless");
+        assert!(!foreign.has_secret());
+        assert_eq!((kept(&foreign), foreign.has_secret()), (None, true), "the answer holds a token nevertheless");
     }
 
     #[test]

@@ -34,26 +34,74 @@ const FIELDS: Values = Values {
         WHERE f.key IN (TABLE filterable) AND length(item) BETWEEN 1 AND 255",
 };
 
+/// One part of the statement. A chosen option or field is counted without its own filter.
+#[derive(Clone, Copy, PartialEq)]
+enum Facet {
+    Brands,
+    Tags,
+    Options,
+    /// The options, without this entry of `Search::options`.
+    OptionsWithout(usize),
+    Fields,
+    /// The fields, without this entry of `Search::fields`.
+    FieldsWithout(usize),
+}
+
+impl Facet {
+    /// Returns the facets of a search. A row's `facet` is a position in this list.
+    fn all(search: &Search, keys: &[String]) -> Vec<Facet> {
+        let mut all = vec![Facet::Brands, Facet::Tags, Facet::Options];
+        all.extend((0..search.options.len()).map(Facet::OptionsWithout));
+        if !keys.is_empty() {
+            all.push(Facet::Fields);
+            all.extend((0..search.fields.len()).map(Facet::FieldsWithout));
+        }
+        all
+    }
+
+    /// Returns the search whose products it counts, and their values.
+    fn counted(self, search: &Search) -> (Search, Values) {
+        let mut search = search.clone();
+        match self {
+            Facet::Brands => (Search { brands: None, ..search }, BRANDS),
+            Facet::Tags => (Search { tags: None, ..search }, TAGS),
+            Facet::Options => (search, OPTIONS),
+            Facet::OptionsWithout(nth) => {
+                search.options.remove(nth);
+                (search, OPTIONS)
+            }
+            Facet::Fields => (search, FIELDS),
+            Facet::FieldsWithout(nth) => {
+                search.fields.remove(nth);
+                (search, FIELDS)
+            }
+        }
+    }
+}
+
 /// Counts each facet with all filters but its own. `keys` are those of the filterable fields.
 pub async fn facets(db: &Connection, search: &Search, keys: &[String]) -> Result<AttributeFacets, Error> {
     let rows = statement(search, keys).query(db).await?;
-    let counts = |facet: usize| {
-        rows.iter().filter(move |row| row.get::<_, i32>("facet") as usize == facet).map(|row| {
+    let all = &Facet::all(search, keys);
+    let counts = |facet: Facet| {
+        rows.iter().filter(move |row| all[row.get::<_, i32>("facet") as usize] == facet).map(|row| {
             let name: Option<String> = row.get("name");
             (name.unwrap_or_default(), ValueCount { value: row.get("value"), count: row.get("count") })
         })
     };
-    let [brands, tags] = [0, 1].map(|facet| counts(facet).map(|(_, value)| value).collect());
+    let [brands, tags] = [Facet::Brands, Facet::Tags].map(|facet| counts(facet).map(|(_, value)| value).collect());
 
     let mut options = Vec::new();
     for (nth, chosen) in search.options.iter().enumerate() {
-        options.extend(counts(3 + nth).filter(|(name, _)| chosen.iter().any(|option| option.name == *name)));
+        options.extend(
+            counts(Facet::OptionsWithout(nth)).filter(|(name, _)| chosen.iter().any(|option| option.name == *name)),
+        );
     }
     let is_chosen = |name: &String| search.options.iter().flatten().any(|option| option.name == *name);
-    options.extend(counts(2).filter(|(name, _)| !is_chosen(name)));
+    options.extend(counts(Facet::Options).filter(|(name, _)| !is_chosen(name)));
     let field = |key: &String| {
         let chosen = search.fields.iter().position(|values| values.iter().any(|field| field.key == *key));
-        let counted = counts(3 + search.options.len() + chosen.map_or(0, |nth| nth + 1));
+        let counted = counts(chosen.map_or(Facet::Fields, Facet::FieldsWithout));
         by_name(counted.filter(|(name, _)| name == key).collect())
     };
     let fields = keys.iter().flat_map(field).collect();
@@ -74,29 +122,13 @@ fn by_name(rows: Vec<(String, ValueCount)>) -> Vec<OptionFacet> {
     facets
 }
 
-/// Numbers the facets: 0 is brands, 1 tags, 2 options, and from 3 on the options without one chosen option's filter.
-/// Fields follow in the same way.
 fn statement(search: &Search, keys: &[String]) -> Statement {
     let mut samples = Samples::default();
-    let mut facets = vec![
-        (samples.add_counted(Search { brands: None, ..search.clone() }), BRANDS),
-        (samples.add_counted(Search { tags: None, ..search.clone() }), TAGS),
-        (samples.add_counted(search.clone()), OPTIONS),
-    ];
-    for nth in 0..search.options.len() {
-        let mut others = search.clone();
-        others.options.remove(nth);
-        facets.push((samples.add_counted(others), OPTIONS));
-    }
+    let counted = Facet::all(search, keys).into_iter().map(|facet| facet.counted(search));
+    let facets: Vec<_> = counted.map(|(search, values)| (samples.add_counted(search), values)).collect();
     let mut sql = if keys.is_empty() {
         samples.begin("p.brand, p.tags, p.options")
     } else {
-        facets.push((samples.add_counted(search.clone()), FIELDS));
-        for nth in 0..search.fields.len() {
-            let mut others = search.clone();
-            others.fields.remove(nth);
-            facets.push((samples.add_counted(others), FIELDS));
-        }
         let mut sql = samples.begin("p.brand, p.tags, p.options, p.metadata");
         sql.bind(", filterable AS (SELECT unnest(?::text[]))", keys.to_vec());
         sql

@@ -11,7 +11,8 @@ database::statements! {
         SELECT $1::uuid, * FROM unnest($2::uuid[], $3::int[]) WITH ORDINALITY
         ON CONFLICT (bundle_id, component_id) DO UPDATE SET quantity = excluded.quantity, position = excluded.position";
     DISSOLVE_BUNDLES = "DELETE FROM bundle_components WHERE bundle_id = ANY($1)";
-    /// Also queues the bundles for their announcement.
+    /// Also queues the bundles for their announcement. `OFFSET 0` keeps each product a lookup by its key; as a
+    /// join, it could be planned as a scan of all products.
     USES_IN_BUNDLES = "WITH used AS (SELECT bundle_id, component_id FROM bundle_components WHERE component_id = ANY($1)),
         queued AS (INSERT INTO changed_bundles SELECT DISTINCT bundle_id FROM used)
         SELECT bundle_id, b.group_id, b.name AS bundle_name, c.name,
@@ -20,6 +21,7 @@ database::statements! {
             LATERAL (SELECT * FROM products WHERE id = component_id OFFSET 0) c
         WHERE b.deleted_at IS NULL";
     HAS_CHANGED_BUNDLES = "SELECT FROM changed_bundles LIMIT 1";
+    /// The queue has no key, because a bundle can be in it twice, so its rows are deleted by their position (`ctid`).
     TAKE_CHANGED_BUNDLES = "WITH taken AS (
             DELETE FROM changed_bundles
             WHERE ctid = ANY(ARRAY(SELECT ctid FROM changed_bundles LIMIT 1000 FOR UPDATE SKIP LOCKED)) RETURNING bundle_id)
