@@ -33,7 +33,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("catalogue-files", "shop-settings users-client orders-client cart-client payments-client products-client");
     allow("translation", "domain events database service");
     allow("products products-client content cart-client gateway-admin shop-import", "translation");
-    allow("pricing traces demo-catalogue catalogue-files invoice", "domain events");
+    allow("pricing traces catalogue-files invoice", "domain events");
     allow("database", "domain events traces");
     allow("messaging service", "domain events traces database");
     allow("events messaging service", "service-macros");
@@ -67,7 +67,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("products catalogue-files shop-import gateway-shop fuzz-checks", "catalogue-values");
     allow("content shop-import", "domain events database service shop-settings cart-client products-client");
     allow("shop-import", "products users-client orders-client payments-client spreadsheets catalogue-files");
-    allow("products", "users-client demo-catalogue product-images cache");
+    allow("products", "users-client product-images cache");
     allow("cart", "products-client pricing content");
     allow("orders", "cart-client payments-client products-client users-client mail invoice pricing");
     allow("webhooks", "orders-client products-client users-client");

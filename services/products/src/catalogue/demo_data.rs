@@ -1,5 +1,6 @@
-//! Removal of the demo catalogue. Products and categories that an admin has edited are the merchant's, and stay.
+//! The demo catalogue, and its removal. Products and categories that an admin has edited are the merchant's, and stay.
 
+pub(super) mod file;
 pub mod repository;
 
 use database::Transaction;

@@ -3,14 +3,14 @@
 use std::collections::{HashMap, HashSet};
 
 use database::{Transaction, outbox};
-use demo_catalogue::{Content, DemoCategory, DemoGroup, DemoProduct, DemoVariant, View};
 use domain::{CategoryId, CorrelationId, Currency, Money, ProductGroupId, ProductId};
 use events::Draft;
-use products_client::{ContentUnit, CreateProduct, NetContent, Product, ProductOption};
+use products_client::{CreateProduct, Product, ProductOption};
 use service::Error;
 
 use crate::Products;
 use crate::cached::{CATALOGUE, CATEGORIES};
+use crate::catalogue::demo_data::file::{DEMO, DemoGroup, DemoProduct, DemoVariant, IMAGES};
 use crate::catalogue::model::entry::{self, EventVersion};
 use crate::catalogue::model::presentation::Presentation;
 use crate::catalogue::model::variants::{Group, variant_name};
@@ -38,7 +38,6 @@ pub async fn seed(service: &Products) -> Result<SeedReport, Error> {
 }
 
 async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
-    let pictures = missing_pictures(service).await?;
     let (cache, version) = (service.cached.backend.clone(), service.config.event_version);
     service
         .database
@@ -46,70 +45,54 @@ async fn add_missing(service: &Products) -> Result<SeedReport, Error> {
             Box::pin(async move {
                 tx.keep_until_end(cache.changing(vec![CATALOGUE, CATEGORIES]).await);
                 rows::lock(tx).await?;
-                let missing = missing_products(tx).await?;
-                let missing_groups = missing_groups(tx).await?;
+                let (missing, missing_groups) = missing(tx).await?;
                 let categories = add_categories(tx, &missing, &missing_groups).await?;
                 let products = add_products(tx, &missing, &missing_groups, version).await?;
-                let pictures = if pictures.is_empty() { 0 } else { rows::insert_pictures(tx, &pictures).await? };
+                let pictures = add_images(tx).await?;
                 Ok(SeedReport { categories, products, pictures })
             })
         })
         .await
 }
 
-/// Renders the missing images, as (file name, SVG).
-async fn missing_pictures(service: &Products) -> Result<Vec<(String, String)>, Error> {
-    let wanted = demo_catalogue::pictures();
-    let files: Vec<String> = wanted.iter().map(|(product, view)| product.file_name(*view)).collect();
-    let db = service.database.read().await?;
-    let known: HashSet<String> = rows::known_pictures(&db, &files).await?.into_iter().collect();
-    drop(db);
-    let draw = move || {
-        let missing = files.into_iter().zip(wanted).filter(|(file, _)| !known.contains(file));
-        missing.map(|(file, (product, view))| (file, product.view(view))).collect()
-    };
-    erased::spawn_blocking(draw).await.map_err(Error::internal)
-}
-
-async fn missing_products(tx: &Transaction) -> Result<Vec<DemoProduct>, Error> {
-    let mut demo = mixed(demo_catalogue::products());
-    let skus: Vec<&str> = demo.iter().map(|product| product.sku).collect();
-    let known: HashSet<String> = rows::known_skus(tx, &skus).await?.into_iter().collect();
-    demo.retain(|product| !known.contains(product.sku));
-    Ok(demo)
+async fn add_images(tx: &Transaction) -> Result<u64, Error> {
+    let files: Vec<String> = IMAGES.files().map(|file| file.path().display().to_string()).collect();
+    let known: HashSet<String> = rows::known_pictures(tx, &files).await?.into_iter().collect();
+    let images = files.iter().zip(IMAGES.files()).filter(|(name, _)| !known.contains(*name));
+    let missing: Vec<_> = images.map(|(name, file)| (name.as_str(), file.contents())).collect();
+    if missing.is_empty() { Ok(0) } else { rows::insert_pictures(tx, &missing).await }
 }
 
 /// A group is added whole or not at all: it is left out if its slug or any of its SKUs is taken.
-async fn missing_groups(tx: &Transaction) -> Result<Vec<DemoGroup>, Error> {
-    let mut demo = demo_catalogue::groups().to_vec();
-    let skus: Vec<&str> = demo.iter().flat_map(|group| group.variants).map(|variant| variant.sku).collect();
-    let slugs: Vec<&str> = demo.iter().map(|group| group.slug).collect();
-    let skus: HashSet<String> = rows::known_skus(tx, &skus).await?.into_iter().collect();
+async fn missing(tx: &Transaction) -> Result<(Vec<&'static DemoProduct>, Vec<&'static DemoGroup>), Error> {
+    let slugs: Vec<&str> = DEMO.groups.iter().map(|group| group.slug.as_str()).collect();
+    let skus: HashSet<String> = rows::known_skus(tx, &Vec::from_iter(DEMO.skus())).await?.into_iter().collect();
     let slugs: HashSet<String> = rows::known_slugs(tx, &slugs).await?.into_iter().collect();
-    demo.retain(|group| !slugs.contains(group.slug) && !group.variants.iter().any(|one| skus.contains(one.sku)));
-    Ok(demo)
+    let is_new =
+        |group: &&DemoGroup| !slugs.contains(&group.slug) && !group.variants.iter().any(|one| skus.contains(&one.sku));
+    let products = DEMO.products.iter().filter(|product| !skus.contains(&product.sku));
+    Ok((products.collect(), DEMO.groups.iter().filter(is_new).collect()))
 }
 
 /// Adds only the categories that the missing products need. Otherwise a renamed or deleted one would come back.
-async fn add_categories(tx: &Transaction, products: &[DemoProduct], groups: &[DemoGroup]) -> Result<u64, Error> {
-    let used: HashSet<&str> =
-        products.iter().map(|product| product.category).chain(groups.iter().map(|group| group.category)).collect();
-    let is_needed = |category: &&DemoCategory| used.contains(category.name);
-    let needed = demo_catalogue::categories().iter().filter(is_needed);
-    let needed: Vec<_> = needed.map(|category| (category.name, category.description)).collect();
+async fn add_categories(tx: &Transaction, products: &[&DemoProduct], groups: &[&DemoGroup]) -> Result<u64, Error> {
+    let used: HashSet<&String> =
+        products.iter().map(|product| &product.category).chain(groups.iter().map(|group| &group.category)).collect();
+    let needed = DEMO.categories.iter().filter(|category| used.contains(&category.name));
+    let needed: Vec<_> = needed.map(|category| (category.name.as_str(), category.description.as_str())).collect();
     if needed.is_empty() { Ok(0) } else { rows::insert_categories(tx, &needed).await }
 }
 
 async fn add_products(
     tx: &Transaction,
-    missing: &[DemoProduct],
-    missing_groups: &[DemoGroup],
+    missing: &[&DemoProduct],
+    missing_groups: &[&DemoGroup],
     version: EventVersion,
 ) -> Result<u64, Error> {
     if missing.is_empty() && missing_groups.is_empty() {
         return Ok(0);
     }
-    let names: Vec<String> = demo_catalogue::categories().iter().map(|category| category.name.to_lowercase()).collect();
+    let names: Vec<String> = DEMO.categories.iter().map(|category| category.name.to_lowercase()).collect();
     let categories: HashMap<String, CategoryId> = rows::category_ids(tx, &names).await?.into_iter().collect();
     let new = missing.iter().map(|product| new_product(product, &categories)).collect::<Result<Vec<_>, _>>()?;
     // Products with variants come right after the newest product of each category, so the first page shows both kinds.
@@ -130,10 +113,10 @@ async fn add_products(
 async fn add_group(tx: &Transaction, demo: &DemoGroup, category: Option<CategoryId>) -> Result<Vec<Product>, Error> {
     let group = Group {
         id: ProductGroupId::new(),
-        name: demo.name.to_owned(),
-        slug: demo.slug.to_owned(),
+        name: demo.name.clone(),
+        slug: demo.slug.clone(),
         description_html: None,
-        images: demo.gallery().iter().map(|(package, view)| image_url(package, *view)).collect(),
+        images: demo.images.iter().map(|file| image_url(file)).collect(),
         presentation: Presentation::default(),
         version: 1,
     };
@@ -147,29 +130,17 @@ async fn add_group(tx: &Transaction, demo: &DemoGroup, category: Option<Category
     Ok(variants)
 }
 
-/// Interleaves the categories, so that the newest products include some of each.
-fn mixed(products: Vec<DemoProduct>) -> Vec<DemoProduct> {
-    let mut seen: HashMap<&str, u32> = HashMap::new();
-    let mut ranked: Vec<(u32, DemoProduct)> = Vec::with_capacity(products.len());
-    for product in products {
-        let rank = seen.entry(product.category).or_default();
-        ranked.push((*rank, product));
-        *rank += 1;
-    }
-    ranked.sort_by_key(|(rank, _)| std::cmp::Reverse(*rank));
-    ranked.into_iter().map(|(_, product)| product).collect()
-}
-
 fn new_product(product: &DemoProduct, categories: &HashMap<String, CategoryId>) -> Result<CreateProduct, Error> {
+    let mut images = product.images.iter().map(|file| image_url(file));
     Ok(CreateProduct {
-        description: Some(product.description.to_owned()),
-        stock_quantity: i32::try_from(product.stock).map_err(Error::internal)?,
+        description: Some(product.description.clone()),
+        stock_quantity: product.stock,
         category_id: categories.get(&product.category.to_lowercase()).copied(),
-        image_url: Some(image_url(product, View::Front)),
-        images: vec![image_url(product, View::Detail), image_url(product, View::Served)],
-        tax_class: product.tax_class().map(str::to_owned),
-        weight_grams: Some(product.weight_grams()),
-        ..CreateProduct::new(product.name, product.sku, euros(product.price)?)
+        image_url: images.next(),
+        images: images.collect(),
+        tax_class: product.tax_class.clone(),
+        weight_grams: Some(product.weight_grams),
+        ..CreateProduct::new(&product.name, &product.sku, euros(&product.price)?)
     })
 }
 
@@ -180,26 +151,23 @@ fn new_variant(
     category_id: Option<CategoryId>,
 ) -> Result<Product, Error> {
     let options: Vec<ProductOption> =
-        group.options.iter().zip(variant.values).map(|(name, value)| ProductOption::new(*name, *value)).collect();
-    let name = variant_name(group.name, &options);
+        group.options.iter().zip(&variant.values).map(|(name, value)| ProductOption::new(name, value)).collect();
+    let name = variant_name(&group.name, &options);
     Ok(Product {
         group_id,
         options,
-        description: Some(group.description.to_owned()),
-        stock_quantity: i32::try_from(variant.stock).map_err(Error::internal)?,
+        description: Some(group.description.clone()),
+        stock_quantity: variant.stock,
         category_id,
-        image_url: Some(image_url(&variant.package, View::Front)),
-        compare_at_price: variant.compare_at_price.map(euros).transpose()?,
-        net_content: variant.content.map(|content| match content {
-            Content::Grams(amount) => NetContent { amount: amount.into(), unit: ContentUnit::G },
-            Content::Millilitres(amount) => NetContent { amount: amount.into(), unit: ContentUnit::Ml },
-        }),
+        image_url: Some(image_url(&variant.image)),
+        compare_at_price: variant.compare_at_price.as_deref().map(euros).transpose()?,
+        net_content: variant.net_content,
         category_ids: category_id.into_iter().collect(),
-        tax_class: variant.package.tax_class().map(str::to_owned),
-        weight_grams: Some(variant.package.weight_grams()),
-        brand: Some(group.brand.to_owned()),
-        tags: group.tags.iter().map(|tag| (*tag).to_owned()).collect(),
-        ..Product::new(ProductId::new(), name, variant.sku, euros(variant.price)?)
+        tax_class: variant.tax_class.clone(),
+        weight_grams: Some(variant.weight_grams),
+        brand: Some(group.brand.clone()),
+        tags: group.tags.clone(),
+        ..Product::new(ProductId::new(), name, &variant.sku, euros(&variant.price)?)
     })
 }
 
@@ -207,6 +175,6 @@ fn euros(amount: &str) -> Result<Money, Error> {
     Money::parse(amount, Currency::EUR).map_err(Error::internal)
 }
 
-fn image_url(product: &DemoProduct, view: View) -> String {
-    format!("/images/{}", product.file_name(view))
+fn image_url(file: &str) -> String {
+    format!("/images/{file}")
 }

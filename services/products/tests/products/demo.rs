@@ -10,13 +10,12 @@ use crate::support::Shop;
 #[tokio::test]
 async fn the_demo_catalogue_is_seeded_once() {
     let shop = Shop::without_consumers().await;
-    let variants: usize = demo_catalogue::groups().iter().map(|group| group.variants.len()).sum();
-    let count = demo_catalogue::products().len() + variants;
+    let count = 217;
     let (first, second) = tokio::join!(products::seed(&shop.products), products::seed(&shop.products));
     let (first, second) = (first.unwrap(), second.unwrap());
     assert_eq!(first.products + second.products, count as u64);
-    assert_eq!(first.categories + second.categories, demo_catalogue::categories().len() as u64);
-    assert_eq!(first.pictures + second.pictures, demo_catalogue::pictures().len() as u64);
+    assert_eq!(first.categories + second.categories, 9);
+    assert_eq!(first.pictures + second.pictures, 624);
     assert_eq!(shop.published::<ProductCreated>().await.len(), count);
 
     let page = shop.products.products(&shop.anyone, &ProductFilter::default(), &PageQuery::first(20)).await.unwrap();

@@ -4,6 +4,8 @@ use database::{Connection, Transaction};
 use domain::{CategoryId, ProductGroupId, ProductId};
 use service::Error;
 
+use super::file::DEMO;
+
 /// The product that the demo page adds with its samples.
 const SAMPLE_SKU: &str = "DEMOSAMPLETASTING";
 
@@ -26,9 +28,7 @@ database::statements! {
 
 /// Returns the demo's product groups that nobody has edited, each with its variants.
 pub async fn unedited_groups(db: &Connection) -> Result<Vec<(ProductGroupId, Vec<ProductId>)>, Error> {
-    let variants = demo_catalogue::groups().iter().flat_map(|group| group.variants).map(|variant| variant.sku);
-    let skus: Vec<&str> =
-        demo_catalogue::products().iter().map(|product| product.sku).chain(variants).chain([SAMPLE_SKU]).collect();
+    let skus: Vec<&str> = DEMO.skus().chain([SAMPLE_SKU]).collect();
     Ok(db
         .query(UNEDITED_GROUPS, &[&skus, &SAMPLE_SKU])
         .await?
@@ -40,6 +40,6 @@ pub async fn unedited_groups(db: &Connection) -> Result<Vec<(ProductGroupId, Vec
 /// Locks the demo's categories that nobody has edited.
 pub async fn lock_unedited_categories(tx: &Transaction) -> Result<Vec<CategoryId>, Error> {
     let (names, descriptions): (Vec<&str>, Vec<&str>) =
-        demo_catalogue::categories().iter().map(|category| (category.name, category.description)).unzip();
+        DEMO.categories.iter().map(|category| (category.name.as_str(), category.description.as_str())).unzip();
     Ok(tx.query(LOCK_UNEDITED_CATEGORIES, &[&names, &descriptions]).await?.iter().map(|row| row.get(0)).collect())
 }

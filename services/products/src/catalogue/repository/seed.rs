@@ -107,8 +107,7 @@ pub async fn insert_products(tx: &Transaction, new: &[CreateProduct]) -> Result<
 }
 
 /// Stores images, given as (file name, SVG), with a content hash as entity tag. Returns the number inserted.
-pub async fn insert_pictures(tx: &Transaction, pictures: &[(String, String)]) -> Result<u64, Error> {
-    let files: Vec<&str> = pictures.iter().map(|(file, _)| file.as_str()).collect();
-    let bytes: Vec<&[u8]> = pictures.iter().map(|(_, svg)| svg.as_bytes()).collect();
+pub async fn insert_pictures(tx: &Transaction, pictures: &[(&str, &[u8])]) -> Result<u64, Error> {
+    let (files, bytes): (Vec<&str>, Vec<&[u8]>) = pictures.iter().copied().unzip();
     Ok(tx.execute(PICTURES, &[&files, &bytes]).await?)
 }
