@@ -5,6 +5,7 @@ mod history;
 use chrono::{DateTime, Utc};
 use database::audit;
 use database::outbox;
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -92,10 +93,10 @@ pub struct DeadLetters {
 }
 
 /// Selection of dead letters: either `ids` or `all`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct Selection {
-    /// Only dead letters of this queue.
+    /// Limits the selection to this queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
     /// Dead letter ids or event ids; at most 500.
@@ -104,21 +105,23 @@ pub struct Selection {
     pub ids: Option<Vec<Uuid>>,
     /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
+    #[graphql(default = false)]
     pub all: bool,
     /// With `all`: only messages dead-lettered up to this time. Pass the response's `until` when repeating the request,
     /// so that a message that fails again is not replayed twice.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<DateTime<Utc>>,
-    /// Only report what would be done.
+    /// Reports what would be done without changing anything.
     #[serde(default)]
+    #[graphql(default = false)]
     pub dry_run: bool,
 }
 
 /// Request to discard dead letters: either `ids` or `all`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct DiscardDeadLetters {
-    /// Only dead letters of this queue.
+    /// Limits the selection to this queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
     /// Dead letter ids or event ids; at most 500.
@@ -127,12 +130,15 @@ pub struct DiscardDeadLetters {
     pub ids: Option<Vec<Uuid>>,
     /// Selects all dead letters. One request handles up to 200; repeat it while the response has `more` set.
     #[serde(default)]
+    #[graphql(default = false)]
     pub all: bool,
-    /// With `all`: only messages dead-lettered up to this time. Pass the response's `until` when repeating the request.
+    /// With `all`: selects only messages dead-lettered up to this time. When repeating the call, pass the `until` of
+    /// the previous result.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<DateTime<Utc>>,
-    /// Only report what would be done.
+    /// Reports what would be done without changing anything.
     #[serde(default)]
+    #[graphql(default = false)]
     pub dry_run: bool,
     /// Reason for the audit log; 1 to 500 characters.
     #[schema(min_length = 1, max_length = 500)]
@@ -148,7 +154,7 @@ impl DiscardDeadLetters {
 }
 
 /// Request to discard a failed event.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct DiscardEvent {
     /// Reason for the audit log; 1 to 500 characters.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use domain::AppId;
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -63,25 +64,26 @@ pub struct AppWithSecret {
 }
 
 /// Request to create an app.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateApp {
-    /// The name, which shoppers see if it is a payment method.
+    /// The name, of 1 to 60 characters. Shoppers see it if the app is a payment method.
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
-    /// An HTTP or HTTPS URL without a username or password.
+    /// The http or https URL to post requests to: at most 2,000 characters, without a username or password.
     #[schema(min_length = 1, max_length = 2000, example = "https://rates.example/prost")]
     pub url: String,
-    /// The requests that it handles.
+    /// The requests that the app handles; at least one.
     #[schema(min_items = 1, max_items = 7)]
     pub capabilities: Vec<Capability>,
-    /// Whether new purchases use it. Default: true.
+    /// Whether new purchases use the app; true by default. In a live shop, enable it once it has its secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
     /// Whether its payments and labels are tests. Default: true unless the shop is live.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub test_mode: Option<bool>,
-    /// Whether a checkout continues if its checkout rules, or rates that may hide methods, fail. Default: false.
+    /// Whether a checkout continues if the app's checkout rules, or rates that may hide methods, fail; false by
+    /// default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_on_failure: Option<bool>,
     /// Whether the app's shipping rates may hide the shop's methods. Default: false.
@@ -90,10 +92,10 @@ pub struct CreateApp {
 }
 
 /// Request to change an app. Absent fields keep their value.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateApp {
-    /// The new name.
+    /// The new name, of 1 to 60 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 60)]
     pub name: Option<String>,
@@ -101,17 +103,17 @@ pub struct UpdateApp {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 2000)]
     pub url: Option<String>,
-    /// The requests that it handles. `PAYMENT` and `LABELS` cannot be removed.
+    /// The requests that the app handles; at least one. PAYMENT cannot be removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 7)]
     pub capabilities: Option<Vec<Capability>>,
-    /// Whether new purchases use it.
+    /// Whether new purchases use the app.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
-    /// Whether its payments and labels are tests.
+    /// Whether the app's payments are tests. It cannot be turned on while a payment or refund is unfinished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub test_mode: Option<bool>,
-    /// Whether a checkout continues if its checkout rules, or rates that may hide methods, fail.
+    /// Whether a checkout continues if the app's checkout rules, or rates that may hide methods, fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_on_failure: Option<bool>,
     /// Whether the app's shipping rates may hide the shop's methods.

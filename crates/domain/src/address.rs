@@ -10,6 +10,7 @@ use crate::rules::filled;
 #[derive(
     Debug,
     Clone,
+    Default,
     PartialEq,
     Eq,
     Serialize,

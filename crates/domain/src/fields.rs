@@ -29,7 +29,7 @@ pub enum FieldType {
 }
 
 /// Limits of a value, in addition to its type.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::InputObject)]
 #[serde(default, deny_unknown_fields)]
 pub struct FieldLimits {
     /// Maximum number of characters of a text: 1 to 2,000. A line break counts as one.
@@ -39,10 +39,12 @@ pub struct FieldLimits {
     /// The lowest number.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30, examples("0"))]
+    #[graphql(with = decimal_text)]
     pub min: Option<String>,
     /// The highest number.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30, examples("99.5"))]
+    #[graphql(with = decimal_text)]
     pub max: Option<String>,
     /// The values of a choice: up to 100 different lines of at most 100 characters. Without any, all values pass.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -121,6 +123,10 @@ impl FieldLimits {
             return Ok(());
         })
     }
+}
+
+fn decimal_text(number: Option<graphql::Decimal>) -> Option<String> {
+    number.map(String::from)
 }
 
 #[cfg(test)]

@@ -34,6 +34,7 @@ macro_rules! id {
         }
 
         graphql::output_as!($name => graphql::ID);
+        graphql::input_as!($name => Uuid, |id| Ok($name(id)));
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

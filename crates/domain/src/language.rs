@@ -121,6 +121,7 @@ impl Language {
 }
 
 graphql::output_as!(Language => String);
+graphql::input_as!(Language => String, |tag| Language::try_from(tag).map_err(graphql::input::InputError::invalid));
 
 impl fmt::Display for Language {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

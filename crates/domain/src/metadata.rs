@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 
+use graphql::InputObject;
 use json::Json;
 use postgres_types::private::BytesMut;
 use postgres_types::{FromSql, IsNull, ToSql, Type, accepts, to_sql_checked};
@@ -12,7 +13,8 @@ use utoipa::ToSchema;
 use crate::{ProductId, rules};
 
 /// One metadata entry.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject, InputObject)]
+#[graphql(input_name = "FieldFilter")]
 pub struct MetadataItem {
     /// The key, which is unique in its list.
     #[schema(examples("engraving"), min_length = 1, max_length = 100)]
@@ -22,9 +24,11 @@ pub struct MetadataItem {
     pub value: String,
 }
 
-/// A change to one metadata entry.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+/// A change to one metadata entry. A list holds at most 50 entries and 8,192 characters of keys and values; the list of
+/// a cart line or an order item holds 2,048. Each input of a line, and each custom field of orders, adds 2,100.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "MetadataInput")]
 pub struct MetadataChange {
     /// The key: 1 to 100 characters.
     #[schema(examples("engraving"), min_length = 1, max_length = 100)]
@@ -249,14 +253,14 @@ impl MetadataWithLines {
 }
 
 /// Request to change an object's metadata. Keys that it does not name keep their values.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateMetadata {
-    /// Changes to the public list.
+    /// Changes to the public list. Keys that are not named keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
-    /// Changes to the private list, which shoppers can neither read nor change.
+    /// Changes to the private list, which shoppers can neither read nor change. Other keys keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub private_metadata: Vec<MetadataChange>,

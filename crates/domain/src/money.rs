@@ -60,6 +60,7 @@ impl From<Currency> for String {
 }
 
 graphql::output_as!(Currency => String);
+graphql::input_as!(Currency => String, graphql::scalars::from_str);
 
 impl fmt::Display for Currency {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -110,6 +111,19 @@ pub struct Money {
     minor: i64,
     currency: Currency,
 }
+
+/// An exact amount of money.
+#[derive(graphql::InputObject)]
+struct MoneyInput {
+    /// The amount, with no more decimal places than the currency has.
+    amount: graphql::Decimal,
+    /// ISO 4217 code of the currency, e.g. EUR.
+    currency_code: Currency,
+}
+
+graphql::input_as!(Money => MoneyInput, |MoneyInput { amount, currency_code }| {
+    Money::parse(&amount.0, currency_code).map_err(|error| graphql::input::InputError::invalid(error).of("amount"))
+});
 
 /// An exact amount of money in one currency.
 #[derive(Serialize, Deserialize, ToSchema)]

@@ -73,6 +73,7 @@ impl FromStr for Percent {
 }
 
 graphql::output_as!(Percent => graphql::Decimal);
+graphql::input_as!(Percent => graphql::Decimal, graphql::scalars::from_str);
 
 impl fmt::Display for Percent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

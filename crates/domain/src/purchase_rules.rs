@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::error::Error;
 
 use chrono::NaiveDate;
+use graphql::InputObject;
 use json::Json;
 use postgres_types::{FromSql, Type, accepts};
 use serde::{Deserialize, Serialize};
@@ -63,29 +64,33 @@ pub struct QuantityRule {
 }
 
 /// An input that shoppers fill in, such as an engraving. Its value is in the line's metadata.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
+#[graphql(input_name = "InputDefinitionInput")]
 pub struct ProductInput {
-    /// The metadata key: 1 to 100 characters.
+    /// The key of its value in a line's metadata: 1 to 100 characters.
     #[schema(examples("engraving"), min_length = 1, max_length = 100)]
     pub key: String,
     /// The name that shoppers see: 1 to 100 characters.
     #[schema(examples("Engraving"), min_length = 1, max_length = 100)]
     pub label: String,
-    /// Any type except `rich_text` and `page`.
+    /// Any type except rich text and page.
     #[serde(rename = "type")]
+    #[graphql(name = "type")]
     pub kind: FieldType,
-    /// Whether it must be filled in, or ticked.
+    /// Whether it must be filled in, or ticked; by default false.
     #[serde(default)]
     pub required: bool,
     /// Limits of the value.
     #[serde(default)]
+    #[graphql(flatten)]
     pub limits: FieldLimits,
-    /// Added to the unit price if the input is filled in; absent if it is free.
+    /// Added to the unit price if the input is filled in. In the product's currency, and not for gift cards.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surcharge: Option<Money>,
     /// The translated choices. Only in responses, and absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(read_only, max_items = 100)]
+    #[graphql(skip)]
     pub choice_labels: Vec<ChoiceLabel>,
 }
 
@@ -301,6 +306,23 @@ impl LineInput {
         }
     }
 }
+
+/// The quantities that a shopper can order. Each number is from 1 to 999, and a multiple of the step.
+#[derive(InputObject)]
+struct QuantityRuleInput {
+    /// The smallest quantity. Default: the step.
+    min: Option<i32>,
+    /// The largest quantity in one order. Default: none.
+    max: Option<i32>,
+    /// Quantities must be multiples of this. Default: 1.
+    step: Option<i32>,
+}
+
+graphql::input_as!(QuantityRule => QuantityRuleInput, |QuantityRuleInput { min, max, step }| {
+    // Validation refuses a negative number as too large, and states the range.
+    let [min, max, step] = [min, max, step].map(|number| number.map(i32::cast_unsigned));
+    Ok(QuantityRule { min: min.or(step).unwrap_or(1), max, step: step.unwrap_or(1) })
+});
 
 #[cfg(test)]
 mod tests {

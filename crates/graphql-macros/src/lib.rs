@@ -1,6 +1,8 @@
 //! The derive macros of `graphql`, which says why they replace async-graphql's. They accept a part of its syntax.
 //!
 //! Doc comments are descriptions. Fields and arguments are named in camel case, and enum values in upper snake case.
+//! A doc comment that REST shares names a field of its input as `` `unit_price` ``, and an error as ``fails with `code` ``.
+//! The description then has GraphQL's spelling.
 //!
 //! | `#[graphql(…)]` | On | Meaning |
 //! |---|---|---|
@@ -9,12 +11,14 @@
 //! | `complex` | A struct | It has further fields, in a `#[ComplexObject]` block |
 //! | `deprecation = "…"` | A field or an enum value | The reason why it is deprecated |
 //! | `complexity = 5`, `complexity = "…"` | A field | Its cost. An expression can use arguments and `child_complexity` |
-//! | `skip`, `skip_input` | A struct's field | Not in the schema, or not in the input object. An input gets the default |
+//! | `skip`, `skip_input`, `skip_output` | A struct's field | Not in the schema, the input object or the object. An input gets the default |
 //! | `flatten` | A struct's field | Stands for the fields of its type |
 //! | `nullable` | A struct's field | It always has a value, but a release has declared it as nullable |
 //! | `default = …` | An argument or an input field | A number, a boolean, a string or `[]` |
+//! | `required` | An input field | It is required in spite of `#[serde(default)]`, which otherwise makes it nullable |
+//! | `with = function` | An input field | It has the type of the function's argument, and the function converts it |
 //! | `secret` | An argument or an input field | async-graphql hides its value when it prints a document |
-//! | `desc = "…"` | An argument | Its description |
+//! | `desc = "…"` | An argument or a field | Its description |
 
 mod enums;
 mod inputs;

@@ -115,7 +115,7 @@ pub fn simple(item: &ItemStruct) -> Result<TokenStream> {
     for (syn::Field { attrs, ty, .. }, member) in item.fields.iter().zip(item.fields.members()) {
         let options = Options::of(attrs, OF_FIELD)?;
         match &member {
-            _ if options.skip => {}
+            _ if options.skip || options.skip_output => {}
             _ if options.flatten => {
                 members.insert(parts.len(), member);
                 parts.push(quote!(<#ty as ::graphql::Output>::TYPE));

@@ -9,8 +9,21 @@ use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, LitStr, Result};
 /// The options that a struct can have. Its two derives read the same attribute.
 pub const OF_STRUCT: &[&str] = &["name", "input_name", "complex"];
 /// The options that a struct's field can have.
-pub const OF_FIELD: &[&str] =
-    &["name", "deprecation", "complexity", "skip", "skip_input", "flatten", "nullable", "default", "secret"];
+pub const OF_FIELD: &[&str] = &[
+    "name",
+    "deprecation",
+    "desc",
+    "complexity",
+    "skip",
+    "skip_input",
+    "skip_output",
+    "flatten",
+    "nullable",
+    "default",
+    "required",
+    "with",
+    "secret",
+];
 
 #[derive(Default)]
 pub struct Options {
@@ -22,17 +35,26 @@ pub struct Options {
     pub complexity: Option<TokenStream>,
     /// An expression of the type `DefaultValue`.
     pub default: Option<TokenStream>,
+    /// The function that converts an input field.
+    pub with: Option<Expr>,
     pub complex: bool,
     pub skip: bool,
     pub skip_input: bool,
+    pub skip_output: bool,
     pub flatten: bool,
     pub nullable: bool,
+    pub required: bool,
     pub secret: bool,
 }
 
 impl Options {
     /// Errors: an option that is not in `allowed`.
     pub fn of(attributes: &[Attribute], allowed: &[&str]) -> Result<Self> {
+        Self::among(attributes, allowed, &[])
+    }
+
+    /// As [`Options::of`], for an item whose doc comment may name these `fields`.
+    pub fn among(attributes: &[Attribute], allowed: &[&str], fields: &[String]) -> Result<Self> {
         let (mut options, mut lines) = (Self::default(), Vec::new());
         for attribute in attributes {
             if attribute.path().is_ident("graphql") {
@@ -40,7 +62,8 @@ impl Options {
             } else if attribute.path().is_ident("doc") {
                 let line = attribute.meta.require_name_value()?.value.to_token_stream();
                 // A line that is not a literal is a macro call, such as `concat!`.
-                lines.push(syn::parse2::<LitStr>(line.clone()).map_or(line, |it| it.value().trim().to_token_stream()));
+                let text = syn::parse2::<LitStr>(line.clone()).map(|it| in_graphql_terms(it.value().trim(), fields));
+                lines.push(text.map_or(line, ToTokens::into_token_stream));
             }
         }
         if let [first, rest @ ..] = lines.as_slice() {
@@ -71,9 +94,12 @@ impl Options {
                 });
             }
             Some("default") => self.default = Some(default_value(meta.value()?.parse()?)?),
+            Some("with") => self.with = Some(meta.value()?.parse()?),
             Some("complex") => self.complex = true,
             Some("skip") => self.skip = true,
             Some("skip_input") => self.skip_input = true,
+            Some("skip_output") => self.skip_output = true,
+            Some("required") => self.required = true,
             Some("flatten") => self.flatten = true,
             Some("nullable") => self.nullable = true,
             Some("secret") => self.secret = true,
@@ -101,12 +127,7 @@ impl Options {
 
     /// Returns the name of a field or an argument.
     pub fn field_name(&self, ident: &Ident) -> String {
-        self.name.clone().unwrap_or_else(|| {
-            let ident = ident.unraw().to_string();
-            let mut words = ident.split('_').filter(|word| !word.is_empty());
-            let first = words.next().unwrap_or_default().to_owned();
-            words.fold(first, |name, word| name + &word[..1].to_uppercase() + &word[1..])
-        })
+        self.name.clone().unwrap_or_else(|| camel_case(&ident.unraw().to_string()))
     }
 
     /// Returns the name of an enum's value.
@@ -122,6 +143,26 @@ impl Options {
             name
         })
     }
+}
+
+fn camel_case(name: &str) -> String {
+    let mut words = name.split('_').filter(|word| !word.is_empty());
+    let first = words.next().unwrap_or_default().to_owned();
+    words.fold(first, |name, word| name + &word[..1].to_uppercase() + &word[1..])
+}
+
+/// Spells the code spans of a line that REST shares: one of `fields` in camel case, and an error code, which follows
+/// "fails with", in upper case.
+fn in_graphql_terms(line: &str, fields: &[String]) -> String {
+    let mut parts: Vec<String> = line.split('`').map(str::to_owned).collect();
+    for index in (1..parts.len()).step_by(2) {
+        if parts[index - 1].ends_with("fails with ") {
+            parts[index] = parts[index].to_uppercase();
+        } else if fields.contains(&parts[index]) {
+            parts[index] = camel_case(&parts[index]);
+        }
+    }
+    parts.join("`")
 }
 
 pub fn optional(value: &Option<impl ToTokens>) -> TokenStream {

@@ -1,4 +1,7 @@
 //! Values of arguments and input fields. The error messages are those of async-graphql's own derive macros.
+//!
+//! Unlike there, a value can have the right GraphQL type and still be [`Invalid`], such as an `ID` that is not a UUID.
+//! That is the user's mistake, which a resolver reports after its access check: see [`Deferred`].
 
 use std::borrow::Cow;
 
@@ -6,8 +9,7 @@ use async_graphql::indexmap::IndexMap;
 use async_graphql::parser::types::{Field, VariableDefinition};
 use async_graphql::registry::Registry;
 use async_graphql::{
-    Context, InputType, InputValueResult, MaybeUndefined, Name, Pos, Positioned, ServerError, ServerResult, Value,
-    VisitorContext,
+    Context, InputType, InputValueResult, Name, Pos, Positioned, ServerError, ServerResult, Value, VisitorContext,
 };
 
 use crate::description::{DefaultValue, EnumType, InputValue, Type};
@@ -19,32 +21,126 @@ pub trait Input: Sized {
 
     /// Parses a value; `None` if it was left out.
     fn parse(value: Option<Value>) -> Parsed<Self>;
+
+    /// The value that null has in an `Option<Self>`. With it, an `Option<Option<T>>` distinguishes null from absent.
+    fn null() -> Option<Self> {
+        None
+    }
+}
+
+/// An input object, whose fields another one can flatten.
+pub trait FromFields: Input {
+    /// Removes and parses its fields.
+    fn from_fields(fields: &mut InputFields) -> Parsed<Self>;
 }
 
 /// The result of parsing an input.
 pub type Parsed<T> = Result<T, InputError>;
 
-/// Why an input is invalid.
+/// Why an input cannot be parsed.
 #[derive(Debug)]
-pub struct InputError(String);
+pub enum InputError {
+    /// It does not have its GraphQL type.
+    Malformed(String),
+    /// It has its GraphQL type, but the Rust type refuses it.
+    Invalid(Invalid),
+}
+
+/// A value that its Rust type refuses.
+#[derive(Debug)]
+pub struct Invalid {
+    /// Its place in the argument, such as `items[0].productId`. A list of scalars counts as one value.
+    pub path: String,
+    /// The rule that it breaks.
+    pub message: String,
+}
 
 impl InputError {
+    /// Returns the error for a value that breaks a rule.
+    pub fn invalid(message: impl ToString) -> Self {
+        Self::Invalid(Invalid { path: String::new(), message: message.to_string() })
+    }
+
+    /// Adds the field or the index that contains an invalid value.
+    #[must_use]
+    pub fn of(mut self, step: &str) -> Self {
+        if let Self::Invalid(Invalid { path, .. }) = &mut self {
+            let dot = if path.is_empty() || path.starts_with('[') { "" } else { "." };
+            *path = format!("{step}{dot}{path}");
+        }
+        self
+    }
+
     fn expected(name: &str, found: &Value) -> Self {
-        Self(format!(r#"Expected input type "{name}", found {found}."#))
+        Self::Malformed(format!(r#"Expected input type "{name}", found {found}."#))
     }
 
     fn within(self, outer: &Type) -> Self {
-        Self(format!(r#"{} (occurred while parsing "{}")"#, self.0, outer.name()))
+        match self {
+            Self::Malformed(cause) => {
+                Self::Malformed(format!(r#"{cause} (occurred while parsing "{}")"#, outer.name()))
+            }
+            invalid @ Self::Invalid(_) => invalid,
+        }
+    }
+
+    fn within_list(self, list: &Type, index: usize) -> Self {
+        let error = self.within(list);
+        if matches!(list, Type::List(Type::InputObject(_))) { error.of(&format!("[{index}]")) } else { error }
     }
 
     fn at(self, pos: Pos) -> ServerError {
-        ServerError::new(self.0, Some(pos))
+        match self {
+            Self::Malformed(message) => ServerError::new(message, Some(pos)),
+            Self::Invalid(Invalid { path, message }) => ServerError::new(format!("{path}: {message}"), Some(pos)),
+        }
     }
+}
+
+/// An input that does not fail its field if it is [`Invalid`].
+#[derive(Debug)]
+pub struct Deferred<T>(pub Result<T, Invalid>);
+
+impl<T: Input> Input for Deferred<T> {
+    const TYPE: Type = T::TYPE;
+
+    fn parse(value: Option<Value>) -> Parsed<Self> {
+        match T::parse(value) {
+            Ok(value) => Ok(Self(Ok(value))),
+            Err(InputError::Invalid(invalid)) => Ok(Self(Err(invalid))),
+            Err(malformed) => Err(malformed),
+        }
+    }
+}
+
+/// Lets inputs have a type that is parsed as another one, and then converted by a `fn(Other) -> Parsed<Type>`.
+#[macro_export]
+macro_rules! input_as {
+    ($ty:ty => $other:ty, $convert:expr) => {
+        impl $crate::input::Input for $ty {
+            const TYPE: $crate::description::Type = <$other as $crate::input::Input>::TYPE;
+
+            fn parse(value: Option<$crate::Value>) -> $crate::input::Parsed<Self> {
+                let convert: fn($other) -> $crate::input::Parsed<Self> = $convert;
+                convert(<$other as $crate::input::Input>::parse(value)?)
+            }
+        }
+    };
+}
+
+/// For `#[graphql(with = …)]`: null stands for an empty text or list, which clears the stored one.
+pub fn null_clears<T: Default>(value: Option<Option<T>>) -> Option<T> {
+    value.map(Option::unwrap_or_default)
+}
+
+/// Returns the GraphQL type of a field that has `#[graphql(with = …)]`.
+pub const fn type_before<S: Input, T>(_with: fn(S) -> T) -> Type {
+    S::TYPE
 }
 
 /// Parses a scalar with async-graphql.
 pub fn scalar<T: InputType>(value: Option<Value>) -> Parsed<T> {
-    T::parse(value).map_err(|error| InputError(error.into_server_error(Pos::default()).message))
+    T::parse(value).map_err(|error| InputError::Malformed(error.into_server_error(Pos::default()).message))
 }
 
 /// Parses the value of an enum, and returns its position.
@@ -55,8 +151,9 @@ pub fn variant(value: Option<Value>, of: &EnumType) -> Parsed<usize> {
         Value::String(name) => name.as_str(),
         _ => return Err(InputError::expected(ty, &value)),
     };
-    let unknown =
-        || InputError(format!(r#"Failed to parse "{ty}": Enumeration type does not contain value "{name}"."#));
+    let unknown = || {
+        InputError::Malformed(format!(r#"Failed to parse "{ty}": Enumeration type does not contain value "{name}"."#))
+    };
     of.values.iter().position(|value| value.name == name).ok_or_else(unknown)
 }
 
@@ -65,21 +162,14 @@ impl<T: Input> Input for Option<T> {
 
     fn parse(value: Option<Value>) -> Parsed<Self> {
         match value {
-            None | Some(Value::Null) => Ok(None),
+            None => Ok(None),
+            Some(Value::Null) => Ok(T::null()),
             value => Ok(Some(T::parse(value)?)),
         }
     }
-}
 
-impl<T: Input> Input for MaybeUndefined<T> {
-    const TYPE: Type = Type::Nullable(&T::TYPE);
-
-    fn parse(value: Option<Value>) -> Parsed<Self> {
-        match value {
-            None => Ok(MaybeUndefined::Undefined),
-            Some(Value::Null) => Ok(MaybeUndefined::Null),
-            value => Ok(MaybeUndefined::Value(T::parse(value)?)),
-        }
+    fn null() -> Option<Self> {
+        Some(None)
     }
 }
 
@@ -91,7 +181,7 @@ impl<T: Input> Input for Vec<T> {
         for item in items(value) {
             match T::parse(Some(item)) {
                 Ok(item) => list.push(item),
-                Err(error) => return Err(error.within(&Self::TYPE)),
+                Err(error) => return Err(error.within_list(&Self::TYPE, list.len())),
             }
         }
         Ok(list)
@@ -124,14 +214,9 @@ impl InputFields {
     /// Removes and parses one field.
     pub fn take<T: Input>(&mut self, name: &str, default: Option<DefaultValue>) -> Parsed<T> {
         match T::parse(self.remove(name, default)) {
-            Err(error) => Err(error.within(&self.ty)),
+            Err(error) => Err(error.within(&self.ty).of(name)),
             parsed => parsed,
         }
-    }
-
-    /// Parses the fields of a flattened input object.
-    pub fn flattened<T: Input>(&self) -> Parsed<T> {
-        T::parse(Some(Value::Object(self.values.clone()))).map_err(|error| error.within(&self.ty))
     }
 
     fn remove(&mut self, name: &str, default: Option<DefaultValue>) -> Option<Value> {

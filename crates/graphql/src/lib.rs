@@ -4,7 +4,7 @@
 //! field, and instantiate the executor for each type. The macros here generate a constant description and one `match`
 //! for each type, and this crate connects those to the library once (ADR 83).
 //!
-//! A service's client derives GraphQL on the types that it returns, so that each field is declared once (ADR 54).
+//! A service's client derives GraphQL on its requests and responses, so that each field is declared once (ADR 54).
 
 pub mod description;
 mod execution;

@@ -1,10 +1,13 @@
 //! The scalars, and the Rust types that stand for them.
 
+use std::fmt::Display;
+use std::str::FromStr;
+
 use async_graphql::{ID, InputValueError, InputValueResult, Scalar, ScalarType, Value};
 use chrono::{SecondsFormat, Utc};
 
 use crate::description::Type;
-use crate::input::{self, Input, Parsed};
+use crate::input::{self, Input, InputError, Parsed};
 use crate::output::{Output, Resolve, Shape};
 
 /// The scalar `DateTime`.
@@ -16,6 +19,12 @@ pub type Date = chrono::NaiveDate;
 /// The scalar `Decimal`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Decimal(pub String);
+
+impl From<Decimal> for String {
+    fn from(decimal: Decimal) -> String {
+        decimal.0
+    }
+}
 
 /// An exact decimal number as a string, never a float. Money amounts have all decimal places of their currency, e.g.
 /// "25.00".
@@ -74,7 +83,7 @@ macro_rules! scalars {
     ($($ty:ident),*) => {
         $(scalars!(@ $ty, $ty, |value| value, |scalar| scalar);)*
     };
-    (@ $ty:ty, $scalar:ty, |$value:ident| $wrapped:expr, |$parsed:ident| $unwrapped:expr) => {
+    (@output $ty:ty, $scalar:ty, |$value:ident| $wrapped:expr) => {
         impl Output for $ty {
             const TYPE: Type = Type::Scalar {
                 name: <$scalar as async_graphql::OutputType>::type_name,
@@ -88,6 +97,9 @@ macro_rules! scalars {
                 Shape::Leaf(ScalarType::to_value($wrapped))
             }
         }
+    };
+    (@ $ty:ty, $scalar:ty, |$value:ident| $wrapped:expr, |$parsed:ident| $unwrapped:expr) => {
+        scalars!(@output $ty, $scalar, |$value| $wrapped);
 
         impl Input for $ty {
             const TYPE: Type = <Self as Output>::TYPE;
@@ -102,11 +114,11 @@ macro_rules! scalars {
 
 scalars!(DateTime in DateTimeScalar);
 scalars!(Date in DateScalar);
-scalars!(bool, i32, i64, u8, u16, u32, u64, usize, f64, String, ID, Decimal);
+scalars!(bool, i32, i64, u8, u16, u64, usize, f64, String, ID, Decimal);
+scalars!(@output u32, u32, |value| value);
+crate::input_as!(u32 => i32, |number| u32::try_from(number).map_err(|_| InputError::invalid("must not be negative")));
 
 /// Lets fields have a type that implements `Display`, and returns it as an `ID`, a `String` or a [`Decimal`].
-///
-/// Inputs keep the plain scalar. Their resolvers parse it, so that an invalid value is a `UserError` of its field.
 #[macro_export]
 macro_rules! output_as {
     ($ty:ty => $scalar:ty) => {
@@ -123,8 +135,14 @@ macro_rules! output_as {
 }
 
 output_as!(uuid::Uuid => ID);
+crate::input_as!(uuid::Uuid => ID, |id| id.parse().map_err(|_| InputError::invalid("must be a valid id")));
+
+/// Parses the text of a `String` or a [`Decimal`], for [`input_as`](crate::input_as).
+pub fn from_str<T: FromStr<Err: Display>>(text: impl Into<String>) -> Parsed<T> {
+    text.into().parse().map_err(InputError::invalid)
+}
 
 /// Returns a value's text. [`output_as`] calls this.
-pub fn displayed(value: &dyn std::fmt::Display) -> Shape<'static> {
+pub fn displayed(value: &dyn Display) -> Shape<'static> {
     Shape::Leaf(Value::String(value.to_string()))
 }

@@ -3,6 +3,8 @@
 use domain::rules::{filled, line, lines};
 use domain::{CategoryId, Currency, Money, ProductId};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -13,31 +15,36 @@ use crate::{
 };
 
 /// Changes to the shop settings. An absent field keeps its value, and an empty text clears it.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ShopChanges {
-    /// The revision that the changes are based on. If the settings have changed since, nothing is saved.
+    /// The `Shop.revision` that the changes are based on. If it is outdated, the request fails with `settings_changed`.
     #[garde(skip)]
     pub expected_revision: Option<i64>,
-    /// The shop's name.
+    /// The shop's name, up to 100 characters.
     #[garde(inner(length(chars, max = 100), custom(filled), custom(line)))]
     pub name: Option<String>,
-    /// Whether the shop takes real money.
+    /// Whether the shop takes real money. A live shop refuses the test provider and the demo logins. Setting it to
+    /// false needs the ADMIN role.
     #[garde(skip)]
     pub live: Option<bool>,
     /// Whether the demo's products and logins were removed.
     #[garde(skip)]
+    #[graphql(skip)]
     pub demo_removed: Option<bool>,
-    /// URL of the logo: `/pictures/…` or `https://…`.
+    /// The logo's URL: from `uploadPicture`, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
+    #[graphql(with = null_clears)]
     pub logo_url: Option<String>,
-    /// Accent colour as `#rrggbb`.
+    /// The accent colour, e.g. #1a7f5a, which is also `theme.colors.accent`. A shop without theme colours gets them
+    /// with a new accent that has a contrast of 4.5:1 on white; any other accent is adjusted when it is shown.
     #[garde(inner(length(chars, max = 7), custom(rules::color)))]
+    #[graphql(with = null_clears)]
     pub accent_color: Option<String>,
     /// The business that runs the shop.
     #[garde(dive)]
     pub seller: Option<SellerChanges>,
-    /// Default currency.
+    /// The default currency, as an ISO 4217 code. Existing prices and shipping zones keep their currency.
     #[garde(skip)]
     #[schema(value_type = Option<String>, pattern = "^[A-Z]{3}$")]
     pub currency: Option<Currency>,
@@ -47,17 +54,18 @@ pub struct ShopChanges {
     pub languages: Option<Vec<String>>,
     /// BCP 47 locale for amounts and dates, e.g. `en-US`.
     #[garde(inner(length(chars, max = 35), custom(rules::locale)))]
+    #[graphql(with = null_clears)]
     pub locale: Option<String>,
-    /// IANA time zone, e.g. `America/New_York`.
+    /// The IANA time zone of reports and emails, e.g. America/New_York.
     #[garde(inner(length(chars, max = 64), custom(rules::time_zone)))]
     pub time_zone: Option<String>,
-    /// Content of the home page.
+    /// The content of the home page's default sections, which apply until `saveSections` publishes others.
     #[garde(dive)]
     pub home: Option<HomeChanges>,
-    /// Payment by bank transfer.
+    /// The settings for payment by bank transfer.
     #[garde(dive)]
     pub bank_transfer: Option<BankTransferChanges>,
-    /// Payment to the carrier.
+    /// The settings for cash on delivery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub cash_on_delivery: Option<CashOnDeliveryChanges>,
@@ -69,26 +77,26 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub stripe_dashboard_methods: Option<bool>,
-    /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
+    /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
     #[garde(range(min = 1, max = 100))]
     pub max_open_orders: Option<u32>,
-    /// The lowest subtotal that checkout accepts: more than 0, in the shop's currency. Null removes the minimum.
+    /// The lowest `Cart.subtotal` that checkout accepts: above 0, in the shop's currency. Null removes the minimum.
     #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(value_type = Option<Money>)]
     pub minimum_order_value: Option<Option<Money>>,
-    /// Staff addresses that get an email for each new order and withdrawal.
+    /// Up to 10 addresses that get an email for each new order and withdrawal.
     #[garde(length(max = 10), inner(inner(custom(filled), custom(rules::email))))]
     #[schema(max_length = 254)]
     pub notification_emails: Option<Vec<String>>,
-    /// Stock level at or below which the console lists a variant as low.
+    /// The stock level at or below which the console lists a variant as low, 0 to 1,000,000.
     #[garde(range(min = 0, max = 1_000_000))]
     pub low_stock_threshold: Option<u32>,
-    /// Estimated number of days until a backorder ships.
+    /// The estimated number of days until a backorder ships, 1 to 360.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 360))]
     pub backorder_days: Option<u32>,
-    /// Groups of words or phrases that find the same products, each separated by commas: `sofa, couch`.
+    /// Replaces the search synonyms: up to 200 groups of 2 to 10 words or phrases, such as "sofa, couch".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(line), custom(rules::synonyms))))]
     #[schema(max_length = 200)]
@@ -96,11 +104,11 @@ pub struct ShopChanges {
     /// Whether the storefront offers the withdrawal form.
     #[garde(skip)]
     pub withdrawal_form: Option<bool>,
-    /// Returns of shipped items.
+    /// The settings for returns.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub returns: Option<ReturnChanges>,
-    /// Invoices and credit notes.
+    /// The settings for invoices and credit notes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub invoices: Option<InvoiceChanges>,
@@ -124,7 +132,7 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub theme: Option<ThemeChanges>,
-    /// The password page.
+    /// The page that hides the storefront from the public.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub password_page: Option<PasswordPageChanges>,
@@ -140,100 +148,121 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub reminders: Option<ReminderChanges>,
-    /// Wordings of emails to add, or to replace by template and language.
+    /// Up to 50 wordings of customer emails. Each replaces the one with its template and language; the others stay.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 50), dive)]
     pub email_texts: Vec<EmailText>,
     /// Custom fields to add, or to replace by owner and key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 150))]
+    #[graphql(skip)]
     pub define_fields: Vec<FieldDefinition>,
     /// Custom fields to remove. Their values stay as metadata.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 150))]
+    #[graphql(skip)]
     pub remove_fields: Vec<FieldKey>,
 }
 
 /// Changes to the seller's details.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "SellerInput")]
 pub struct SellerChanges {
     /// Legal name.
     #[garde(inner(length(chars, max = 200), custom(line)))]
+    #[graphql(with = null_clears)]
     pub company: Option<String>,
     /// Street and house number.
     #[garde(inner(length(chars, max = 200), custom(line)))]
+    #[graphql(with = null_clears)]
     pub line1: Option<String>,
     /// Second address line.
     #[garde(inner(length(chars, max = 200), custom(line)))]
+    #[graphql(with = null_clears)]
     pub line2: Option<String>,
     /// City or town.
     #[garde(inner(length(chars, max = 100), custom(line)))]
+    #[graphql(with = null_clears)]
     pub city: Option<String>,
     /// State or province, e.g. OR.
     #[garde(inner(length(chars, max = 100), custom(line)))]
+    #[graphql(with = null_clears)]
     pub region_code: Option<String>,
     /// Postal code.
     #[garde(inner(length(chars, max = 20), custom(line)))]
+    #[graphql(with = null_clears)]
     pub postal_code: Option<String>,
     /// ISO 3166-1 alpha-2 country code.
     #[garde(inner(length(chars, max = 2), custom(rules::country)))]
+    #[graphql(with = null_clears)]
     pub country_code: Option<String>,
     /// Contact email address.
     #[garde(inner(length(chars, max = 254), custom(rules::email)))]
+    #[graphql(with = null_clears)]
     pub email: Option<String>,
     /// Contact phone number.
     #[garde(inner(length(chars, max = 40), custom(line)))]
+    #[graphql(with = null_clears)]
     pub phone: Option<String>,
     /// VAT or tax number.
     #[garde(inner(length(chars, max = 40), custom(line)))]
+    #[graphql(with = null_clears)]
     pub vat_id: Option<String>,
     /// Entry in a company register.
     #[garde(inner(length(chars, max = 200), custom(line)))]
+    #[graphql(with = null_clears)]
     pub registration: Option<String>,
 }
 
 /// Changes to the home page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "HomePageInput")]
 pub struct HomeChanges {
-    /// Headline.
+    /// The headline, up to 120 characters.
     #[garde(inner(length(chars, max = 120), custom(line)))]
+    #[graphql(with = null_clears)]
     pub headline: Option<String>,
-    /// Text below the headline.
+    /// The text below the headline, up to 500 characters.
     #[garde(inner(custom(lines(500))))]
+    #[graphql(with = null_clears)]
     pub text: Option<String>,
-    /// URL of the image: `/pictures/…` or `https://…`.
+    /// The image's URL: from `uploadPicture`, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
+    #[graphql(with = null_clears)]
     pub image_url: Option<String>,
-    /// Featured categories, in order.
+    /// The ids of up to 12 featured categories.
     #[garde(length(max = 12))]
     pub featured_category_ids: Option<Vec<CategoryId>>,
-    /// Featured products, in order.
+    /// The ids of up to 12 featured products.
     #[garde(length(max = 12))]
     pub featured_product_ids: Option<Vec<ProductId>>,
 }
 
 /// Changes to payment by bank transfer.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "BankTransferInput")]
 pub struct BankTransferChanges {
-    /// Whether checkout offers it. This needs instructions.
+    /// Whether checkout offers bank transfer. This needs instructions.
     #[garde(skip)]
     pub enabled: Option<bool>,
-    /// Number of days that stock stays reserved for an unpaid order.
+    /// The number of days that stock stays reserved for an unpaid order, 1 to 60.
     #[garde(range(min = 1, max = 60))]
     pub days: Option<u32>,
-    /// The bank account and other instructions, as plain text.
+    /// The bank account and other instructions: plain text, up to 2,000 characters.
     #[garde(inner(custom(lines(2000))))]
+    #[graphql(with = null_clears)]
     pub instructions: Option<String>,
 }
 
 /// Changes to cash on delivery.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "CashOnDeliveryInput")]
 pub struct CashOnDeliveryChanges {
-    /// Whether checkout offers it.
+    /// Whether checkout offers cash on delivery.
     #[garde(skip)]
     pub enabled: Option<bool>,
     /// ISO 3166-1 alpha-2 codes of the countries where it is offered; empty for all.
@@ -248,32 +277,36 @@ pub struct CashOnDeliveryChanges {
 }
 
 /// Changes to the settings for returns.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ReturnSettingsInput")]
 pub struct ReturnChanges {
-    /// Number of days in which a shopper can request a return. 0 turns requests off.
+    /// The number of days in which a shopper can request a return, 0 to 365. 0 turns requests off.
     #[garde(range(min = 0, max = 365))]
     pub days: Option<u32>,
-    /// Instructions for sending items back, as plain text.
+    /// Instructions for sending items back: plain text, up to 2,000 characters.
     #[garde(inner(custom(lines(2000))))]
+    #[graphql(with = null_clears)]
     pub instructions: Option<String>,
 }
 
-/// Changes to the settings for invoices. An empty prefix restores the default.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+/// Changes to the settings for invoices. Issued documents do not change.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "InvoiceSettingsInput")]
 pub struct InvoiceChanges {
     /// When an order gets its invoice.
     #[garde(skip)]
     pub timing: Option<InvoiceTiming>,
-    /// Start of invoice numbers: capital letters, digits and inner hyphens.
+    /// The start of invoice numbers: up to 12 capital letters, digits and inner hyphens. "" restores INV.
     #[garde(inner(length(chars, max = 12), custom(rules::prefix)))]
     pub invoice_prefix: Option<String>,
-    /// Start of credit note numbers: capital letters, digits and inner hyphens.
+    /// The start of credit note numbers: up to 12 capital letters, digits and inner hyphens. "" restores CN.
     #[garde(inner(length(chars, max = 12), custom(rules::prefix)))]
     pub credit_note_prefix: Option<String>,
-    /// Closing text of each document, as plain text.
+    /// The closing text of each document: plain text, up to 1,000 characters.
     #[garde(inner(custom(lines(1000))))]
+    #[graphql(with = null_clears)]
     pub footer: Option<String>,
 }
 

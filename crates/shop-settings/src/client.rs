@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Client, Error};
@@ -10,10 +11,10 @@ use service::{Caller, Client, Error};
 use crate::{Shop, ShopChanges};
 
 /// A font in WOFF2 or WOFF format.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct FontFile {
-    /// The file in Base64; up to 500 kB before encoding.
+    /// The WOFF2 or WOFF file in Base64; up to 500 kB before encoding.
     #[garde(length(chars, max = 682_668))]
     pub content_base64: String,
 }

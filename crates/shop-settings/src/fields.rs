@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Datelike, Days, NaiveDate, Utc};
 use domain::{FieldLimits, FieldType, Language, Metadata, MetadataChange, MetadataError, UpdateMetadata};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::Error;
@@ -41,52 +42,58 @@ pub enum Weekday {
 }
 
 /// Identifies a custom field.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct FieldKey {
     /// The kind of object that has the field.
     pub owner: FieldOwner,
-    /// The metadata key.
+    /// The field's metadata key.
     #[schema(max_length = 100)]
     pub key: String,
 }
 
 /// A custom field.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct FieldDefinition {
-    /// The kind of object that has the field.
+    /// The kind of object that has the field. Each has at most 50 fields.
     pub owner: FieldOwner,
-    /// The metadata key that holds the values.
+    /// The metadata key that holds the values: 1 to 100 characters.
     #[schema(max_length = 100)]
     pub key: String,
     /// The type of the values.
     #[serde(rename = "type")]
+    #[graphql(name = "type")]
     pub kind: FieldType,
-    /// The name that people see, in the shop's first language.
+    /// The name that people see, in the shop's first language: 1 to 100 characters.
     #[schema(max_length = 100)]
     pub label: String,
     /// Limits of the values.
     #[serde(default)]
+    #[graphql(flatten)]
     pub limits: FieldLimits,
-    /// Whether the product page shows the public value; for an order, its page, emails and packing slip.
+    /// Whether the product page shows the public value; for an order, its page, emails and packing slip. True by
+    /// default.
+    #[graphql(with = true_by_default)]
     pub visible: bool,
-    /// Whether the storefront offers a filter. For products.
+    /// Whether the storefront offers a filter for a product's field.
     #[serde(default)]
     pub filterable: bool,
     /// Whether checkout asks for the value. For orders.
     #[serde(default)]
     pub ask_at_checkout: bool,
-    /// Whether checkout needs a value, or a ticked box.
+    /// Whether checkout needs a value, or a ticked box. Needs `ask_at_checkout`.
     #[serde(default)]
     pub required: bool,
-    /// Whether invoices state the public value as the buyer's reference. For one order field: defining another moves it.
+    /// Whether invoices state the value as the buyer's reference. For an order's TEXT, NUMBER or CHOICE. The field that
+    /// had this role loses it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub buyer_reference: bool,
-    /// The weekdays that checkout refuses. For a date that checkout asks for.
+    /// Up to six weekdays that checkout refuses. For a DATE with `ask_at_checkout`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 6)]
     pub excluded_weekdays: Vec<Weekday>,
-    /// The days from today, in the shop's time zone, to the first date that checkout accepts.
+    /// The days from today, in the shop's time zone, to the first date that checkout accepts: 0 to 365. For a DATE with
+    /// `ask_at_checkout`. Without it, past dates pass too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(maximum = 365)]
     pub lead_days: Option<u32>,
@@ -272,6 +279,10 @@ impl Shop {
         };
         self.fields_of(FieldOwner::Order).filter(|field| field.visible && field.is_plain()).filter_map(shown).collect()
     }
+}
+
+fn true_by_default(value: Option<bool>) -> bool {
+    value.unwrap_or(true)
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use domain::rules::{filled, line, require};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -18,8 +19,9 @@ pub struct FilterSettings {
 }
 
 /// Changes to the filters and tags that the storefront shows.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "FilterSettingsInput")]
 pub struct FilterChanges {
     /// Whether filters and product pages show only the tags in `tags`, instead of all.
     #[garde(skip)]

@@ -1,6 +1,7 @@
 //! Settings of the reminder emails.
 
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -23,13 +24,14 @@ impl Default for ReminderSettings {
 }
 
 /// Changes to the reminders.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ReminderSettingsInput")]
 pub struct ReminderChanges {
     /// Whether checkout offers one email about an unfinished order.
     #[garde(skip)]
     pub abandoned_checkout: Option<bool>,
-    /// Minutes from the consent, or the cart's last change, until that email.
+    /// Minutes from the consent, or the cart's last change, until that email: 1 to 10,080; 60 by default.
     #[garde(range(min = 1, max = 10_080))]
     pub delay_minutes: Option<i32>,
     /// Whether a sold-out variant offers one email when it is back in stock.

@@ -1,6 +1,7 @@
 //! Settings for product reviews.
 
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -42,15 +43,16 @@ pub enum ReviewInvitees {
 }
 
 /// Changes to the settings for reviews.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "ReviewSettingsInput")]
 pub struct ReviewChanges {
-    /// Whether buyers can write reviews, and shoppers see them.
+    /// Whether buyers can write reviews, and shoppers see them. Off by default.
     pub enabled: Option<bool>,
-    /// The customers who get an email that asks for a review.
+    /// The customers who get an email that asks for a review; NOBODY by default.
     pub invite: Option<ReviewInvitees>,
-    /// Number of days from delivery to that email.
+    /// Number of days to the invitation, from delivery or else from shipping: 0 to 30; 3 by default.
     #[garde(range(min = 0, max = 30))]
     pub invitation_days: Option<u32>,
 }

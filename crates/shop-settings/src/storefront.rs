@@ -4,6 +4,8 @@ use std::fmt;
 
 use domain::rules::{line, lines};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -177,24 +179,28 @@ impl Theme {
 }
 
 /// Changes to the theme.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ThemeInput")]
 pub struct ThemeChanges {
-    /// Fonts.
+    /// The fonts of headings and text.
     #[garde(skip)]
     pub fonts: Option<FontPair>,
-    /// Corners.
+    /// The corners of buttons, fields and images.
     #[garde(skip)]
     pub corners: Option<CornerStyle>,
-    /// Text of the bar above the header.
+    /// The text of the bar above the header, up to 200 characters.
     #[garde(inner(length(chars, max = 200), custom(line)))]
+    #[graphql(with = null_clears)]
     pub announcement: Option<String>,
     /// Link of that bar: a path, or an http, https or mailto URL.
     #[garde(inner(length(chars, max = 2048), custom(rules::link)))]
+    #[graphql(with = null_clears)]
     pub announcement_url: Option<String>,
-    /// The merchant's style sheet. It must load nothing from other origins.
+    /// A style sheet for the storefront, up to 20,000 characters, without @import or URLs that have a host.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(lines(20_000)), custom(crate::custom_css::same_origin)))]
+    #[graphql(with = null_clears)]
     pub custom_css: Option<String>,
     /// Colours. Their accent is also `accent_color`. Null removes them, and the dark colours.
     #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
@@ -226,17 +232,20 @@ pub struct ThemeChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub cards: Option<CardStyle>,
-    /// Path of an uploaded font for headings.
+    /// The font of headings: a path from `uploadFont`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    #[graphql(with = null_clears)]
     pub heading_font_url: Option<String>,
-    /// Path of an uploaded font for text.
+    /// The font of text: a path from `uploadFont`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    #[graphql(with = null_clears)]
     pub text_font_url: Option<String>,
-    /// Path of an uploaded font for bold text.
+    /// The font of bold text: a path from `uploadFont`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
+    #[graphql(with = null_clears)]
     pub bold_font_url: Option<String>,
 }
 
@@ -259,16 +268,19 @@ impl fmt::Debug for PasswordPage {
 }
 
 /// Changes to the password page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "PasswordPageInput")]
 pub struct PasswordPageChanges {
-    /// Whether visitors need the password.
+    /// Whether visitors need the password. Staff and API keys never do.
     #[garde(skip)]
     pub enabled: Option<bool>,
-    /// Text for visitors.
+    /// The text for visitors, up to 500 characters.
     #[garde(inner(custom(lines(500))))]
+    #[graphql(with = null_clears)]
     pub message: Option<String>,
-    /// At least 6 characters. Changing it locks out all visitors again.
+    /// The password, 6 to 100 characters. Staff can read it. Changing it locks out all visitors again.
     #[garde(inner(length(chars, max = 100), custom(line)))]
+    #[graphql(with = null_clears)]
     pub password: Option<String>,
 }

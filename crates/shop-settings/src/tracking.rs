@@ -2,6 +2,8 @@
 
 use domain::rules::require;
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -19,21 +21,26 @@ pub struct TrackingSettings {
     pub plausible_domain: Option<String>,
 }
 
-/// Changes to the analytics and advertising providers.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+/// Changes to the analytics and advertising providers. An empty text turns one off.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "TrackingSettingsInput")]
 pub struct TrackingChanges {
     /// The measurement ID of Google Analytics 4, e.g. `G-AB12CD34EF`.
     #[garde(inner(length(chars, max = 30), custom(is_google_analytics_id)))]
+    #[graphql(with = null_clears)]
     pub google_analytics_id: Option<String>,
     /// The conversion ID of Google Ads, with the label of the purchase conversion, e.g. `AW-123456789/AbC-d3`.
     #[garde(inner(length(chars, max = 80), custom(is_google_ads_id)))]
+    #[graphql(with = null_clears)]
     pub google_ads_id: Option<String>,
     /// The ID of the Meta pixel, e.g. `1234567890123456`.
     #[garde(inner(length(chars, max = 20), custom(is_meta_pixel_id)))]
+    #[graphql(with = null_clears)]
     pub meta_pixel_id: Option<String>,
     /// The site's domain in Plausible, e.g. `shop.example.com`.
     #[garde(inner(length(chars, max = 253), custom(is_plausible_domain)))]
+    #[graphql(with = null_clears)]
     pub plausible_domain: Option<String>,
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use domain::Language;
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -90,9 +91,10 @@ pub struct TranslationField {
 }
 
 /// Filter of a list of translations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, IntoParams, Validate, InputObject)]
 #[into_params(parameter_in = Query)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "TranslationFilter")]
 pub struct TranslationFilter {
     /// A language other than the shop's first, such as `fr`.
     #[garde(length(max = 35))]

@@ -1,13 +1,11 @@
 //! Products, variants and categories.
 
 pub mod bundles;
-pub mod details;
 pub mod files;
 pub mod group_mutations;
 pub mod import_mutations;
 pub mod import_types;
 pub mod imports;
-pub mod inputs;
 pub mod missed_searches;
 pub mod mutations;
 pub mod product_inputs;

@@ -1,7 +1,6 @@
 //! Prices, discounts, shipping and tax.
 
 pub mod destinations;
-pub mod discount_inputs;
 pub mod discount_mutations;
 pub mod discounts;
 pub mod shipping;

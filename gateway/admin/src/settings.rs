@@ -6,7 +6,6 @@ pub mod connections;
 pub mod demo;
 pub mod demo_changes;
 pub mod fields;
-pub mod inputs;
 pub mod login;
 pub mod pages;
 pub mod posts;

@@ -8,6 +8,7 @@
 use std::sync::Arc;
 
 use axum::http::StatusCode;
+use graphql::input::Invalid;
 use graphql::{Context, ErrorExtensionValues, ServerError, SimpleObject};
 use service::{Error, FieldError, Found};
 
@@ -134,13 +135,30 @@ pub fn or_null<T>(ctx: &Context<'_>, asked: Result<T, Error>) -> Option<T> {
     asked.map_err(|error| add_field_error(ctx, error)).ok()
 }
 
-/// Splits a mutation's result into the object and user errors. `request_in_flight` is a top-level error: the first
-/// request is still running and has not been rejected, so the client must keep its idempotency key.
+/// Whether an error belongs in `userErrors`. `request_in_flight` does not: the first request is still running and has
+/// not been rejected, so the client must keep its idempotency key.
+pub fn is_user_error(error: &Error) -> bool {
+    error.is_domain() && error.code != "request_in_flight"
+}
+
+/// Converts a mutation's error to its `userErrors`, or else to a top-level error.
+pub fn user_errors(error: Error) -> graphql::Result<Vec<UserError>> {
+    if is_user_error(&error) { Ok(UserError::of(&error)) } else { Err(fault(error)) }
+}
+
+/// Splits a result into the object and the [`user_errors`].
 pub fn settle<T>(result: Result<T, Error>) -> graphql::Result<(Option<T>, Vec<UserError>)> {
     match result {
         Ok(object) => Ok((Some(object), Vec::new())),
-        Err(error) if error.is_domain() && error.code != "request_in_flight" => Ok((None, UserError::of(&error))),
-        Err(error) => Err(fault(error)),
+        Err(error) => Ok((None, user_errors(error)?)),
+    }
+}
+
+/// Returns the value of a `Deferred` input. Errors: 422, with the invalid field.
+pub fn valid<T>(input: Result<T, Invalid>) -> Result<T, Error> {
+    match input {
+        Ok(value) => Ok(value),
+        Err(Invalid { path, message }) => Err(Error::invalid(path, "invalid", message)),
     }
 }
 
@@ -148,44 +166,6 @@ pub fn settle<T>(result: Result<T, Error>) -> graphql::Result<(Option<T>, Vec<Us
 pub fn at_field(mut error: Error, field: &str) -> Error {
     error.fields = Box::new([FieldError::new(field, error.code.clone(), error.message.clone())]);
     error
-}
-
-/// Declares a mutation payload with `userErrors` and at most one object, and a constructor `new` that takes a result.
-#[macro_export]
-macro_rules! payload {
-    ($(#[$doc:meta])* $name:ident) => {
-        $(#[$doc])*
-        #[derive(graphql::SimpleObject)]
-        pub struct $name {
-            /// Why the mutation failed; empty on success.
-            pub user_errors: Vec<$crate::errors::UserError>,
-        }
-
-        impl $name {
-            /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
-            pub fn new(result: Result<(), service::Error>) -> graphql::Result<Self> {
-                Ok(Self { user_errors: $crate::errors::settle(result)?.1 })
-            }
-        }
-    };
-    ($(#[$doc:meta])* $name:ident { $(#[$field_doc:meta])* $field:ident: $type:ty }) => {
-        $(#[$doc])*
-        #[derive(graphql::SimpleObject)]
-        pub struct $name {
-            $(#[$field_doc])*
-            pub $field: Option<$type>,
-            /// Why the mutation failed; empty on success.
-            pub user_errors: Vec<$crate::errors::UserError>,
-        }
-
-        impl $name {
-            /// Builds the payload. Domain errors become `userErrors`; others become a top-level error.
-            pub fn new(result: Result<$type, service::Error>) -> graphql::Result<Self> {
-                let ($field, user_errors) = $crate::errors::settle(result)?;
-                Ok(Self { $field, user_errors })
-            }
-        }
-    };
 }
 
 /// Sets `extensions.code` of an error that has none.

@@ -2,5 +2,4 @@
 
 pub mod address;
 pub mod cart;
-pub mod markets;
 pub mod net_prices;

@@ -128,15 +128,14 @@ impl Scope {
     }
 
     /// Returns the language from a mutation's input, or else the browser's preferred language.
-    pub fn language(&self, tag: Option<String>) -> Result<Option<Language>, Error> {
-        Ok(parse_language(tag)?.or(self.session.language(&self.shop()?.languages)))
+    pub fn language(&self, chosen: Option<Language>) -> Result<Option<Language>, Error> {
+        Ok(chosen.or(self.session.language(&self.shop()?.languages)))
     }
 
-    /// Like [`Scope::caller_with_key`], but first checks the access to an operation, so that a caller without it learns
-    /// nothing about the input.
-    pub fn caller_for(&self, endpoint: &Endpoint, key: Option<&str>) -> Result<Caller, Error> {
+    /// Checks the access to an operation, and returns the caller without an idempotency key.
+    pub fn caller_for(&self, endpoint: &Endpoint) -> Result<Caller, Error> {
         endpoint.authorise(&self.caller)?;
-        self.caller_with_key(key)
+        Ok(self.caller.with_idempotency_key(None))
     }
 }
 
@@ -144,7 +143,7 @@ fn root_field<'a>(ctx: &'a Context<'_>) -> &'a str {
     std::iter::successors(ctx.path_node.as_ref(), |node| node.parent).last().map_or("", QueryPathNode::field_name)
 }
 
-/// Parses the language in a mutation's input.
+/// Parses the language in a query's argument.
 pub fn parse_language(tag: Option<String>) -> Result<Option<Language>, Error> {
     tag.map(Language::try_from).transpose().map_err(|error| Error::invalid("language", "too_long", error))
 }

@@ -3,12 +3,14 @@
 use std::convert::identity;
 
 use gateway_core::connections::{Connection, PageArguments, cost};
-use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::id_of;
+use gateway_core::errors::fault;
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::withdrawals::{Withdrawal, WithdrawalFilter, WithdrawalStatus, WithdrawalsApi};
+use service::{Caller, Error};
+use uuid::Uuid;
 
 /// Withdrawal queries.
 #[derive(Default)]
@@ -40,40 +42,19 @@ impl WithdrawalQueries {
     }
 }
 
-/// Input for `completeWithdrawal`.
-#[derive(Debug, InputObject)]
-pub struct CompleteWithdrawalInput {
-    /// The withdrawal's id.
-    id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// The result of `completeWithdrawal`.
-#[derive(Debug, SimpleObject)]
-pub struct CompleteWithdrawalPayload {
-    /// Why the mutation failed; empty on success.
-    user_errors: Vec<UserError>,
-}
-
 /// Withdrawal mutations for staff.
 #[derive(Default)]
 pub struct WithdrawalMutations;
 
-#[Object]
+#[mutations]
 impl WithdrawalMutations {
     /// Marks a withdrawal as done (ORDERS_WRITE), and records this in the audit log. It changes no order or return.
+    #[mutation(OrdersClient::COMPLETE_WITHDRAWAL)]
     async fn complete_withdrawal(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The withdrawal.")] input: CompleteWithdrawalInput,
-    ) -> Result<CompleteWithdrawalPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let complete = async {
-            let caller = scope.caller_for(OrdersClient::COMPLETE_WITHDRAWAL, input.idempotency_key.as_deref())?;
-            scope.clients.orders.complete_withdrawal(&caller, id_of(&input.id, "id")?).await
-        };
-        let (_, user_errors) = settle(complete.await)?;
-        Ok(CompleteWithdrawalPayload { user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The withdrawal's id.")] id: Uuid,
+    ) -> Result<(), Error> {
+        scope.clients.orders.complete_withdrawal(caller, id).await.map(drop)
     }
 }

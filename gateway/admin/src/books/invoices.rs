@@ -1,13 +1,15 @@
 //! The list of invoices, and the mutation that issues one.
 
+use domain::OrderId;
 use gateway_core::connections::{Connection, PageArguments, cost};
-use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::id_of;
+use gateway_core::errors::fault;
+use gateway_macros::mutations;
 use gateway_shop::books::invoices::Invoice;
 use gateway_shop::scope::Scope;
-use graphql::{Context, Date, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Date, Object, Result};
 use orders_client::OrdersClient;
 use orders_client::invoices::{InvoiceFilter, InvoicesApi};
+use service::{Caller, Error};
 
 /// Invoice queries.
 #[derive(Default)]
@@ -35,42 +37,21 @@ impl InvoiceQueries {
     }
 }
 
-/// Input for `issueInvoice`.
-#[derive(Debug, InputObject)]
-pub struct IssueInvoiceInput {
-    /// The order's id.
-    order_id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// The result of `issueInvoice`.
-#[derive(Debug, SimpleObject)]
-pub struct IssueInvoicePayload {
-    /// Why the mutation failed; empty on success.
-    user_errors: Vec<UserError>,
-}
-
 /// Invoice mutations.
 #[derive(Default)]
 pub struct InvoiceMutations;
 
-#[Object]
+#[mutations]
 impl InvoiceMutations {
     /// Requests the invoice of a confirmed order that has none, such as one from before invoices were on
     /// (ORDERS_WRITE). It follows within seconds, with a credit note for each refund so far. Does nothing if the order
     /// has an invoice.
+    #[mutation(OrdersClient::ISSUE_INVOICE)]
     async fn issue_invoice(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order.")] input: IssueInvoiceInput,
-    ) -> Result<IssueInvoicePayload> {
-        let scope = Scope::of_mutation(ctx);
-        let issue = async {
-            let caller = scope.caller_for(OrdersClient::ISSUE_INVOICE, input.idempotency_key.as_deref())?;
-            scope.clients.orders.issue_invoice(&caller, id_of(&input.order_id, "order_id")?).await
-        };
-        let (_, user_errors) = settle(issue.await)?;
-        Ok(IssueInvoicePayload { user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+    ) -> Result<(), Error> {
+        scope.clients.orders.issue_invoice(caller, order_id).await.map(drop)
     }
 }

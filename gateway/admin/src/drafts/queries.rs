@@ -5,13 +5,13 @@ use cart_client::shipping::ShippingMethod;
 use cart_client::staff_orders::{EnteredItem, ManualDiscount, PriceDraft, PricedOrder, StaffOrdersApi};
 use domain::{Address, ChosenShipping, MetadataItem, Money, OrderLine, OrderStatus, VatIdCheck};
 use gateway_core::connections::{Connection, PageArguments, cost};
-use gateway_core::errors::{fault, found, or_null};
-use gateway_core::payload;
+use gateway_core::errors::{UserError, fault, found, or_null, settle, valid};
 use gateway_core::scalars::id_of;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::integrations::metadata;
 use gateway_shop::pricing::prices::{AppliedDiscount, TaxLine};
 use gateway_shop::scope::Scope;
+use graphql::input::Deferred;
 use graphql::{ComplexObject, Context, DateTime, ID, Object, Result, SimpleObject};
 use orders_client::drafts::{self, DraftOrdersApi};
 use service::Error;
@@ -199,12 +199,13 @@ impl From<drafts::DraftOrder> for DraftOrder {
     }
 }
 
-payload! {
-    /// The result of `draftOrderPreview`.
-    DraftOrderPreview {
-        /// The price; null if there are userErrors.
-        prices: DraftOrderPrices
-    }
+/// The result of `draftOrderPreview`.
+#[derive(SimpleObject)]
+struct DraftOrderPreview {
+    /// The price; null if there are userErrors.
+    prices: Option<DraftOrderPrices>,
+    /// Why the query failed; empty on success.
+    user_errors: Vec<UserError>,
 }
 
 /// Draft order queries.
@@ -237,14 +238,14 @@ impl DraftQueries {
     async fn draft_order_preview(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The draft's content.")] input: OrderTermsInput,
+        #[graphql(desc = "The draft's content.")] input: Deferred<OrderTermsInput>,
         #[graphql(desc = "The account whose customer group sets the prices; by default the customer's.")]
         account_id: Option<ID>,
     ) -> Result<DraftOrderPreview> {
         let scope = Scope::of(ctx);
         let price = async {
-            let caller = scope.caller_for(CartClient::PRICE_DRAFT, None)?;
-            let draft = input.content(None)?;
+            let caller = scope.caller_for(CartClient::PRICE_DRAFT)?;
+            let draft = valid(input.0)?.content(None)?;
             let Some(account) = account_id else {
                 return scope.clients.orders.preview_draft_order(&caller, draft).await;
             };
@@ -260,6 +261,7 @@ impl DraftQueries {
             };
             scope.clients.cart.price_draft(&caller, request).await
         };
-        DraftOrderPreview::new(price.await.map(Into::into))
+        let (prices, user_errors) = settle(price.await.map(Into::into))?;
+        Ok(DraftOrderPreview { prices, user_errors })
     }
 }

@@ -4,15 +4,15 @@ use apps::api::AppsClient;
 use apps::panels::{ActionRequest, AppPanel, AppPanelsApi, SignedSubject};
 use apps::protocol::{ActionResult, PanelCustomer, PanelOrder, PanelProduct, PanelSubject, Place};
 use gateway_core::errors::found;
-use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use gateway_macros::mutations;
 use gateway_shop::integrations::app_panels::{reader, verified_email};
 use gateway_shop::scope::Scope;
-use graphql::{Context, Enum, ID, InputObject, Object, Result};
+use graphql::{Context, Enum, ID, Object};
 use orders_client::OrdersApi;
 use orders_client::customers::CustomersApi;
 use products_client::GroupsApi;
-use service::{Error, Found, Permission};
+use service::{Caller, Error, Found, Permission};
 use users_client::UsersApi;
 
 /// A page of the console that shows apps' panels and actions.
@@ -24,31 +24,6 @@ pub enum AppPlace {
     Product,
     /// A customer record.
     Customer,
-}
-
-/// Input for `runAppAction`.
-#[derive(Debug, InputObject)]
-pub struct RunAppActionInput {
-    /// The app's id.
-    app_id: ID,
-    /// The kind of page.
-    place: AppPlace,
-    /// The id of the order, product group or customer.
-    object_id: ID,
-    /// The action's id, of 1 to 60 characters.
-    action_id: String,
-    /// The language of the app's message, e.g. de; by default that of the request.
-    language: Option<String>,
-    /// Idempotency key: a repetition reaches the app with the same key, so that it acts only once.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `runAppAction`.
-    RunAppActionPayload {
-        /// The app's reply; null if there are userErrors.
-        result: ActionResult
-    }
 }
 
 /// Queries about the panels of apps.
@@ -81,24 +56,29 @@ impl AppPanelQueries {
 #[derive(Default)]
 pub struct AppActionMutations;
 
-#[Object]
+#[mutations]
 impl AppActionMutations {
     /// Runs an app's action (ORDERS_READ, CATALOGUE_READ or CUSTOMERS_READ, by the place, and the action's own
     /// permission). After APP_FAILED the app may still have acted, so try again with the same idempotency key.
     #[graphql(complexity = "2000 + child_complexity")]
+    #[mutation(
+        AppsClient::RUN_APP_ACTION,
+        key = "Idempotency key: a repetition reaches the app with the same key, so that it acts only once.",
+        returns(result = "The app's reply")
+    )]
     async fn run_app_action(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The action and its object.")] input: RunAppActionInput,
-    ) -> Result<RunAppActionPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let run = async {
-            let RunAppActionInput { app_id, place, object_id, action_id, language, idempotency_key: key } = input;
-            scope.caller_for(AppsClient::RUN_APP_ACTION, key.as_deref())?;
-            let request = ActionRequest { subject: subject(scope, place, &object_id).await?, action_id, key };
-            scope.clients.apps.run_app_action(&reader(scope, language)?, id_of(&app_id, "app_id")?, request).await
-        };
-        RunAppActionPayload::new(Box::pin(run).await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The app's id.")] app_id: ID,
+        #[graphql(desc = "The kind of page.")] place: AppPlace,
+        #[graphql(desc = "The id of the order, product group or customer.")] object_id: ID,
+        #[graphql(desc = "The action's id, of 1 to 60 characters.")] action_id: String,
+        #[graphql(desc = "The language of the app's message, e.g. de; by default that of the request.")]
+        language: Option<String>,
+    ) -> Result<ActionResult, Error> {
+        let key = caller.idempotency_key.as_ref().map(|key| key.as_str().to_owned());
+        let request = ActionRequest { subject: Box::pin(subject(scope, place, &object_id)).await?, action_id, key };
+        scope.clients.apps.run_app_action(&reader(scope, language)?, id_of(&app_id, "app_id")?, request).await
     }
 }
 

@@ -1,21 +1,20 @@
 //! GraphQL fields that keep another system in step: lookup and bulk updates by SKU, and the change feeds.
 
 use gateway_core::connections::cost;
-use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::scalars::{MoneyInput, optional_id};
+use gateway_core::errors::{UserError, fault, valid};
+use gateway_macros::mutations;
 use gateway_shop::catalogue::types::Product;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result, SimpleObject};
+use graphql::input::{Deferred, Input, Parsed};
+use graphql::{Context, ID, Object, Result, SimpleObject, Value};
 use orders_client::OrdersClient;
 use orders_client::changes::OrderChangesApi;
 use products_client::ProductsClient;
 use products_client::sync::{MAX_SKUS, ProductSyncApi, SkuResult, SkuUpdate, SkuUpdates};
-use service::Error;
 use service::changes::ChangeQuery;
 use service::pagination::MAX_LIMIT;
-
-use crate::catalogue::details::converted;
+use service::{Caller, Error};
 
 /// A product that was created, changed or deleted.
 #[derive(SimpleObject)]
@@ -118,56 +117,19 @@ fn change_query(first: Option<i32>, after: Option<String>) -> Result<ChangeQuery
     Ok(ChangeQuery { limit: first.map(i64::from), cursor: after })
 }
 
-/// New stock and prices of one product. Omitted fields keep their value.
-#[derive(Debug, InputObject)]
-pub struct SkuUpdateInput {
-    /// The product's SKU.
+/// An item of `updateProductsBySku`, which keeps its SKU even if it is invalid.
+struct SkuItem {
     sku: String,
-    /// The new number of units available for sale. It excludes the units of all orders placed so far, shipped or not. For
-    /// the units on the shelf, give onHand instead.
-    stock_quantity: Option<i32>,
-    /// The stock quantity that the client last read. If it has changed since, the item fails with STOCK_CHANGED.
-    expected_stock_quantity: Option<i32>,
-    /// The units on the shelf, including those that are sold and not yet shipped, as in `countStock`.
-    on_hand: Option<i32>,
-    /// The location's units on hand that the client last read. If they have changed since, the item fails with
-    /// STOCK_CHANGED.
-    expected_on_hand: Option<i32>,
-    /// The id of the location of onHand. Defaults to the default location.
-    location_id: Option<ID>,
-    /// The `Product.version` that the client last read. If it has changed since, the item fails with PRODUCT_CHANGED.
-    expected_version: Option<i32>,
-    /// The price per unit; must not be negative.
-    price: Option<MoneyInput>,
-    /// The struck-out price: higher than the price, in the same currency. Null removes it.
-    compare_at_price: MaybeUndefined<MoneyInput>,
+    update: Deferred<SkuUpdate>,
 }
 
-impl SkuUpdateInput {
-    fn update(&self) -> Result<SkuUpdate, Error> {
-        Ok(SkuUpdate {
-            sku: self.sku.clone(),
-            stock_quantity: self.stock_quantity,
-            expected_stock_quantity: self.expected_stock_quantity,
-            on_hand: self.on_hand,
-            expected_on_hand: self.expected_on_hand,
-            location_id: optional_id(self.location_id.as_ref(), "location_id")?,
-            expected_version: self.expected_version.map(i64::from),
-            price: self.price.as_ref().map(|price| price.money("price")).transpose()?,
-            compare_at_price: converted(&self.compare_at_price, |price| price.money("compare_at_price"))?,
-        })
+impl Input for SkuItem {
+    const TYPE: graphql::description::Type = SkuUpdate::TYPE;
+
+    fn parse(value: Option<Value>) -> Parsed<Self> {
+        let sku = if let Some(Value::Object(fields)) = &value { fields.get("sku").cloned() } else { None };
+        Ok(Self { update: Deferred::parse(value)?, sku: <String as Input>::parse(sku)? })
     }
-}
-
-/// Input for `updateProductsBySku`.
-#[derive(Debug, InputObject)]
-pub struct UpdateProductsBySkuInput {
-    /// Up to 1,000 products. Pass a long list as a variable.
-    items: Vec<SkuUpdateInput>,
-    /// The reason, for the stock history; 1 to 500 characters. Defaults to "set by SKU".
-    reason: Option<String>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
 }
 
 /// The result of one item of `updateProductsBySku`.
@@ -194,51 +156,52 @@ impl From<SkuResult> for SkuUpdateResult {
     }
 }
 
-/// The result of `updateProductsBySku`.
-#[derive(Debug, SimpleObject)]
-pub struct UpdateProductsBySkuPayload {
-    /// One result for each item, in the same order; null if there are userErrors.
-    results: Option<Vec<SkuUpdateResult>>,
-    /// The number of products that changed; null if there are userErrors.
-    updated_count: Option<i32>,
-    /// Why the whole mutation failed; empty on success. The errors of single items are in `results`.
-    user_errors: Vec<UserError>,
-}
-
 /// Sync mutations.
 #[derive(Default)]
 pub struct SyncMutations;
 
-#[Object]
+#[mutations]
 impl SyncMutations {
     /// Sets the stock and prices of up to 1,000 products in one transaction (CATALOGUE_WRITE). An invalid item is
     /// reported in its result and skipped.
+    #[mutation(
+        ProductsClient::UPDATE_BY_SKU,
+        returns(
+            results = "One result for each item, in the same order",
+            updated_count = "The number of products that changed"
+        )
+    )]
     async fn update_products_by_sku(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The products and their new values.")] input: UpdateProductsBySkuInput,
-    ) -> Result<UpdateProductsBySkuPayload> {
-        let (results, user_errors) = settle(update(Scope::of_mutation(ctx), input).await)?;
-        let count = results.as_ref().map(|results| results.iter().filter(|result| result.changed).count());
-        Ok(UpdateProductsBySkuPayload { results, updated_count: count.map(i32::try_from).transpose()?, user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "Up to 1,000 products. Pass a long list as a variable.")] items: Vec<SkuItem>,
+        #[graphql(desc = "The reason, for the stock history; 1 to 500 characters. Defaults to \"set by SKU\".")]
+        reason: Option<String>,
+    ) -> Result<(Vec<SkuUpdateResult>, usize), Error> {
+        let results = update(scope, caller, items, reason).await?;
+        let count = results.iter().filter(|result| result.changed).count();
+        Ok((results, count))
     }
 }
 
-async fn update(scope: &Scope, input: UpdateProductsBySkuInput) -> Result<Vec<SkuUpdateResult>, Error> {
-    let caller = scope.caller_for(ProductsClient::UPDATE_BY_SKU, input.idempotency_key.as_deref())?;
-    if input.items.len() > MAX_SKUS {
+async fn update(
+    scope: &Scope,
+    caller: &Caller,
+    items: Vec<SkuItem>,
+    reason: Option<String>,
+) -> Result<Vec<SkuUpdateResult>, Error> {
+    if items.len() > MAX_SKUS {
         return Err(Error::invalid("items", "too_many", "must have at most 1,000 items"));
     }
-    let parsed: Vec<Result<SkuUpdate, Error>> = input.items.iter().map(SkuUpdateInput::update).collect();
     // An item with an invalid amount or id is sent without values, which changes nothing and finds its product's id.
-    let sent = |(item, parsed): (SkuUpdateInput, &Result<SkuUpdate, Error>)| match parsed {
-        Ok(update) => update.clone(),
-        Err(_) => SkuUpdate { sku: item.sku, ..SkuUpdate::default() },
+    let sent = |SkuItem { sku, update }| match valid(update.0) {
+        Ok(update) => (update, None),
+        Err(error) => (SkuUpdate { sku, ..SkuUpdate::default() }, Some(error)),
     };
-    let updates = SkuUpdates { items: input.items.into_iter().zip(&parsed).map(sent).collect(), reason: input.reason };
-    let results = scope.clients.products.update_by_sku(&caller, updates).await?;
-    let results = results.into_iter().zip(parsed).map(|(result, parsed)| {
-        let error = parsed.err().map(|error| error.body()).or(result.error);
+    let (items, errors): (Vec<_>, Vec<_>) = items.into_iter().map(sent).unzip();
+    let results = scope.clients.products.update_by_sku(caller, SkuUpdates { items, reason }).await?;
+    let results = results.into_iter().zip(errors).map(|(result, error)| {
+        let error = error.map(|error| error.body()).or(result.error);
         SkuUpdateResult::from(SkuResult { error, ..result })
     });
     Ok(results.collect())

@@ -3,24 +3,25 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use domain::OrderId;
-use gateway_core::errors::fault;
-use gateway_core::payload;
+use gateway_core::errors::{UserError, fault, settle};
 use gateway_core::scalars::id_of;
+use gateway_macros::mutations;
 use gateway_shop::orders::order::Order;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result};
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
 use orders_client::batch::OrderBatchApi;
 use orders_client::summaries::{OrderSummariesApi, TagOrders};
 use orders_client::tracking_files::{TrackingFilesApi, TrackingOptions, TrackingRow};
-use service::Error;
+use service::{Caller, Error};
 
-payload! {
-    /// The result of `trackingFilePreview`.
-    TrackingFilePreview {
-        /// The file's rows; null if there are userErrors.
-        rows: Vec<TrackingRow>
-    }
+/// The result of `trackingFilePreview`.
+#[derive(SimpleObject)]
+struct TrackingFilePreview {
+    /// The file's rows; null if there are userErrors.
+    rows: Option<Vec<TrackingRow>>,
+    /// Why the query failed; empty on success.
+    user_errors: Vec<UserError>,
 }
 
 /// Queries for work on many orders.
@@ -53,12 +54,13 @@ impl BulkOrderQueries {
     ) -> Result<TrackingFilePreview> {
         let scope = Scope::of(ctx);
         let preview = async {
-            let caller = scope.caller_for(OrdersClient::PREVIEW_TRACKING_FILE, None)?;
+            let caller = scope.caller_for(OrdersClient::PREVIEW_TRACKING_FILE)?;
             let not_base64 = |_| Error::invalid("content_base64", "invalid", "must be valid Base64");
             let file = STANDARD.decode(content_base64).map_err(not_base64)?;
             scope.clients.orders.preview_tracking_file(&caller, file.into(), TrackingOptions { carrier }).await
         };
-        TrackingFilePreview::new(preview.await)
+        let (rows, user_errors) = settle(preview.await)?;
+        Ok(TrackingFilePreview { rows, user_errors })
     }
 }
 
@@ -66,43 +68,16 @@ fn order_ids(ids: &[ID], field: &str) -> Result<Vec<OrderId>, Error> {
     ids.iter().map(|id| id_of(id, field)).collect()
 }
 
-/// Input for `tagOrders`. A tag has 1 to 40 characters and no comma; case and accents are ignored.
-#[derive(InputObject)]
-pub struct TagOrdersInput {
-    /// 1 to 100 order ids.
-    order_ids: Vec<ID>,
-    /// The tags to add. An order can have 20.
-    add: Option<Vec<String>>,
-    /// The tags to remove.
-    remove: Option<Vec<String>>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `tagOrders`.
-    TagOrdersPayload
-}
-
 /// Order tag mutations.
 #[derive(Default)]
 pub struct OrderTagMutations;
 
-#[Object]
+#[mutations]
 impl OrderTagMutations {
-    /// Adds and removes tags on all of these orders, or on none (ORDERS_WRITE).
-    async fn tag_orders(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The orders and the tags.")] input: TagOrdersInput,
-    ) -> Result<TagOrdersPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let tag = async {
-            let caller = scope.caller_for(OrdersClient::TAG_ORDERS, input.idempotency_key.as_deref())?;
-            let (add, remove) = (input.add.unwrap_or_default(), input.remove.unwrap_or_default());
-            let order_ids = order_ids(&input.order_ids, "order_ids")?;
-            scope.clients.orders.tag_orders(&caller, TagOrders { order_ids, add, remove }).await
-        };
-        TagOrdersPayload::new(tag.await)
+    /// Adds and removes tags on all of these orders, or on none (ORDERS_WRITE). A tag has 1 to 40 characters and no
+    /// comma; case and accents are ignored.
+    #[mutation(OrdersClient::TAG_ORDERS)]
+    async fn tag_orders(scope: &Scope, caller: &Caller, input: TagOrders) -> Result<(), Error> {
+        scope.clients.orders.tag_orders(caller, input).await
     }
 }

@@ -5,10 +5,9 @@ use std::collections::{HashMap, HashSet};
 use admin_api::{Act, ActFilter, AdminApi};
 use domain::{ApiKeyId, Money, OrderId, UserId};
 use gateway_core::errors::found;
-use gateway_core::payload;
-use gateway_core::scalars::id_of;
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use graphql::{Context, DateTime, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, DateTime, ID, Object, SimpleObject};
 use orders_client::history::{HistoryEntry, OrderHistoryApi, ResendEmail};
 use orders_client::{OrdersApi, OrdersClient};
 use service::pagination::MAX_LIMIT;
@@ -125,40 +124,20 @@ async fn names(scope: &Scope, service: &Caller, ids: HashSet<Uuid>) -> Result<Ha
     Ok(users.map(|user| (user.id.uuid(), user.username)).chain(keys.map(|key| (key.id.uuid(), key.name))).collect())
 }
 
-/// Input for `resendOrderEmail`.
-#[derive(InputObject)]
-pub struct ResendOrderEmailInput {
-    /// The order's id.
-    order_id: ID,
-    /// The emailId of an entry in its history.
-    email_id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `resendOrderEmail`.
-    ResendOrderEmailPayload
-}
-
 /// Order email mutations.
 #[derive(Default)]
 pub struct OrderEmailMutations;
 
-#[Object]
+#[mutations]
 impl OrderEmailMutations {
     /// Sends one of an order's emails again, to the customer's current address (ORDERS_WRITE).
+    #[mutation(OrdersClient::RESEND_ORDER_EMAIL)]
     async fn resend_order_email(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order and the email.")] input: ResendOrderEmailInput,
-    ) -> Result<ResendOrderEmailPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let resend = async {
-            let caller = scope.caller_for(OrdersClient::RESEND_ORDER_EMAIL, input.idempotency_key.as_deref())?;
-            let email = ResendEmail { email_id: id_of(&input.email_id, "email_id")? };
-            scope.clients.orders.resend_order_email(&caller, id_of(&input.order_id, "order_id")?, email).await
-        };
-        ResendOrderEmailPayload::new(resend.await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+        input: ResendEmail,
+    ) -> Result<(), Error> {
+        scope.clients.orders.resend_order_email(caller, order_id, input).await
     }
 }

@@ -4,13 +4,12 @@ use std::time::Duration;
 
 use domain::OrderId;
 use gateway_core::errors::fault;
-use gateway_core::payload;
 use gateway_core::poll::poll;
-use gateway_core::scalars::{MoneyInput, id_of};
+use gateway_macros::mutations;
 use gateway_shop::orders::order::Order;
 use gateway_shop::orders::payments::Payment;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result};
+use graphql::{Context, Object, Result};
 use orders_client::refunds::{RefundsApi, WaiveBalance};
 use orders_client::test_orders::TestOrdersApi;
 use orders_client::{OrdersApi, OrdersClient};
@@ -18,73 +17,10 @@ use payments_client::accounts::account_of;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::protection::ProtectionApi;
 use payments_client::{PaymentsApi, PaymentsClient};
-use service::Error;
+use service::{Caller, Error};
 
 /// How long `markOrderPaid` waits for the orders service to copy the new balance.
 const COPY_TIMEOUT: Duration = Duration::from_secs(3);
-
-/// Input for `markOrderPaid`.
-#[derive(Debug, InputObject)]
-pub struct MarkOrderPaidInput {
-    /// The order's id.
-    order_id: ID,
-    /// A note for the audit log, at most 500 characters.
-    note: Option<String>,
-    /// The amount that arrived; by default, all that is due. Less leaves the rest due, and more becomes a `refundDue`.
-    amount: Option<MoneyInput>,
-    /// true confirms an order that waits for its transfer even if a balance stays due.
-    confirm: Option<bool>,
-    /// The `Order.balanceDue` that staff were shown. If it differs now, the userError is BALANCE_CHANGED.
-    expected_balance_due: Option<MoneyInput>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `markOrderPaid`.
-    MarkOrderPaidPayload {
-        /// The order with its new balance, whose status may change shortly afterwards; null if there are userErrors.
-        order: Order
-    }
-}
-
-/// Input for `waiveOrderBalance`.
-#[derive(Debug, InputObject)]
-pub struct WaiveOrderBalanceInput {
-    /// The order's id.
-    order_id: ID,
-    /// The reason, which only staff see; at most 500 characters.
-    reason: Option<String>,
-    /// The `Order.balanceDue` that staff were shown. If it differs now, the userError is BALANCE_CHANGED.
-    expected_balance_due: Option<MoneyInput>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `waiveOrderBalance`.
-    WaiveOrderBalancePayload {
-        /// The order, with nothing due; null if there are userErrors.
-        order: Order
-    }
-}
-
-/// Input for `markOrderAsTest`.
-#[derive(Debug, InputObject)]
-pub struct MarkOrderAsTestInput {
-    /// The order's id.
-    order_id: ID,
-    /// Idempotency key. This mutation is safe to repeat with or without one.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `markOrderAsTest`.
-    MarkOrderAsTestPayload {
-        /// The test order; null if there are userErrors.
-        order: Order
-    }
-}
 
 /// Queries about payments that wait for staff.
 #[derive(Default)]
@@ -114,68 +50,51 @@ impl TransferQueries {
 #[derive(Default)]
 pub struct TransferMutations;
 
-#[Object]
+#[mutations]
 impl TransferMutations {
     /// Waives a confirmed order's `balanceDue` (REFUNDS_WRITE). This lowers the price of the unpaid items, with a refund
     /// that moves no money and a credit note. Without a balance, the userError is NOTHING_DUE.
+    #[mutation(OrdersClient::WAIVE_BALANCE, returns(order = "The order, with nothing due"))]
     async fn waive_order_balance(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order and a reason.")] input: WaiveOrderBalanceInput,
-    ) -> Result<WaiveOrderBalancePayload> {
-        let scope = Scope::of_mutation(ctx);
-        let waive = async {
-            let caller = scope.caller_for(OrdersClient::WAIVE_BALANCE, input.idempotency_key.as_deref())?;
-            let expected = input.expected_balance_due.map(|due| due.money("expected_balance_due"));
-            let request = WaiveBalance { reason: input.reason, expected_balance_due: expected.transpose()? };
-            scope.clients.orders.waive_balance(&caller, id_of(&input.order_id, "order_id")?, request).await
-        };
-        WaiveOrderBalancePayload::new(waive.await.map(|waived| Order::new(waived.order, scope.caller.clone())))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+        input: WaiveBalance,
+    ) -> Result<Order, Error> {
+        let waived = scope.clients.orders.waive_balance(caller, order_id, input).await?;
+        Ok(Order::new(waived.order, scope.caller.clone()))
     }
 
     /// Marks a trial order as a test, permanently (REFUNDS_WRITE). It leaves a live shop's books and reports, a credit note
     /// cancels its invoices, and its gift cards become test cards. The userError is REAL_PAYMENT if a provider or a real
     /// gift card paid it, PAYMENT_OPEN during an online payment, and GIFT_CARD_SPENT if its gift card paid another order.
     /// The order's reviews are deleted.
+    #[mutation(OrdersClient::MARK_ORDER_AS_TEST, key = unneeded, returns(order = "The test order"))]
     async fn mark_order_as_test(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order.")] input: MarkOrderAsTestInput,
-    ) -> Result<MarkOrderAsTestPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let mark = async {
-            let caller = scope.caller_for(OrdersClient::MARK_ORDER_AS_TEST, input.idempotency_key.as_deref())?;
-            scope.clients.orders.mark_order_as_test(&caller, id_of(&input.order_id, "order_id")?).await
-        };
-        MarkOrderAsTestPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+    ) -> Result<Order, Error> {
+        let order = scope.clients.orders.mark_order_as_test(caller, order_id).await?;
+        Ok(Order::new(order, scope.caller.clone()))
     }
 
     /// Records money that arrived for an order, by transfer or in cash (ORDERS_WRITE). If the order was cancelled or has
     /// expired, the amount becomes its payment's `refundDue`. For an order that is paid online and has no balance due,
     /// the userError is PAYMENT_NOT_MANUAL. Money that buys gift cards also needs REFUNDS_WRITE.
     /// A live shop records no money for a test order: TEST_ORDER.
+    #[mutation(
+        PaymentsClient::MARK_PAID,
+        returns(order = "The order with its new balance, whose status may change shortly afterwards")
+    )]
     async fn mark_order_paid(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order, the amount and a note.")] input: MarkOrderPaidInput,
-    ) -> Result<MarkOrderPaidPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let mark = async {
-            let caller = scope.caller_for(PaymentsClient::MARK_PAID, input.idempotency_key.as_deref())?;
-            let id: OrderId = id_of(&input.order_id, "order_id")?;
-            let request = MarkPaid {
-                note: input.note,
-                amount: input.amount.map(|amount| amount.money("amount")).transpose()?,
-                confirm: input.confirm.unwrap_or_default(),
-                expected_balance_due: input
-                    .expected_balance_due
-                    .map(|due| due.money("expected_balance_due"))
-                    .transpose()?,
-            };
-            scope.clients.payments.mark_paid(&caller, id, request).await?;
-            Box::pin(with_new_balance(scope, id)).await
-        };
-        MarkOrderPaidPayload::new(mark.await.map(|order| Order::new(order, scope.caller.clone())))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+        input: MarkPaid,
+    ) -> Result<Order, Error> {
+        scope.clients.payments.mark_paid(caller, order_id, input).await?;
+        Ok(Order::new(Box::pin(with_new_balance(scope, order_id)).await?, scope.caller.clone()))
     }
 }
 

@@ -1,16 +1,16 @@
 //! Customer groups and their members.
 
-use domain::UserId;
+use domain::{CustomerGroupId, UserId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::payload;
 use gateway_core::scalars::id_of;
+use gateway_macros::mutations;
 use gateway_shop::integrations::metadata_mutations::customer_record;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use products_client::ProductsClient;
 use products_client::customer_groups::{CustomerGroup, CustomerGroupFields, CustomerGroupsApi, SetMembership};
-use service::Error;
+use service::{Caller, Error};
 use users_client::UsersApi;
 
 /// An account in a customer group.
@@ -29,82 +29,6 @@ pub struct CustomerGroupMembership {
     group_id: ID,
     /// Whether the storefront shows members prices without tax.
     show_net_prices: bool,
-}
-
-/// Input for `createCustomerGroup`.
-#[derive(Debug, InputObject)]
-pub struct CreateCustomerGroupInput {
-    /// A unique name of up to 100 characters.
-    name: String,
-    /// Whether the storefront shows members prices without tax. Defaults to false.
-    show_net_prices: Option<bool>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `updateCustomerGroup`. An absent field keeps its value.
-#[derive(Debug, InputObject)]
-pub struct UpdateCustomerGroupInput {
-    /// The customer group's id.
-    id: ID,
-    /// A unique name of up to 100 characters.
-    name: Option<String>,
-    /// Whether the storefront shows members prices without tax.
-    show_net_prices: Option<bool>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `deleteCustomerGroup`.
-#[derive(Debug, InputObject)]
-pub struct DeleteCustomerGroupInput {
-    /// The customer group's id.
-    id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `setCustomerGroup`.
-#[derive(Debug, InputObject)]
-pub struct SetCustomerGroupInput {
-    /// The id of the account, or of its customer record.
-    account_id: ID,
-    /// The account's new group; null for none.
-    group_id: Option<ID>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `createCustomerGroup`.
-    CreateCustomerGroupPayload {
-        /// The new group; null if there are userErrors.
-        customer_group: CustomerGroup
-    }
-}
-
-payload! {
-    /// The result of `updateCustomerGroup`.
-    UpdateCustomerGroupPayload {
-        /// The changed group; null if there are userErrors.
-        customer_group: CustomerGroup
-    }
-}
-
-payload! {
-    /// The result of `deleteCustomerGroup`.
-    DeleteCustomerGroupPayload {
-        /// The id of the deleted group; null if there are userErrors.
-        deleted_id: ID
-    }
-}
-
-payload! {
-    /// The result of `setCustomerGroup`.
-    SetCustomerGroupPayload {
-        /// The account's id; null if there are userErrors.
-        account_id: ID
-    }
 }
 
 /// Queries about customer groups.
@@ -173,70 +97,54 @@ impl CustomerGroupQueries {
 #[derive(Default)]
 pub struct CustomerGroupMutations;
 
-#[Object]
+#[mutations]
 impl CustomerGroupMutations {
     /// Creates a customer group (CUSTOMERS_WRITE). The userError is CUSTOMER_GROUP_EXISTS if the name is taken.
+    #[mutation(ProductsClient::CREATE_CUSTOMER_GROUP, returns(customer_group = "The new group"))]
     async fn create_customer_group(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The new group.")] input: CreateCustomerGroupInput,
-    ) -> Result<CreateCustomerGroupPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let create = async {
-            let caller = scope.caller_for(ProductsClient::CREATE_CUSTOMER_GROUP, input.idempotency_key.as_deref())?;
-            let fields = CustomerGroupFields { name: Some(input.name), show_net_prices: input.show_net_prices };
-            scope.clients.products.create_customer_group(&caller, fields).await
-        };
-        CreateCustomerGroupPayload::new(create.await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "A unique name of up to 100 characters.")] name: String,
+        input: CustomerGroupFields,
+    ) -> Result<CustomerGroup, Error> {
+        scope.clients.products.create_customer_group(caller, CustomerGroupFields { name: Some(name), ..input }).await
     }
 
-    /// Changes a customer group (CUSTOMERS_WRITE).
+    /// Changes a customer group (CUSTOMERS_WRITE). An absent field keeps its value.
+    #[mutation(ProductsClient::UPDATE_CUSTOMER_GROUP, returns(customer_group = "The changed group"))]
     async fn update_customer_group(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The changes.")] input: UpdateCustomerGroupInput,
-    ) -> Result<UpdateCustomerGroupPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let update = async {
-            let caller = scope.caller_for(ProductsClient::UPDATE_CUSTOMER_GROUP, input.idempotency_key.as_deref())?;
-            let fields = CustomerGroupFields { name: input.name, show_net_prices: input.show_net_prices };
-            scope.clients.products.update_customer_group(&caller, id_of(&input.id, "id")?, fields).await
-        };
-        UpdateCustomerGroupPayload::new(update.await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The customer group's id.")] id: CustomerGroupId,
+        #[graphql(desc = "A unique name of up to 100 characters.")] name: Option<String>,
+        input: CustomerGroupFields,
+    ) -> Result<CustomerGroup, Error> {
+        scope.clients.products.update_customer_group(caller, id, CustomerGroupFields { name, ..input }).await
     }
 
     /// Deletes a customer group (CUSTOMERS_WRITE). The userError is CUSTOMER_GROUP_IN_USE while it has a price list.
+    #[mutation(ProductsClient::DELETE_CUSTOMER_GROUP, returns(deleted_id = "The id of the deleted group"))]
     async fn delete_customer_group(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The group to delete.")] input: DeleteCustomerGroupInput,
-    ) -> Result<DeleteCustomerGroupPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let delete = async {
-            let caller = scope.caller_for(ProductsClient::DELETE_CUSTOMER_GROUP, input.idempotency_key.as_deref())?;
-            scope.clients.products.delete_customer_group(&caller, id_of(&input.id, "id")?).await
-        };
-        DeleteCustomerGroupPayload::new(delete.await.map(|()| input.id))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The customer group's id.")] id: CustomerGroupId,
+    ) -> Result<CustomerGroupId, Error> {
+        scope.clients.products.delete_customer_group(caller, id).await.map(|()| id)
     }
 
     /// Moves an account into a customer group, or out of its group (CUSTOMERS_WRITE).
+    #[mutation(ProductsClient::SET_MEMBERSHIP, returns(account_id = "The account's id"))]
     async fn set_customer_group(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The account and its group.")] input: SetCustomerGroupInput,
-    ) -> Result<SetCustomerGroupPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let set = async {
-            let caller = scope.caller_for(ProductsClient::SET_MEMBERSHIP, input.idempotency_key.as_deref())?;
-            let account: UserId = id_of(&input.account_id, "account_id")?;
-            let group_id = input.group_id.as_ref().map(|id| id_of(id, "group_id")).transpose()?;
-            let account = customer_record(scope, account).await?.and_then(|it| it.account_id).unwrap_or(account);
-            // A closed account can still leave its group.
-            if group_id.is_some() && scope.clients.users.users_by_ids(&caller, &[account]).await?.is_empty() {
-                return Err(Error::invalid("account_id", "not_found", "account not found"));
-            }
-            scope.clients.products.set_membership(&caller, account, SetMembership { group_id }).await.map(|_| account)
-        };
-        SetCustomerGroupPayload::new(set.await.map(ID::from))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The id of the account, or of its customer record.")] account_id: UserId,
+        input: SetMembership,
+    ) -> Result<UserId, Error> {
+        let account = customer_record(scope, account_id).await?.and_then(|it| it.account_id).unwrap_or(account_id);
+        // A closed account can still leave its group.
+        if input.group_id.is_some() && scope.clients.users.users_by_ids(caller, &[account]).await?.is_empty() {
+            return Err(Error::invalid("account_id", "not_found", "account not found"));
+        }
+        scope.clients.products.set_membership(caller, account, input).await.map(|_| account)
     }
 }

@@ -5,42 +5,21 @@ use std::collections::BTreeSet;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use chrono::Utc;
-use gateway_core::errors::{UserError, or_null, settle};
-use gateway_core::payload;
-use gateway_core::scalars::id_of;
+use domain::{Currency, PriceListId};
+use gateway_core::errors::{UserError, or_null};
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, SimpleObject};
 use products_client::ProductsClient;
-use products_client::price_lists::{PriceImport, PriceListTerms, PriceListsApi};
+use products_client::price_lists::{PriceImport, PriceListFields, PriceListTerms, PriceListsApi};
 use products_client::prices::PricesApi;
 use service::{Caller, Error};
 
-use super::inputs::{CreatePriceListInput, UpdatePriceListInput};
 use super::queries::PriceList;
 
-/// Input for `deletePriceList`.
-#[derive(Debug, InputObject)]
-pub struct DeletePriceListInput {
-    /// The price list's id.
-    id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `importPrices`.
-#[derive(Debug, InputObject)]
-pub struct ImportPricesInput {
-    /// The price list's id.
-    id: ID,
-    /// A CSV or xlsx file with the columns SKU and Price, in Base64. An empty price removes the fixed price.
-    content_base64: String,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
 /// The result of `createPriceList`.
-#[derive(SimpleObject)]
-pub struct CreatePriceListPayload {
+#[derive(Default, SimpleObject)]
+struct CreatePriceListPayload {
     /// The new price list; null if there are userErrors.
     price_list: Option<PriceList>,
     /// Things to check, in English.
@@ -50,8 +29,8 @@ pub struct CreatePriceListPayload {
 }
 
 /// The result of `updatePriceList`.
-#[derive(SimpleObject)]
-pub struct UpdatePriceListPayload {
+#[derive(Default, SimpleObject)]
+struct UpdatePriceListPayload {
     /// The changed price list; null if there are userErrors.
     price_list: Option<PriceList>,
     /// Things to check, in English.
@@ -60,102 +39,81 @@ pub struct UpdatePriceListPayload {
     user_errors: Vec<UserError>,
 }
 
-payload! {
-    /// The result of `deletePriceList`.
-    DeletePriceListPayload {
-        /// The id of the deleted price list; null if there are userErrors.
-        deleted_id: ID
-    }
-}
-
-payload! {
-    /// The result of `importPrices`.
-    ImportPricesPayload {
-        /// The effect of the import; null if there are userErrors.
-        summary: PriceImport
-    }
-}
-
 /// Mutations of price lists.
 #[derive(Default)]
 pub struct PriceListMutations;
 
-#[Object]
+#[mutations]
 impl PriceListMutations {
     /// Creates a price list (CATALOGUE_WRITE). A list without dates, customer group, minimum quantity and percentage
     /// sets regular prices. All others apply only where they are lower, and never add up.
+    #[mutation(ProductsClient::CREATE_PRICE_LIST)]
     async fn create_price_list(
-        &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The new price list.")] input: CreatePriceListInput,
-    ) -> Result<CreatePriceListPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let create = async {
-            let caller = scope.caller_for(ProductsClient::CREATE_PRICE_LIST, input.idempotency_key.as_deref())?;
-            scope.clients.products.create_price_list(&caller, input.request()?).await
-        };
-        let (saved, user_errors) = settle(create.await)?;
-        let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(CreatePriceListPayload { price_list: saved.map(PriceList), warnings, user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The name, for staff, of up to 100 characters.")] name: String,
+        #[graphql(desc = "The currency of the prices, such as CHF. The list applies to shoppers who pay in it.")]
+        currency_code: Currency,
+        input: PriceListFields,
+    ) -> Result<CreatePriceListPayload, Error> {
+        let fields = PriceListFields { name: Some(name), currency_code: Some(currency_code), ..input };
+        let saved = scope.clients.products.create_price_list(caller, fields).await?;
+        let warnings = warnings(ctx, &saved.terms).await;
+        Ok(CreatePriceListPayload { price_list: Some(PriceList(saved)), warnings, user_errors: Vec::new() })
     }
 
-    /// Changes the terms or fixed prices of a price list (CATALOGUE_WRITE).
+    /// Changes the terms or fixed prices of a price list (CATALOGUE_WRITE). An absent field keeps its value, and null
+    /// clears an optional one.
+    #[mutation(ProductsClient::UPDATE_PRICE_LIST)]
     async fn update_price_list(
-        &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The changes.")] input: UpdatePriceListInput,
-    ) -> Result<UpdatePriceListPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let update = async {
-            let caller = scope.caller_for(ProductsClient::UPDATE_PRICE_LIST, input.idempotency_key.as_deref())?;
-            scope.clients.products.update_price_list(&caller, id_of(&input.id, "id")?, input.request()?).await
-        };
-        let (saved, user_errors) = settle(update.await)?;
-        let warnings = warnings(ctx, saved.as_ref().map(|saved| &saved.terms)).await;
-        Ok(UpdatePriceListPayload { price_list: saved.map(PriceList), warnings, user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The price list's id.")] id: PriceListId,
+        #[graphql(desc = "The name, for staff, of up to 100 characters.")] name: Option<String>,
+        input: PriceListFields,
+    ) -> Result<UpdatePriceListPayload, Error> {
+        let saved = scope.clients.products.update_price_list(caller, id, PriceListFields { name, ..input }).await?;
+        let warnings = warnings(ctx, &saved.terms).await;
+        Ok(UpdatePriceListPayload { price_list: Some(PriceList(saved)), warnings, user_errors: Vec::new() })
     }
 
     /// Deletes a price list (CATALOGUE_WRITE). Its prices still count towards `lowestPriorPrice`.
+    #[mutation(ProductsClient::DELETE_PRICE_LIST, returns(deleted_id = "The id of the deleted price list"))]
     async fn delete_price_list(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The price list to delete.")] input: DeletePriceListInput,
-    ) -> Result<DeletePriceListPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let delete = async {
-            let caller = scope.caller_for(ProductsClient::DELETE_PRICE_LIST, input.idempotency_key.as_deref())?;
-            scope.clients.products.delete_price_list(&caller, id_of(&input.id, "id")?).await
-        };
-        DeletePriceListPayload::new(delete.await.map(|()| input.id))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The price list's id.")] id: PriceListId,
+    ) -> Result<PriceListId, Error> {
+        scope.clients.products.delete_price_list(caller, id).await.map(|()| id)
     }
 
     /// Imports all fixed prices of a file, or none (CATALOGUE_WRITE). Each invalid line is a userError. Send a file
     /// that exceeds the request limit, 1 MiB by default, in parts.
+    #[mutation(ProductsClient::IMPORT_PRICES, returns(summary = "The effect of the import"))]
     async fn import_prices(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The price list and the file.")] input: ImportPricesInput,
-    ) -> Result<ImportPricesPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let import = async {
-            let caller = scope.caller_for(ProductsClient::IMPORT_PRICES, input.idempotency_key.as_deref())?;
-            let not_base64 = |_| Error::invalid("content_base64", "invalid", "must be valid Base64");
-            let file = STANDARD.decode(&input.content_base64).map_err(not_base64)?;
-            let imported = scope.clients.products.import_prices(&caller, id_of(&input.id, "id")?, file.into()).await;
-            imported.map_err(|mut error| {
-                error.fields.iter_mut().for_each(|entry| entry.field = "content_base64".to_owned());
-                error
-            })
-        };
-        ImportPricesPayload::new(import.await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The price list's id.")] id: PriceListId,
+        #[graphql(desc = "A CSV or xlsx file with the columns SKU and Price, in Base64. An empty price removes \
+                             the fixed price.")]
+        content_base64: String,
+    ) -> Result<PriceImport, Error> {
+        let not_base64 = |_| Error::invalid("content_base64", "invalid", "must be valid Base64");
+        let file = STANDARD.decode(content_base64).map_err(not_base64)?;
+        scope.clients.products.import_prices(caller, id, file.into()).await.map_err(|mut error| {
+            error.fields.iter_mut().for_each(|entry| entry.field = "content_base64".to_owned());
+            error
+        })
     }
 }
 
 /// Names the currencies that a percentage in the shop's currency leaves out, if the mutation selects `warnings`.
-async fn warnings(ctx: &Context<'_>, terms: Option<&PriceListTerms>) -> Vec<String> {
+async fn warnings(ctx: &Context<'_>, terms: &PriceListTerms) -> Vec<String> {
     let scope = Scope::of(ctx);
     let Some(own) = or_null(ctx, scope.shop()).map(|shop| shop.currency) else { return Vec::new() };
-    let is_limited = terms.is_some_and(|it| it.currency_code == own && it.percent_off.is_some() && !it.all_currencies);
+    let is_limited = terms.currency_code == own && terms.percent_off.is_some() && !terms.all_currencies;
     if !is_limited || !ctx.look_ahead().field("warnings").exists() {
         return Vec::new();
     }

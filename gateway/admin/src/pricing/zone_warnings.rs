@@ -30,8 +30,8 @@ pub async fn warnings(ctx: &Context<'_>, zone: &[Destination]) -> Vec<ZoneWarnin
 }
 
 /// Names the listed countries that did not join the saved zone.
-pub fn kept_apart(listed: &[String], zone: &[Destination]) -> Option<ZoneWarning> {
-    let countries = listed.iter().filter_map(|code| code.parse::<Region>().ok()?.checked().ok());
+pub fn kept_apart(listed: &[Region], zone: &[Destination]) -> Option<ZoneWarning> {
+    let countries = listed.iter().filter_map(|country| country.checked().ok());
     let apart: Vec<String> =
         countries.filter(|country| zone.iter().all(|it| it.country_code != *country)).map(String::from).collect();
     (!apart.is_empty()).then(|| ZoneWarning {

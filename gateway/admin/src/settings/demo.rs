@@ -5,14 +5,15 @@ use std::sync::Arc;
 use domain::OrderStatus;
 use events::OrderPlaced;
 use futures_util::FutureExt;
-use gateway_core::errors::{UserError, fault, settle};
+use gateway_core::errors::UserError;
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
 use gateway_shop::settings::demo::{SendPoison, offered};
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{ID, SimpleObject};
 use messaging::Transport;
 use orders_client::test_orders::SAMPLE_TAG;
 use orders_client::{CancelOrder, OrderFilter, OrdersApi};
-use service::{Error, PageQuery, Permission};
+use service::{Caller, Error, PageQuery, Permission};
 
 /// Returns a [`SendPoison`] that publishes over `transport`.
 pub fn poison_over(transport: Transport) -> SendPoison {
@@ -40,13 +41,6 @@ pub(super) async fn cancel_sample_orders(scope: &Scope) -> Result<(), Error> {
     Ok(())
 }
 
-/// Input for `sendPoisonMessage`.
-#[derive(Debug, Default, InputObject)]
-pub struct SendPoisonMessageInput {
-    /// Idempotency key: repeating the mutation with the same key has no further effect, until this gateway restarts.
-    idempotency_key: Option<String>,
-}
-
 /// The result of `sendPoisonMessage`.
 #[derive(Default, SimpleObject)]
 pub struct SendPoisonMessagePayload {
@@ -64,31 +58,25 @@ pub struct SendPoisonMessagePayload {
 #[derive(Default)]
 pub struct DemoMutations;
 
-#[Object]
+#[mutations]
 impl DemoMutations {
     /// Publishes a message that no consumer can parse, so that it becomes a dead letter (SYSTEM_WRITE, demo shops
     /// only). It has no other effect.
-    async fn send_poison_message(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "An optional idempotency key.")] input: Option<SendPoisonMessageInput>,
-    ) -> Result<SendPoisonMessagePayload> {
-        let scope = Scope::of_mutation(ctx);
-        scope.caller.require(Permission::SystemWrite).map_err(fault)?;
-        let key = input.and_then(|input| input.idempotency_key);
-        let send = async {
-            let caller = scope.caller_with_key(key.as_deref())?;
-            let demo = offered(scope)
-                .ok_or_else(|| Error::not_found("no_demo", "this mutation is available only in a demo shop"))?;
-            demo.poison(&caller).await
-        };
-        let (poison, user_errors) = settle(send.await)?;
-        let Some(poison) = poison else { return Ok(SendPoisonMessagePayload { user_errors, ..Default::default() }) };
+    #[mutation(
+        require = require(Permission::SystemWrite),
+        key = "Idempotency key: repeating the mutation with the same key has no further effect, until this \
+                  gateway restarts.",
+        optional_input
+    )]
+    async fn send_poison_message(scope: &Scope, caller: &Caller) -> Result<SendPoisonMessagePayload, Error> {
+        let demo = offered(scope)
+            .ok_or_else(|| Error::not_found("no_demo", "this mutation is available only in a demo shop"))?;
+        let poison = demo.poison(caller).await?;
         Ok(SendPoisonMessagePayload {
             queue: poison.queues.first().cloned(),
             queues: poison.queues,
             event_id: Some(poison.event_id.to_string().into()),
-            user_errors,
+            user_errors: Vec::new(),
         })
     }
 }

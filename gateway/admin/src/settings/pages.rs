@@ -1,12 +1,12 @@
 //! Previews and mutations of content pages.
 
 use cart_client::CartClient;
-use cart_client::pages::{Page, PageKind, PagesApi, PreviewPage, SavePage};
-use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::payload;
-use gateway_core::scalars::id_of;
+use cart_client::pages::{Page, PagesApi, PreviewPage, SavePage};
+use gateway_core::errors::fault;
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Object, Result};
+use service::{Caller, Error};
 
 /// The preview of a content page.
 #[derive(Default)]
@@ -28,90 +28,30 @@ impl PagePreviewQueries {
     }
 }
 
-/// Input for `savePage`.
-#[derive(Debug, InputObject)]
-pub struct SavePageInput {
-    /// The page's name in its URL: 1 to 60 lowercase letters, digits or hyphens.
-    slug: String,
-    /// The title, 1 to 100 characters.
-    title: String,
-    /// The page's purpose.
-    kind: PageKind,
-    /// The content as CommonMark with tables, 1 to 100,000 characters. Scripts, styles and images that are neither
-    /// uploaded nor https are removed. The frame of a video becomes a link with the title "Video".
-    markdown: String,
-    /// Whether shoppers can see the page.
-    published: bool,
-    /// The version that this one replaces; omit it to create a page. If it is not the current version, nothing is saved
-    /// and the userError is PAGE_CHANGED.
-    expected_version: Option<ID>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `deletePage`.
-#[derive(Debug, InputObject)]
-pub struct DeletePageInput {
-    /// The page's slug.
-    slug: String,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `savePage`.
-    SavePagePayload {
-        /// The saved page; null if there are userErrors.
-        page: Page
-    }
-}
-
-/// The result of `deletePage`.
-#[derive(Debug, SimpleObject)]
-pub struct DeletePagePayload {
-    /// Why the mutation failed; empty on success.
-    user_errors: Vec<UserError>,
-}
-
 /// Page mutations.
 #[derive(Default)]
 pub struct PageMutations;
 
-#[Object]
+#[mutations]
 impl PageMutations {
     /// Creates a content page, or saves a new version of one (SETTINGS_WRITE). A shop has at most 250 pages.
+    #[mutation(CartClient::SAVE_PAGE, returns(page = "The saved page"))]
     async fn save_page(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The whole page.")] input: SavePageInput,
-    ) -> Result<SavePagePayload> {
-        let scope = Scope::of_mutation(ctx);
-        let save = async {
-            let caller = scope.caller_for(CartClient::SAVE_PAGE, input.idempotency_key.as_deref())?;
-            let page = SavePage {
-                title: input.title,
-                kind: input.kind,
-                markdown: input.markdown,
-                published: input.published,
-                expected_version: input.expected_version.map(|id| id_of(&id, "expected_version")).transpose()?,
-            };
-            scope.clients.cart.save_page(&caller, &input.slug, page).await
-        };
-        SavePagePayload::new(save.await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The page's name in its URL: 1 to 60 lowercase letters, digits or hyphens.")] slug: String,
+        input: SavePage,
+    ) -> Result<Page, Error> {
+        scope.clients.cart.save_page(caller, &slug, input).await
     }
 
     /// Deletes a content page (SETTINGS_WRITE). Published versions of the terms stay readable with `terms`.
+    #[mutation(CartClient::DELETE_PAGE)]
     async fn delete_page(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The page to delete.")] input: DeletePageInput,
-    ) -> Result<DeletePagePayload> {
-        let scope = Scope::of_mutation(ctx);
-        let delete = async {
-            let caller = scope.caller_for(CartClient::DELETE_PAGE, input.idempotency_key.as_deref())?;
-            scope.clients.cart.delete_page(&caller, &input.slug).await
-        };
-        let (_, user_errors) = settle(delete.await)?;
-        Ok(DeletePagePayload { user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The page's slug.")] slug: String,
+    ) -> Result<(), Error> {
+        scope.clients.cart.delete_page(caller, &slug).await.map(drop)
     }
 }

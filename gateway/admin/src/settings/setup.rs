@@ -1,20 +1,20 @@
 //! GraphQL fields of the shop setup: the first admin, the checklist, connection tests and the removal of the demo.
 
 use cart_client::demo_samples::DemoSamplesApi;
-use gateway_core::errors::{fault, settle};
-use gateway_core::payload;
+use gateway_core::errors::fault;
+use gateway_macros::mutations;
 use gateway_shop::accounts::mutations::logged_in;
 use gateway_shop::scope::Scope;
 use gateway_shop::session_payload;
-use graphql::{Context, Enum, InputObject, Object, Result, SimpleObject};
+use graphql::{Context, Enum, Object, Result, SimpleObject};
 use payments_client::PaymentsClient;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use products_client::demo_data::DemoDataApi;
-use service::Error;
-use shop_settings::{EmailText, SettingsApi, ShopChanges};
+use service::{Caller, Error};
+use shop_settings::{SettingsApi, ShopChanges};
+use users_client::UsersClient;
 use users_client::setup::{EmailPreview, FirstAdmin, PreviewEmail, SetupApi};
-use users_client::{Secret, UsersClient};
 
 use crate::settings::checklist::{Facts, Setup};
 use crate::settings::demo_changes;
@@ -37,22 +37,6 @@ impl SetupQueries {
     }
 }
 
-/// Input for `createFirstAdmin`.
-#[derive(Debug, InputObject)]
-pub struct CreateFirstAdminInput {
-    /// The token from the setup link. The demo admin omits it.
-    token: Option<String>,
-    /// The email address. Must be unique, ignoring case.
-    email: String,
-    /// The display name. Must be unique.
-    username: String,
-    /// The password: at least 8 characters, at most 72 bytes.
-    password: String,
-    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
-    /// caller is anonymous.
-    idempotency_key: Option<String>,
-}
-
 session_payload! {
     /// The result of `createFirstAdmin`.
     CreateFirstAdminPayload, "if the account was not created"
@@ -67,59 +51,11 @@ pub enum ExternalService {
     Smtp,
 }
 
-/// Input for `renderEmail`.
-#[derive(InputObject)]
-pub struct RenderEmailInput {
-    /// The email and its wording, which is not saved.
-    wording: EmailText,
-    /// Whether to also send it to the caller's own address. A shop can send 20 test emails an hour.
-    #[graphql(default = false)]
-    send: bool,
-}
-
-payload! {
-    /// The result of `renderEmail`.
-    RenderEmailPayload {
-        /// The email; null if there are userErrors.
-        preview: EmailPreview
-    }
-}
-
-/// Input for `testConnection`.
-#[derive(Debug, InputObject)]
-pub struct TestConnectionInput {
-    /// The service to test.
-    service: ExternalService,
-}
-
 /// The result of a connection test.
 #[derive(Debug, SimpleObject)]
 pub struct ConnectionTest {
     /// Why the test failed, in English, with the service's own message; null if it succeeded.
     pub(super) failure: Option<String>,
-}
-
-payload! {
-    /// The result of `testConnection`.
-    TestConnectionPayload {
-        /// The test's result; null if there are userErrors.
-        test: ConnectionTest
-    }
-}
-
-/// Input for `testPayPalConnection`.
-#[derive(Debug, InputObject)]
-pub struct TestPayPalConnectionInput {
-    /// Idempotency key. This mutation is safe to repeat with or without one.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `testPayPalConnection`.
-    TestPayPalConnectionPayload {
-        /// The test's result; null if there are userErrors.
-        test: ConnectionTest
-    }
 }
 
 pub(super) fn failure_of(test: Result<(), Error>) -> Result<Option<String>, Error> {
@@ -130,94 +66,54 @@ pub(super) fn failure_of(test: Result<(), Error>) -> Result<Option<String>, Erro
     }
 }
 
-/// Input for `removeDemoData`.
-#[derive(Debug, Default, InputObject)]
-pub struct RemoveDemoDataInput {
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `removeDemoData`.
-    RemoveDemoDataPayload {
-        /// The number of product variants that this call deleted; null if there are userErrors.
-        deleted_variants: i32
-    }
-}
-
 /// Setup mutations.
 #[derive(Default)]
 pub struct SetupMutations;
 
-#[Object]
+#[mutations]
 impl SetupMutations {
     /// Creates the first admin who is not a demo login, and logs them in. Needs the token of the link that `prost up`
     /// or `prost users setup-link` prints, unless the caller is the demo admin.
+    #[mutation(key = random)]
     async fn create_first_admin(
-        &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "The token and the new account.")] input: CreateFirstAdminInput,
-    ) -> Result<CreateFirstAdminPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let create = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let (token, password) = (input.token.map(Secret::new), Secret::new(input.password));
-            let admin = FirstAdmin { token, email: input.email, username: input.username, password };
-            scope.clients.users.create_first_admin(&caller, admin).await
-        };
-        let answer = match settle(create.await)? {
-            (Some(answer), _) => answer,
-            (None, user_errors) => return Ok(CreateFirstAdminPayload { user: None, token: None, user_errors }),
-        };
-        let (user, token, user_errors) = logged_in(ctx, scope, answer, None).await?;
-        Ok(CreateFirstAdminPayload { user: Some(user), token: Some(token), user_errors })
+        scope: &Scope,
+        caller: &Caller,
+        input: FirstAdmin,
+    ) -> Result<CreateFirstAdminPayload, Error> {
+        let session = scope.clients.users.create_first_admin(caller, input).await?;
+        Ok(logged_in(ctx, scope, session, None).await?.into())
     }
 
     /// Tests the connection to Stripe or to the mail server (SETTINGS_WRITE). Each call runs a new test.
+    #[mutation(PaymentsClient::TEST_PROVIDER_CONNECTION, key = none, returns(test = "The test's result"))]
     async fn test_connection(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The service to test.")] input: TestConnectionInput,
-    ) -> Result<TestConnectionPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let test = async {
-            let caller = scope.caller_for(PaymentsClient::TEST_PROVIDER_CONNECTION, None)?;
-            let failure = match input.service {
-                ExternalService::Smtp => scope.clients.users.send_test_email(&caller).await?.failure,
-                ExternalService::Stripe => failure_of(scope.clients.payments.test_provider_connection(&caller).await)?,
-            };
-            Ok::<_, Error>(ConnectionTest { failure })
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The service to test.")] service: ExternalService,
+    ) -> Result<ConnectionTest, Error> {
+        let failure = match service {
+            ExternalService::Smtp => scope.clients.users.send_test_email(caller).await?.failure,
+            ExternalService::Stripe => failure_of(scope.clients.payments.test_provider_connection(caller).await)?,
         };
-        TestConnectionPayload::new(test.await)
+        Ok(ConnectionTest { failure })
     }
 
     /// Previews a customer email with example data, and can send it as a test email (SETTINGS_WRITE).
-    async fn render_email(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The email to preview.")] input: RenderEmailInput,
-    ) -> Result<RenderEmailPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let request = PreviewEmail { wording: input.wording, send: input.send };
-        let render = async {
-            scope.clients.users.preview_email(&scope.caller_for(UsersClient::PREVIEW_EMAIL, None)?, request).await
-        };
-        RenderEmailPayload::new(render.await)
+    #[mutation(UsersClient::PREVIEW_EMAIL, key = none, returns(preview = "The email"))]
+    async fn render_email(scope: &Scope, caller: &Caller, input: PreviewEmail) -> Result<EmailPreview, Error> {
+        scope.clients.users.preview_email(caller, input).await
     }
 
     /// Tests the connection to PayPal (SETTINGS_WRITE). Each call creates a PayPal order that nobody is asked to pay.
-    async fn test_pay_pal_connection(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "An optional idempotency key.")] input: Option<TestPayPalConnectionInput>,
-    ) -> Result<TestPayPalConnectionPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let key = input.and_then(|input| input.idempotency_key);
-        let test = async {
-            let caller = scope.caller_for(PaymentsClient::TEST_PAYPAL_CONNECTION, key.as_deref())?;
-            failure_of(scope.clients.payments.test_paypal_connection(&caller).await)
-        };
-        TestPayPalConnectionPayload::new(test.await.map(|failure| ConnectionTest { failure }))
+    #[mutation(
+        PaymentsClient::TEST_PAYPAL_CONNECTION,
+        key = unneeded,
+        optional_input,
+        returns(test = "The test's result")
+    )]
+    async fn test_pay_pal_connection(scope: &Scope, caller: &Caller) -> Result<ConnectionTest, Error> {
+        Ok(ConnectionTest { failure: failure_of(scope.clients.payments.test_paypal_connection(caller).await)? })
     }
 
     /// Deletes the demo logins and the demo products and categories that nobody has edited, and ends demo mode for good
@@ -225,25 +121,19 @@ impl SetupMutations {
     /// repeat the mutation to finish the removal. It also disables the demo's unedited sample discounts, such as
     /// WELCOME10, and deletes its sample shipping methods. Test orders with the tag `demo-sample` are cancelled unless they
     /// have shipped, and leave the order lists.
-    async fn remove_demo_data(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "An optional idempotency key.")] input: Option<RemoveDemoDataInput>,
-    ) -> Result<RemoveDemoDataPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let key = input.and_then(|input| input.idempotency_key);
-        let remove = async {
-            let (caller, clients) =
-                (scope.caller_for(UsersClient::REMOVE_DEMO_LOGINS, key.as_deref())?, &scope.clients);
-            // First, because it refuses a caller who would be locked out.
-            clients.users.remove_demo_logins(&caller).await?;
-            super::demo::cancel_sample_orders(scope).await?;
-            clients.cart.remove_demo_samples(&caller).await?;
-            let removed = clients.products.remove_demo_data(&caller).await?;
-            let changes = ShopChanges { demo_removed: Some(true), ..ShopChanges::default() };
-            scope.current_shop.set(clients.settings.update_shop(&caller, changes).await?);
-            Ok::<_, Error>(removed.variants)
-        };
-        RemoveDemoDataPayload::new(Box::pin(remove).await)
+    #[mutation(
+        UsersClient::REMOVE_DEMO_LOGINS,
+        optional_input,
+        returns(deleted_variants = "The number of product variants that this call deleted")
+    )]
+    async fn remove_demo_data(scope: &Scope, caller: &Caller) -> Result<i32, Error> {
+        // First, because it refuses a caller who would be locked out.
+        scope.clients.users.remove_demo_logins(caller).await?;
+        Box::pin(super::demo::cancel_sample_orders(scope)).await?;
+        scope.clients.cart.remove_demo_samples(caller).await?;
+        let removed = scope.clients.products.remove_demo_data(caller).await?;
+        let changes = ShopChanges { demo_removed: Some(true), ..ShopChanges::default() };
+        scope.current_shop.set(scope.clients.settings.update_shop(caller, changes).await?);
+        Ok(removed.variants)
     }
 }

@@ -1,18 +1,17 @@
 //! Drafts, previews and mutations of menus and sections.
 
 use cart_client::CartClient;
-use cart_client::storefront::{self, LayoutQuery, MenuItem, PreviewSections, SaveMenu, SaveSections, StorefrontApi};
-use gateway_core::errors::fault;
-use gateway_core::payload;
+use cart_client::storefront::{self, LayoutQuery, PreviewSections, SaveMenu, SaveSections, StorefrontApi};
+use gateway_core::errors::{fault, valid};
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
 use gateway_shop::storefront::default_sections;
 use gateway_shop::storefront::links::bind;
 use gateway_shop::storefront::menus::{Menu, parse_handle};
 use gateway_shop::storefront::sections::Section;
-use graphql::{Context, InputObject, Object, Result, SimpleObject};
+use graphql::input::Deferred;
+use graphql::{Context, Object, Result, SimpleObject};
 use service::{Caller, Error, Permission, validate};
-
-use super::inputs::{self, MenuItemInput, SectionInput};
 
 /// The draft of a page's sections.
 #[derive(SimpleObject)]
@@ -81,7 +80,7 @@ impl EditorQueries {
     async fn sections_preview(
         &self,
         ctx: &Context<'_>,
-        #[graphql(desc = "Up to 25 sections.")] sections: Vec<SectionInput>,
+        #[graphql(desc = "Up to 25 sections.")] sections: Deferred<Vec<storefront::Section>>,
         #[graphql(desc = "The slug of the product whose page this is. The sections leave it out.")] product: Option<
             String,
         >,
@@ -89,7 +88,7 @@ impl EditorQueries {
         let scope = Scope::of(ctx);
         let preview = async {
             CartClient::PREVIEW_SECTIONS.authorise(&scope.caller)?;
-            let input = PreviewSections { sections: inputs::sections(sections)? };
+            let input = PreviewSections { sections: valid(sections.0)? };
             let rendered = scope.clients.cart.preview_sections(&scope.caller, input).await?;
             Section::resolve(&scope.clients, &scope.caller, rendered.sections.unwrap_or_default(), product).await
         };
@@ -97,106 +96,43 @@ impl EditorQueries {
     }
 }
 
-/// Input for `saveMenu`.
-#[derive(InputObject)]
-pub struct SaveMenuInput {
-    /// The menu's place: main or footer.
-    handle: String,
-    /// Up to 30 items, with at most 100 links on both levels. Without items, the menu shows the largest categories.
-    items: Vec<MenuItemInput>,
-    /// The `Menu.revision` that this one replaces. If it is outdated, the userError is CONTENT_CHANGED.
-    expected_revision: Option<i32>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `saveSections`.
-#[derive(InputObject)]
-pub struct SaveSectionsInput {
-    /// A content page's slug, @product or @category. The home page by default.
-    page: Option<String>,
-    /// Up to 25 sections, in order, with at most 100 links.
-    sections: Vec<SectionInput>,
-    /// Whether to show them to shoppers. By default, only the draft changes.
-    publish: Option<bool>,
-    /// The `Layout.revision` that this one replaces. If it is outdated, the userError is CONTENT_CHANGED.
-    expected_revision: Option<i32>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `saveMenu`.
-    SaveMenuPayload {
-        /// The saved menu; null if there are userErrors.
-        menu: Menu
-    }
-}
-
-payload! {
-    /// The result of `saveSections`.
-    SaveSectionsPayload {
-        /// The saved draft; null if there are userErrors.
-        layout: Layout
-    }
-}
-
 /// The editor's mutations.
 #[derive(Default)]
 pub struct EditorMutations;
 
-#[Object]
+#[mutations]
 impl EditorMutations {
     /// Replaces a menu (SETTINGS_WRITE).
+    #[mutation(CartClient::SAVE_MENU, returns(menu = "The saved menu"))]
     async fn save_menu(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The whole menu.")] input: SaveMenuInput,
-    ) -> Result<SaveMenuPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let save = async {
-            let caller = scope.caller_for(CartClient::SAVE_MENU, input.idempotency_key.as_deref())?;
-            let (handle, editor) = (parse_handle(&input.handle)?, editor(scope)?);
-            let items = input.items.into_iter().map(MenuItem::from).collect();
-            let mut menu = SaveMenu { items, expected_revision: input.expected_revision };
-            // Before the lookups, whose number it limits.
-            validate(&menu).map_err(at_menu_input)?;
-            for item in &mut menu.items {
-                for link in item.items.iter_mut().chain([&mut item.link]) {
-                    bind(scope, &editor, link).await?;
-                }
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The menu's place: main or footer.")] handle: String,
+        mut input: SaveMenu,
+    ) -> Result<Menu, Error> {
+        let (handle, editor) = (parse_handle(&handle)?, editor(scope)?);
+        // Before the lookups, whose number it limits.
+        validate(&input).map_err(at_menu_input)?;
+        for item in &mut input.items {
+            for link in item.items.iter_mut().chain([&mut item.link]) {
+                bind(scope, &editor, link).await?;
             }
-            let saved = scope.clients.cart.save_menu(&caller, handle, menu).await?;
-            Menu::resolve(&scope.clients, &editor, handle, saved).await
-        };
-        SaveMenuPayload::new(save.await)
+        }
+        let saved = scope.clients.cart.save_menu(caller, handle, input).await?;
+        Menu::resolve(&scope.clients, &editor, handle, saved).await
     }
 
     /// Replaces the draft of a page's sections, and optionally publishes it (SETTINGS_WRITE).
-    async fn save_sections(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "All sections of the page.")] input: SaveSectionsInput,
-    ) -> Result<SaveSectionsPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let save = async {
-            let caller = scope.caller_for(CartClient::SAVE_SECTIONS, input.idempotency_key.as_deref())?;
-            let mut layout = SaveSections {
-                page: input.page,
-                sections: inputs::sections(input.sections)?,
-                publish: input.publish.unwrap_or_default(),
-                expected_revision: input.expected_revision,
-            };
-            // Before the lookups, whose number it limits.
-            validate(&layout).map_err(at_image_input)?;
-            for section in &mut layout.sections {
-                for link in section.images.iter_mut().flat_map(|image| &mut image.link).chain(&mut section.link) {
-                    bind(scope, &editor(scope)?, link).await?;
-                }
+    #[mutation(CartClient::SAVE_SECTIONS, returns(layout = "The saved draft"))]
+    async fn save_sections(scope: &Scope, caller: &Caller, mut input: SaveSections) -> Result<Layout, Error> {
+        // Before the lookups, whose number it limits.
+        validate(&input).map_err(at_image_input)?;
+        for section in &mut input.sections {
+            for link in section.images.iter_mut().flat_map(|image| &mut image.link).chain(&mut section.link) {
+                bind(scope, &editor(scope)?, link).await?;
             }
-            Layout::resolve(scope, scope.clients.cart.save_sections(&caller, layout).await?).await
-        };
-        SaveSectionsPayload::new(save.await)
+        }
+        Layout::resolve(scope, scope.clients.cart.save_sections(caller, input).await?).await
     }
 }
 

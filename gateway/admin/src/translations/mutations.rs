@@ -1,9 +1,9 @@
 //! Saves and imports translations.
 
 use cart_client::translations::ContentTranslationsApi;
-use gateway_core::payload;
+use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
-use graphql::{Context, ID, InputObject, MaybeUndefined, Object, Result};
+use graphql::{ID, InputObject};
 use products_client::translations::TranslationsApi;
 use service::{Caller, Error, FieldError, Permission};
 use translation::{SaveTranslations, SavedTranslations, TextChange};
@@ -12,21 +12,20 @@ use uuid::Uuid;
 use super::file;
 use super::types::Translation;
 
-/// Input for `setTranslation`. An omitted field keeps its translation; null or a blank text removes it.
+const TRANSLATORS: &[Permission] = &[Permission::CatalogueWrite, Permission::SettingsWrite];
+
 #[derive(InputObject)]
-pub struct SetTranslationInput {
+struct TranslationTexts {
     /// The id of a product group, category or shipping method, or a `Translation.objectId`, e.g. page:terms.
     id: ID,
     /// A language other than the shop's first, e.g. fr. The shop need not offer it yet.
     language: String,
     /// The translated name, or a page's title.
-    name: MaybeUndefined<String>,
+    name: Option<Option<String>>,
     /// The translated description, or a page's content, in the format of the original.
-    description: MaybeUndefined<String>,
+    description: Option<Option<String>>,
     /// The translations of any fields, by key.
     fields: Option<Vec<TranslationFieldInput>>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
 }
 
 /// The translation of one field.
@@ -38,67 +37,41 @@ struct TranslationFieldInput {
     text: Option<String>,
 }
 
-/// Input for `importTranslations`.
-#[derive(InputObject)]
-pub struct ImportTranslationsInput {
-    /// The language of the translations, e.g. fr.
-    language: String,
-    /// The text of a CSV file with the columns ID, Field and Translation, and up to 2,000 translations.
-    file: String,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `setTranslation`.
-    SetTranslationPayload {
-        /// The object with its translations; null if there are userErrors.
-        translation: Translation
-    }
-}
-
-payload! {
-    /// The result of `importTranslations`.
-    ImportTranslationsPayload {
-        /// The number of translations that changed; null if there are userErrors.
-        imported: usize
-    }
-}
-
 /// Mutations of translations.
 #[derive(Default)]
 pub struct TranslationMutations;
 
-#[Object]
+#[mutations]
 impl TranslationMutations {
     /// Translates texts of one object. Saving an outdated text again confirms it. Products, categories and options need
-    /// CATALOGUE_WRITE, and other objects SETTINGS_WRITE.
-    async fn set_translation(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The object and its translations.")] input: SetTranslationInput,
-    ) -> Result<SetTranslationPayload> {
-        SetTranslationPayload::new(set(Scope::of_mutation(ctx), input).await)
+    /// CATALOGUE_WRITE, and other objects SETTINGS_WRITE. An omitted field keeps its translation; null or a blank text
+    /// removes it.
+    #[mutation(require = require_any(TRANSLATORS), returns(translation = "The object with its translations"))]
+    async fn set_translation(scope: &Scope, caller: &Caller, input: TranslationTexts) -> Result<Translation, Error> {
+        set(scope, caller, input).await
     }
 
     /// Imports all translations of a file, or none. A row without a translation changes nothing. A file has either
     /// products, categories and options (CATALOGUE_WRITE), or other objects (SETTINGS_WRITE).
+    #[mutation(require = require_any(TRANSLATORS), returns(imported = "The number of translations that changed"))]
     async fn import_translations(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The file and its language.")] input: ImportTranslationsInput,
-    ) -> Result<ImportTranslationsPayload> {
-        ImportTranslationsPayload::new(import(Scope::of_mutation(ctx), input).await)
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The language of the translations, e.g. fr.")] language: String,
+        #[graphql(desc = "The text of a CSV file with the columns ID, Field and Translation, and up to 2,000 \
+                             translations.")]
+        file: String,
+    ) -> Result<usize, Error> {
+        import(scope, caller, language, &file).await
     }
 }
 
-async fn set(scope: &Scope, input: SetTranslationInput) -> Result<Translation, Error> {
-    let caller = translator(scope, input.idempotency_key.as_deref())?;
+async fn set(scope: &Scope, caller: &Caller, input: TranslationTexts) -> Result<Translation, Error> {
     let (mut paths, mut changes) = (Vec::new(), Vec::new());
     for (key, text) in [("name", input.name), ("description", input.description)] {
-        if !text.is_undefined() {
+        if let Some(text) = text {
             paths.push(key.to_owned());
-            changes.push(TextChange::new(&input.id, key, &text.take().unwrap_or_default()));
+            changes.push(TextChange::new(&input.id, key, &text.unwrap_or_default()));
         }
     }
     for (index, field) in input.fields.into_iter().flatten().enumerate() {
@@ -115,14 +88,13 @@ async fn set(scope: &Scope, input: SetTranslationInput) -> Result<Translation, E
             message.to_owned(),
         ))
     };
-    let saved = save(scope, &caller, SaveTranslations { language: input.language.clone(), changes }).await;
+    let saved = save(scope, caller, SaveTranslations { language: input.language.clone(), changes }).await;
     Ok(Translation::new(saved.map_err(|error| relocated(error, at_input))?.first, &input.language))
 }
 
-async fn import(scope: &Scope, input: ImportTranslationsInput) -> Result<usize, Error> {
-    let caller = translator(scope, input.idempotency_key.as_deref())?;
-    translation::target_language(&input.language, scope.shop()?.language(None))?;
-    let (lines, changes): (Vec<u32>, Vec<TextChange>) = file::read(&input.file, &input.language)?.into_iter().unzip();
+async fn import(scope: &Scope, caller: &Caller, language: String, text: &str) -> Result<usize, Error> {
+    translation::target_language(&language, scope.shop()?.language(None))?;
+    let (lines, changes): (Vec<u32>, Vec<TextChange>) = file::read(text, &language)?.into_iter().unzip();
     if changes.is_empty() {
         return Ok(0);
     }
@@ -141,14 +113,8 @@ async fn import(scope: &Scope, input: ImportTranslationsInput) -> Result<usize, 
         };
         Some(file::at_line(*lines.get(index)?, &format!("{column}: {message}")))
     };
-    let saved = save(scope, &caller, SaveTranslations { language: input.language, changes }).await;
+    let saved = save(scope, caller, SaveTranslations { language, changes }).await;
     Ok(saved.map_err(|error| relocated(error, at_line))?.changed)
-}
-
-/// Returns the caller, who must be allowed to translate some kind of object.
-fn translator(scope: &Scope, idempotency_key: Option<&str>) -> Result<Caller, Error> {
-    scope.caller.require_any(&[Permission::CatalogueWrite, Permission::SettingsWrite])?;
-    scope.caller_with_key(idempotency_key)
 }
 
 /// Sends changes to the service that has their objects. A UUID that the catalogue lacks may be a shipping method's.

@@ -7,10 +7,10 @@ use gateway_shop::scope::Scope;
 use graphql::{Context, Object, Result, SimpleObject};
 use products_client::translations::TranslationsApi;
 use service::{Error, Page, PageQuery};
-use translation::TranslatableKind;
+use translation::{TranslatableKind, TranslationFilter};
 
 use super::file;
-use super::types::{Translation, TranslationFilter};
+use super::types::Translation;
 
 /// Size from which a part of an export takes no further object.
 const PART_BYTES: usize = 1024 * 1024;
@@ -40,8 +40,7 @@ impl TranslationQueries {
         #[graphql(default = 20, desc = "Page size, 0 to 100.")] first: Option<i32>,
         #[graphql(desc = "Returns the items after this cursor.")] after: Option<String>,
     ) -> Result<Connection<Translation>> {
-        let (filter, page) =
-            (translation::TranslationFilter::from(filter), PageArguments::new(ctx, first, after).map_err(fault)?);
+        let page = PageArguments::new(ctx, first, after).map_err(fault)?;
         let found = list(Scope::of(ctx), &filter, &page.query()).await.map_err(fault)?;
         Ok(page.connection(found, |translation| Translation::new(translation, &filter.language)))
     }
@@ -55,7 +54,6 @@ impl TranslationQueries {
         #[graphql(desc = "The language and the objects.")] filter: TranslationFilter,
         #[graphql(desc = "The `nextCursor` of the previous part.")] after: Option<String>,
     ) -> Result<TranslationExport> {
-        let filter = translation::TranslationFilter::from(filter);
         let mut csv = if after.is_none() { file::HEADINGS.join(",") + "\n" } else { String::new() };
         let query = PageQuery { cursor: after, with_cursors: Some(true), ..PageQuery::first(100) };
         let page = list(Scope::of(ctx), &filter, &query).await.map_err(fault)?;
@@ -71,7 +69,7 @@ impl TranslationQueries {
 
 async fn list(
     scope: &Scope,
-    filter: &translation::TranslationFilter,
+    filter: &TranslationFilter,
     page: &PageQuery,
 ) -> Result<Page<translation::Translation>, Error> {
     match filter.kind {

@@ -1,6 +1,6 @@
 //! GraphQL types of translations.
 
-use graphql::{ID, InputObject, SimpleObject};
+use graphql::{ID, SimpleObject};
 use translation::{TranslatableKind, TranslationField, TranslationStatus};
 
 /// An object's texts with their translations into one language.
@@ -38,24 +38,5 @@ impl Translation {
             title: found.title,
             fields: found.fields,
         }
-    }
-}
-
-/// Selects translations.
-#[derive(InputObject)]
-pub struct TranslationFilter {
-    /// A language other than the shop's first, e.g. fr.
-    language: String,
-    /// The objects' kind.
-    kind: TranslatableKind,
-    /// Only objects with a missing text, with an outdated text, or with neither.
-    status: Option<TranslationStatus>,
-    /// Only objects with this id, or whose original or translation contains this text, ignoring case.
-    q: Option<String>,
-}
-
-impl From<TranslationFilter> for translation::TranslationFilter {
-    fn from(TranslationFilter { language, kind, status, q }: TranslationFilter) -> Self {
-        Self { language, kind, status, q }
     }
 }

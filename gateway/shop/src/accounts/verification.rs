@@ -4,11 +4,12 @@ use std::convert::identity;
 
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::fault;
-use gateway_core::payload;
-use graphql::{Context, InputObject, Object, Result};
+use gateway_macros::mutations;
+use graphql::{Context, Object, Result};
 use orders_client::customers::{CustomersApi, GuestOrder};
+use service::{Caller, Error};
+use users_client::UsersClient;
 use users_client::verification::{RequestVerification, VerificationApi, VerifyEmail};
-use users_client::{Secret, UsersClient};
 
 use crate::accounts::user::User;
 use crate::scope::Scope;
@@ -34,70 +35,27 @@ impl GuestOrderQueries {
     }
 }
 
-/// Input for `requestEmailVerification`.
-#[derive(InputObject)]
-pub struct RequestEmailVerificationInput {
-    /// Language of the email, e.g. de or de-AT.
-    language: Option<String>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `verifyEmail`.
-#[derive(InputObject)]
-pub struct VerifyEmailInput {
-    /// The token in the fragment of the link.
-    #[graphql(secret)]
-    token: String,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `requestEmailVerification`.
-    RequestEmailVerificationPayload
-}
-
-payload! {
-    /// The result of `verifyEmail`.
-    VerifyEmailPayload {
-        /// The verified user; null if there are userErrors.
-        user: User
-    }
-}
-
 /// Email verification mutations.
 #[derive(Default)]
 pub struct VerificationMutations;
 
-#[Object]
+#[mutations]
 impl VerificationMutations {
     /// Emails the caller a link that verifies their address, valid for 24 hours. An address gets at most three an hour.
+    #[mutation(UsersClient::REQUEST_EMAIL_VERIFICATION)]
     async fn request_email_verification(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The email's language.")] input: RequestEmailVerificationInput,
-    ) -> Result<RequestEmailVerificationPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let request = async {
-            let caller = scope.caller_for(UsersClient::REQUEST_EMAIL_VERIFICATION, input.idempotency_key.as_deref())?;
-            let language = scope.language(input.language)?;
-            scope.clients.users.request_email_verification(&caller, RequestVerification { language }).await
-        };
-        RequestEmailVerificationPayload::new(request.await)
+        scope: &Scope,
+        caller: &Caller,
+        input: RequestVerification,
+    ) -> Result<(), Error> {
+        let language = scope.language(input.language)?;
+        scope.clients.users.request_email_verification(caller, RequestVerification { language }).await
     }
 
     /// Verifies the caller's email address. Only the user who requested the link can use it.
-    async fn verify_email(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The link's token.")] input: VerifyEmailInput,
-    ) -> Result<VerifyEmailPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let verify = async {
-            let caller = scope.caller_for(UsersClient::VERIFY_EMAIL, input.idempotency_key.as_deref())?;
-            scope.clients.users.verify_email(&caller, VerifyEmail { token: Secret::new(input.token) }).await
-        };
-        VerifyEmailPayload::new(verify.await.map(|user| User::new(user, scope.caller.clone())))
+    #[mutation(UsersClient::VERIFY_EMAIL, returns(user = "The verified user"))]
+    async fn verify_email(scope: &Scope, caller: &Caller, input: VerifyEmail) -> Result<User, Error> {
+        let user = scope.clients.users.verify_email(caller, input).await?;
+        Ok(User::new(user, scope.caller.clone()))
     }
 }

@@ -11,7 +11,7 @@ use products_client::{AttributeFacets, CategoryCount, ProductSort};
 use service::{Caller, Error};
 use shop_settings::FieldOwner;
 
-use crate::catalogue::details::{ProductOption, label, service_options};
+use crate::catalogue::details::label;
 use crate::catalogue::types::{Category, Product};
 use crate::scope::Scope;
 
@@ -50,10 +50,10 @@ pub struct ProductFilter {
     /// Only products with any of these tags; 100 at most.
     tags: Option<Vec<String>>,
     /// Only variants that have, for each option named here, one of the values given for it; 100 values at most.
-    options: Option<Vec<ProductOption>>,
+    options: Option<Vec<products_client::ProductOption>>,
     /// Only variants that have, for each custom field or public metadata key named here, one of the values given for
     /// it; 100 values and 10 keys at most.
-    fields: Option<Vec<FieldFilter>>,
+    fields: Option<Vec<MetadataItem>>,
     /// Only variants whose stock is counted and at most this.
     max_stock: Option<i32>,
     /// true: only variants at or below their low-stock threshold; false: only the others. A variant without its own
@@ -64,15 +64,6 @@ pub struct ProductFilter {
     language: Option<String>,
     /// Two-letter code of the country whose prices apply, such as CH. Defaults to the header Prost-Country.
     country_code: Option<String>,
-}
-
-/// A value of a custom field to filter by.
-#[derive(Debug, InputObject)]
-pub struct FieldFilter {
-    /// The field's key.
-    key: String,
-    /// The value exactly as it is stored.
-    value: String,
 }
 
 impl ProductFilter {
@@ -109,7 +100,6 @@ impl ProductFilter {
             Some(Ok(id)) => (Some(id), self.category_ids.map(known)),
             Some(Err(_)) => (None, Some(Vec::new())),
         };
-        let field = |FieldFilter { key, value }| MetadataItem { key, value };
         Ok(products_client::ProductFilter {
             category,
             category_slug: self.category_slug,
@@ -126,8 +116,8 @@ impl ProductFilter {
             include_unlisted: self.include_unlisted,
             brands: self.brands,
             tags: self.tags,
-            options: self.options.as_deref().map(service_options),
-            fields: self.fields.map(|fields| fields.into_iter().map(field).collect()),
+            options: self.options,
+            fields: self.fields,
             max_stock: self.max_stock,
             low_stock: self.low_stock,
         })

@@ -1,12 +1,13 @@
 //! Product reviews, as shoppers read and write them.
 
+use domain::OrderId;
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
-use gateway_core::payload;
-use gateway_core::scalars::id_of;
-use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
+use gateway_macros::mutations;
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
 use orders_client::reviews::{CreateReview, ListReviewable, OrderReviewsApi};
 use products_client::reviews::{self, ReviewFilter, ReviewStatus, ReviewsApi};
+use service::{Caller, Error};
 
 use crate::catalogue::groups::ProductGroup;
 use crate::scope::Scope;
@@ -34,34 +35,6 @@ pub struct ReviewableProduct {
     name: String,
     /// The customer's review; null until it is written.
     review: Option<Review>,
-}
-
-/// The input of `createReview`.
-#[derive(InputObject)]
-pub struct CreateReviewInput {
-    /// The order's id.
-    order_id: ID,
-    /// The id of the variant that was bought, or of its product group.
-    product_id: ID,
-    /// 1 to 5 stars.
-    rating: i32,
-    /// Plain text of up to 5,000 characters.
-    text: Option<String>,
-    /// The name to show, of up to 60 characters. Without one, the review is anonymous.
-    author_name: Option<String>,
-    /// The token of the order's link, instead of a login.
-    #[graphql(secret)]
-    token: Option<String>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `createReview`.
-    CreateReviewPayload {
-        /// The pending review; null if there are userErrors.
-        review: Review
-    }
 }
 
 /// Queries about reviews.
@@ -111,24 +84,18 @@ impl ReviewQueries {
 #[derive(Default)]
 pub struct ReviewFormMutations;
 
-#[Object]
+#[mutations]
 impl ReviewFormMutations {
     /// Reviews a product of an order, as its customer or with its link's token. Staff then publish the review. The
     /// userError is NOT_REVIEWABLE until the product has shipped, REVIEW_EXISTS for a customer's second review of it, and
     /// REVIEWS_DISABLED while reviews are off.
+    #[mutation(returns(review = "The pending review"))]
     async fn create_review(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The review.")] input: CreateReviewInput,
-    ) -> Result<CreateReviewPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let CreateReviewInput { order_id, product_id, rating, text, author_name, token, idempotency_key } = input;
-        let create = async {
-            let caller = scope.caller_with_key(idempotency_key.as_deref())?;
-            let (order_id, product_id) = (id_of(&order_id, "order_id")?, id_of(&product_id, "product_id")?);
-            let review = CreateReview { product_id, rating, text, author_name, token };
-            scope.clients.orders.create_review(&caller, order_id, review).await
-        };
-        CreateReviewPayload::new(create.await.map(Review))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+        input: CreateReview,
+    ) -> Result<Review, Error> {
+        scope.clients.orders.create_review(caller, order_id, input).await.map(Review)
     }
 }

@@ -7,18 +7,16 @@ use cart_client::markets::{CountryMarket, MarketChoice, MarketsApi};
 use cart_client::metadata::{CartMetadataApi, CreateCart};
 use cart_client::quotes::{BelowMinimum, CartPrice, CodeStatus};
 use cart_client::{AddItem, CartApi, SendTo, UpdateItem};
-use domain::{CartId, CartItemId, MetadataItem, Money, ProductId};
+use domain::{CartId, CartItemId, MetadataChange, MetadataItem, Money};
 use gateway_core::errors::{fault, found, or_null};
-use gateway_core::payload;
 use gateway_core::scalars::id_of;
-use graphql::{ComplexObject, Context, ID, InputObject, Object, Result, SimpleObject};
-use service::{Error, Found};
+use gateway_macros::mutations;
+use graphql::{ComplexObject, Context, ID, Object, Result, SimpleObject};
+use service::{Caller, Error, Found};
 
-use super::markets;
 use crate::catalogue::product_inputs::{self, LineDetail};
 use crate::catalogue::types::Product;
 use crate::integrations::metadata;
-use crate::integrations::metadata::MetadataInput;
 use crate::pricing::prices::AppliedDiscount;
 use crate::pricing::quote_address::{QuoteAddressInput, send_to};
 use crate::pricing::quotes::{Charges, ShippingOption};
@@ -235,271 +233,92 @@ impl CartQueries {
     }
 }
 
-/// Input for `createCart`.
-#[derive(Debug, Default, InputObject)]
-pub struct CreateCartInput {
-    /// The shopper's country, e.g. CH, which chooses the currency and the price lists. If neither it nor currencyCode is
-    /// given, the Prost-Country and Prost-Currency headers apply.
-    country_code: Option<String>,
-    /// The currency, e.g. CHF; by default the country's.
-    currency_code: Option<String>,
-    /// Public metadata of the cart, such as a gift note.
-    metadata: Option<Vec<MetadataInput>>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
-    /// caller is anonymous.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `setCartMarket`.
-#[derive(Debug, InputObject)]
-pub struct SetCartMarketInput {
-    /// The cart's id.
-    cart_id: ID,
-    /// The shopper's country, e.g. CH; null for none.
-    country_code: Option<String>,
-    /// The currency, e.g. CHF; by default the country's.
-    currency_code: Option<String>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `addToCart`.
-#[derive(Debug, InputObject)]
-pub struct AddToCartInput {
-    /// The cart to add to. If omitted, a new cart is always created.
-    cart_id: Option<ID>,
-    /// The id of the product to add.
-    product_id: ID,
-    /// The number of units to add, 1 to 999.
-    #[graphql(default = 1)]
-    quantity: i32,
-    /// Public metadata of the line, such as an engraving. If the cart already has the product with other metadata, the
-    /// units get a line of their own. The order of the entries and empty values make no difference. It must satisfy
-    /// `ProductGroup.inputs`, whose surcharges are added to the unit price.
-    metadata: Option<Vec<MetadataInput>>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect. Must be a random UUID if the
-    /// caller is anonymous and gives no cartId.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `updateCartItem`.
-#[derive(Debug, InputObject)]
-pub struct UpdateCartItemInput {
-    /// The line item's id.
-    item_id: ID,
-    /// The new quantity, 1 to 999.
-    quantity: i32,
-    /// true updates the line item to the product's current price. By default it keeps the price that the shopper was
-    /// shown.
-    take_present_price: Option<bool>,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `removeFromCart`.
-#[derive(Debug, InputObject)]
-pub struct RemoveFromCartInput {
-    /// The id of the line item to remove.
-    item_id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `clearCart`.
-#[derive(Debug, InputObject)]
-pub struct ClearCartInput {
-    /// The id of the cart to empty.
-    cart_id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-/// Input for `mergeCart`.
-#[derive(Debug, InputObject)]
-pub struct MergeCartInput {
-    /// The id of the cart whose items move to the caller's latest active cart.
-    cart_id: ID,
-    /// Idempotency key: repeating the mutation with the same key has no further effect.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `createCart`.
-    CreateCartPayload {
-        /// The new cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `addToCart`.
-    AddToCartPayload {
-        /// The updated cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `updateCartItem`.
-    UpdateCartItemPayload {
-        /// The updated cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `removeFromCart`.
-    RemoveFromCartPayload {
-        /// The updated cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `clearCart`.
-    ClearCartPayload {
-        /// The emptied cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `mergeCart`.
-    MergeCartPayload {
-        /// The merged cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
-payload! {
-    /// The result of `setCartMarket`.
-    SetCartMarketPayload {
-        /// The updated cart; null if there are userErrors.
-        cart: Cart
-    }
-}
-
 /// Cart mutations. None of them checks stock: the stock reservation at checkout does.
 #[derive(Default)]
 pub struct CartMutations;
 
-#[Object]
+#[mutations]
 impl CartMutations {
     /// Creates an empty cart. It belongs to the caller, or is anonymous if the caller is not logged in.
+    /// Without a country and a currency, the Prost-Country and Prost-Currency headers apply.
+    #[mutation(key = random, optional_input, returns(cart = "The new cart"))]
     async fn create_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "Optional country, currency, metadata and idempotency key.")] input: Option<CreateCartInput>,
-    ) -> Result<CreateCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let create = async {
-            let input = input.unwrap_or_default();
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let metadata = metadata::changes(input.metadata);
-            let choice = markets::choice(input.country_code, input.currency_code.as_deref())?;
-            let market = (choice != MarketChoice::default()).then_some(choice);
-            if metadata.is_empty() && market.is_none() {
-                return scope.clients.cart.create(&caller).await;
-            }
-            scope.clients.cart.create_with_metadata(&caller, CreateCart { metadata, market }).await
+        scope: &Scope,
+        caller: &Caller,
+        input: MarketChoice,
+        #[graphql(desc = "Public metadata of the cart, such as a gift note.")] metadata: Option<Vec<MetadataChange>>,
+    ) -> Result<Cart, Error> {
+        let (metadata, market) = (metadata.unwrap_or_default(), (input != MarketChoice::default()).then_some(input));
+        let created = if metadata.is_empty() && market.is_none() {
+            scope.clients.cart.create(caller).await
+        } else {
+            scope.clients.cart.create_with_metadata(caller, CreateCart { metadata, market }).await
         };
-        CreateCartPayload::new(scope.health.observe(CheckoutStep::CreateCart, create.await).map(Cart))
+        scope.health.observe(CheckoutStep::CreateCart, created).map(Cart)
     }
 
     /// Sets a cart's country and currency, and gives its items the prices of that market. If an item has no price
     /// there, the cart stays as it is, and the userError is CURRENCY_MISMATCH.
+    #[mutation(returns(cart = "The updated cart"))]
     async fn set_cart_market(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The cart, country and currency.")] input: SetCartMarketInput,
-    ) -> Result<SetCartMarketPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let set = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let choice = markets::choice(input.country_code, input.currency_code.as_deref())?;
-            scope.clients.cart.set_cart_market(&caller, id_of(&input.cart_id, "cart_id")?, choice).await
-        };
-        SetCartMarketPayload::new(set.await.map(Cart))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The cart's id.")] cart_id: CartId,
+        input: MarketChoice,
+    ) -> Result<Cart, Error> {
+        scope.clients.cart.set_cart_market(caller, cart_id, input).await.map(Cart)
     }
 
     /// Adds a product to a cart, or increases its quantity. Creates a cart if no cartId is given.
-    async fn add_to_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The product, quantity and cart.")] input: AddToCartInput,
-    ) -> Result<AddToCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let add = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let item = AddItem {
-                cart_id: input.cart_id.map(|id| id_of::<CartId>(&id, "cart_id")).transpose()?,
-                product_id: id_of::<ProductId>(&input.product_id, "product_id")?,
-                quantity: input.quantity,
-                metadata: metadata::changes(input.metadata),
-            };
-            scope.clients.cart.add_item(&caller, item).await
-        };
-        AddToCartPayload::new(scope.health.observe(CheckoutStep::AddToCart, add.await).map(Cart))
+    #[mutation(
+        key = "Idempotency key: repeating the mutation with the same key has no further effect. Must be a random \
+                  UUID if the caller is anonymous and gives no cartId.",
+        returns(cart = "The updated cart")
+    )]
+    async fn add_to_cart(scope: &Scope, caller: &Caller, input: AddItem) -> Result<Cart, Error> {
+        scope.health.observe(CheckoutStep::AddToCart, scope.clients.cart.add_item(caller, input).await).map(Cart)
     }
 
     /// Sets the quantity of a line item.
+    #[mutation(returns(cart = "The updated cart"))]
     async fn update_cart_item(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The line item and its new quantity.")] input: UpdateCartItemInput,
-    ) -> Result<UpdateCartItemPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let update = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let item: CartItemId = id_of(&input.item_id, "item_id")?;
-            let take_present_price = input.take_present_price.unwrap_or_default();
-            let wanted = UpdateItem { quantity: input.quantity, take_present_price };
-            scope.clients.cart.update_item(&caller, item, wanted).await
-        };
-        UpdateCartItemPayload::new(update.await.map(Cart))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The line item's id.")] item_id: CartItemId,
+        input: UpdateItem,
+    ) -> Result<Cart, Error> {
+        scope.clients.cart.update_item(caller, item_id, input).await.map(Cart)
     }
 
     /// Removes a line item from its cart.
+    #[mutation(returns(cart = "The updated cart"))]
     async fn remove_from_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The line item to remove.")] input: RemoveFromCartInput,
-    ) -> Result<RemoveFromCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let remove = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.cart.remove_item(&caller, id_of(&input.item_id, "item_id")?).await
-        };
-        RemoveFromCartPayload::new(remove.await.map(Cart))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The id of the line item to remove.")] item_id: CartItemId,
+    ) -> Result<Cart, Error> {
+        scope.clients.cart.remove_item(caller, item_id).await.map(Cart)
     }
 
     /// Removes all line items from a cart.
+    #[mutation(returns(cart = "The emptied cart"))]
     async fn clear_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The cart to empty.")] input: ClearCartInput,
-    ) -> Result<ClearCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let clear = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.cart.clear(&caller, id_of(&input.cart_id, "cart_id")?).await
-        };
-        ClearCartPayload::new(clear.await.map(Cart))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The id of the cart to empty.")] cart_id: CartId,
+    ) -> Result<Cart, Error> {
+        scope.clients.cart.clear(caller, cart_id).await.map(Cart)
     }
 
     /// Merges a cart into the caller's latest active cart. A user has two active carts when an unsuccessful order
     /// reopens its cart after they have started another. If the carts do not fit into one, both stay as they are, and
     /// the userError is CART_FULL, QUANTITY_TOO_LARGE, CURRENCY_MISMATCH or CART_METADATA_CONFLICT.
+    #[mutation(returns(cart = "The merged cart"))]
     async fn merge_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The cart to merge.")] input: MergeCartInput,
-    ) -> Result<MergeCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let merge = async {
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            scope.clients.cart.adopt(&caller, id_of(&input.cart_id, "cart_id")?).await
-        };
-        MergeCartPayload::new(merge.await.map(Cart))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The id of the cart whose items move to the caller's latest active cart.")] cart_id: CartId,
+    ) -> Result<Cart, Error> {
+        scope.clients.cart.adopt(caller, cart_id).await.map(Cart)
     }
 }

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use cart_client::CartApi;
 use domain::{Currency, OrderId, OrderStatus, PaymentId, payment_method};
-use gateway_core::errors::{UserError, fault, settle};
-use gateway_core::payload;
+use gateway_core::errors::{UserError, fault};
 use gateway_core::poll::poll;
 use gateway_core::scalars::id_of;
-use graphql::{Context, ID, InputObject, Object, Result, SimpleObject};
+use gateway_macros::mutations;
+use graphql::{Context, ID, Object, Result, SimpleObject};
 use orders_client::{OpenLink, OrderLinksApi, OrdersApi, PaymentMethodKind};
 use payments_client::accounts::{AccountsApi, PayBalance};
 use payments_client::hosted::{HostedPaymentsApi, ProviderStatus};
@@ -17,9 +17,9 @@ use payments_client::{PaymentStatus, PaymentsApi};
 use service::{Caller, Error, Found, Permission};
 use shop_settings::Shop;
 
-use crate::checkout::markets::choice;
 use crate::orders::order::Order;
 use crate::pricing::rates;
+use crate::pricing::rates::chosen_currency;
 use crate::scope::Scope;
 
 /// How long a mutation waits for the provider to create or close its page.
@@ -90,21 +90,9 @@ impl PaymentOptions {
     }
 }
 
-/// Input for `checkPayment`.
-#[derive(InputObject)]
-pub struct CheckPaymentInput {
-    /// The order's id.
-    order_id: ID,
-    /// The token of the link in the order's emails, instead of a login.
-    #[graphql(secret)]
-    token: Option<String>,
-    /// Idempotency key. This mutation is safe to repeat with or without one.
-    idempotency_key: Option<String>,
-}
-
 /// The result of `checkPayment`.
-#[derive(SimpleObject)]
-pub struct CheckPaymentPayload {
+#[derive(Default, SimpleObject)]
+struct CheckPaymentPayload {
     /// The order, whose status changes shortly afterwards if it was paid; null with a token, or if there are userErrors.
     order: Option<Order>,
     /// Whether the provider has asked the shopper to return to the payment page, e.g. to choose another card. This is
@@ -112,47 +100,6 @@ pub struct CheckPaymentPayload {
     approve_again: bool,
     /// Why the mutation failed; empty on success.
     user_errors: Vec<UserError>,
-}
-
-/// Input for `returnToCart`.
-#[derive(InputObject)]
-pub struct ReturnToCartInput {
-    /// The order's id.
-    order_id: ID,
-    /// Idempotency key. This mutation is safe to repeat with or without one.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `returnToCart`.
-    ReturnToCartPayload {
-        /// The order, which is CANCELLED if its cart is active again; null if there are userErrors.
-        order: Order
-    }
-}
-
-/// Input for `payOrderBalance`.
-#[derive(InputObject)]
-pub struct PayOrderBalanceInput {
-    /// The order's id.
-    order_id: ID,
-    /// A payment method from `PaymentOptions.pages`, e.g. hosted.
-    payment_method: String,
-    /// Language of the payment page, e.g. de or de-AT. Defaults to the request's Accept-Language header.
-    language: Option<String>,
-    /// The token of the link in the order's emails, instead of a login.
-    #[graphql(secret)]
-    token: Option<String>,
-    /// Idempotency key. This mutation is safe to repeat with or without one.
-    idempotency_key: Option<String>,
-}
-
-payload! {
-    /// The result of `payOrderBalance`.
-    PayOrderBalancePayload {
-        /// The page's URL, in the form of `Order.paymentUrl`; null if there are userErrors.
-        payment_url: String
-    }
 }
 
 /// Queries about payment methods.
@@ -172,7 +119,7 @@ impl HostedPaymentQueries {
         currency_code: Option<String>,
     ) -> Result<Option<PaymentOptions>> {
         let scope = Scope::of(ctx);
-        let named = choice(None, currency_code.as_deref()).map_err(fault)?.currency_code;
+        let named = chosen_currency(currency_code.as_deref()).map_err(fault)?;
         let Some(offer) = scope.payment_offer.get(&scope.clients.payments, &scope.caller).await else {
             return Ok(None);
         };
@@ -201,105 +148,94 @@ impl HostedPaymentQueries {
 #[derive(Default)]
 pub struct HostedPaymentMutations;
 
-#[Object]
+#[mutations]
 impl HostedPaymentMutations {
     /// Makes the shop read an order's hosted payment at the provider now. Call it when the shopper returns from the
     /// payment page, then follow the order's status. Without it, the payment is found by webhook or within a minute.
+    #[mutation(key = unneeded)]
     async fn check_payment(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order to check.")] input: CheckPaymentInput,
-    ) -> Result<CheckPaymentPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let mut approve_again = false;
-        let check = async {
-            let is_linked = input.token.is_some();
-            let (caller, id) = payer(scope, &input.order_id, input.token, input.idempotency_key.as_deref()).await?;
-            let mut payments = vec![scope.clients.payments.check_payment(&caller, id).await?];
-            if payments[0].account.is_some() {
-                payments = scope.clients.payments.payments_of_orders(&caller, &[id]).await?;
-            }
-            approve_again = payments.iter().any(|it| it.notices.contains(&PaymentNotice::ApproveAgain));
-            if is_linked { Ok(None) } else { scope.clients.orders.order(&scope.caller, id).await.map(Some) }
-        };
-        let (order, user_errors) = settle(check.await)?;
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: ID,
+        #[graphql(desc = "The token of the link in the order's emails, instead of a login.", secret)] token: Option<
+            String,
+        >,
+    ) -> Result<CheckPaymentPayload, Error> {
+        let is_linked = token.is_some();
+        let (caller, id) = payer(scope, caller, &order_id, token).await?;
+        let mut payments = vec![scope.clients.payments.check_payment(&caller, id).await?];
+        if payments[0].account.is_some() {
+            payments = scope.clients.payments.payments_of_orders(&caller, &[id]).await?;
+        }
+        let order = if is_linked { None } else { Some(scope.clients.orders.order(&scope.caller, id).await?) };
         Ok(CheckPaymentPayload {
-            approve_again,
-            order: order.flatten().map(|order| Order::new(order, scope.caller.clone())),
-            user_errors,
+            order: order.map(|order| Order::new(order, scope.caller.clone())),
+            approve_again: payments.iter().any(|it| it.notices.contains(&PaymentNotice::ApproveAgain)),
+            user_errors: Vec::new(),
         })
     }
 
     /// Closes the payment page of an unpaid checkout, cancels its order without an email, and waits until its cart is
     /// active again. Any other order stays, also one whose page has just been paid. Another customer's order needs
     /// REFUNDS_WRITE. If the provider takes over 8 seconds, the error is UNAVAILABLE: repeat the call.
+    #[mutation(
+        require = owner_filter(Permission::RefundsWrite),
+        key = unneeded,
+        returns(order = "The order, which is CANCELLED if its cart is active again")
+    )]
     async fn return_to_cart(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order whose payment page the shopper has left.")] input: ReturnToCartInput,
-    ) -> Result<ReturnToCartPayload> {
-        let scope = Scope::of_mutation(ctx);
-        let close = async {
-            let owner = scope.caller.owner_filter(Permission::RefundsWrite)?;
-            let caller = scope.caller_with_key(input.idempotency_key.as_deref())?;
-            let order = scope.clients.orders.order(&scope.caller, id_of(&input.order_id, "order_id")?).await?;
-            if owner.is_some_and(|owner| owner != order.user_id) {
-                return Err(Error::not_found("order_not_found", "order not found"));
-            }
-            close_page(scope, &caller, order).await
-        };
-        ReturnToCartPayload::new(Box::pin(close).await.map(|order| Order::new(order, scope.caller.clone())))
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+    ) -> Result<Order, Error> {
+        let order = scope.clients.orders.order(&scope.caller, order_id).await?;
+        if caller.owner_filter(Permission::RefundsWrite)?.is_some_and(|owner| owner != order.user_id) {
+            return Err(Error::not_found("order_not_found", "order not found"));
+        }
+        Ok(Order::new(Box::pin(close_page(scope, caller, order)).await?, scope.caller.clone()))
     }
 
     /// Returns a page on which to pay a confirmed order's `balanceDue`. The caller is the order's customer, has the token
     /// of its link, or has ORDERS_WRITE. If the provider takes over 8 seconds, the error is UNAVAILABLE: repeat the call.
+    #[mutation(key = unneeded, returns(payment_url = "The page's URL, in the form of `Order.paymentUrl`"))]
     async fn pay_order_balance(
-        &self,
-        ctx: &Context<'_>,
-        #[graphql(desc = "The order and the payment method.")] input: PayOrderBalanceInput,
-    ) -> Result<PayOrderBalancePayload> {
-        let scope = Scope::of_mutation(ctx);
-        let start = async {
-            let (caller, id) = payer(scope, &input.order_id, input.token, input.idempotency_key.as_deref()).await?;
-            let mut request = PayBalance {
-                payment_method: input.payment_method,
-                language: scope.language(input.language)?,
-                shipping_address: None,
-            };
-            if payment_method::protects_sellers(&request.payment_method) {
-                let order = scope.clients.orders.order(&caller, id).await.found()?;
-                request.shipping_address = order.and_then(|it| it.delivery_address().cloned());
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: ID,
+        input: PayBalance,
+        #[graphql(desc = "The token of the link in the order's emails, instead of a login.", secret)] token: Option<
+            String,
+        >,
+    ) -> Result<String, Error> {
+        let (caller, id) = payer(scope, caller, &order_id, token).await?;
+        let mut request = PayBalance { language: scope.language(input.language)?, ..input };
+        if payment_method::protects_sellers(&request.payment_method) {
+            let order = scope.clients.orders.order(&caller, id).await.found()?;
+            request.shipping_address = order.and_then(|it| it.delivery_address().cloned());
+        }
+        let payment = match scope.clients.payments.pay_balance(&caller, id, request.clone()).await {
+            // Payments 0.3.0 takes no address, and an old order's address can be invalid today.
+            Err(error) if request.shipping_address.is_some() && !error.fields.is_empty() => {
+                scope
+                    .clients
+                    .payments
+                    .pay_balance(&caller, id, PayBalance { shipping_address: None, ..request })
+                    .await?
             }
-            let payment = match scope.clients.payments.pay_balance(&caller, id, request.clone()).await {
-                // Payments 0.3.0 takes no address, and an old order's address can be invalid today.
-                Err(error) if request.shipping_address.is_some() && !error.fields.is_empty() => {
-                    scope
-                        .clients
-                        .payments
-                        .pay_balance(&caller, id, PayBalance { shipping_address: None, ..request })
-                        .await?
-                }
-                started => started?,
-            };
-            page_of(scope, &caller, payment.id).await
+            started => started?,
         };
-        PayOrderBalancePayload::new(Box::pin(start).await)
+        Box::pin(page_of(scope, &caller, payment.id)).await
     }
 }
 
 /// Returns the caller for an order's payments. The gateway calls for the holder of a valid link, and without their
 /// idempotency key, because all holders would share its keys.
-async fn payer(
-    scope: &Scope,
-    order: &ID,
-    token: Option<String>,
-    key: Option<&str>,
-) -> Result<(Caller, OrderId), Error> {
+async fn payer(scope: &Scope, caller: &Caller, order: &ID, token: Option<String>) -> Result<(Caller, OrderId), Error> {
     if token.is_none() {
         scope.caller.owner_filter(Permission::OrdersWrite)?;
     }
-    let (caller, id) = (scope.caller_with_key(key)?, id_of(order, "order_id")?);
-    let Some(token) = token else { return Ok((caller, id)) };
+    let id = id_of(order, "order_id")?;
+    let Some(token) = token else { return Ok((caller.clone(), id)) };
     scope.clients.orders.open(&scope.caller, id, OpenLink { token }).await?;
     Ok((Caller::of_service("gateway", &scope.keys)?, id))
 }

@@ -6,7 +6,6 @@ use domain::{Currency, ExchangeRates, Money};
 use products_client::prices::{PriceMarkets, PricesApi};
 use service::{Caller, Error};
 
-use crate::checkout::markets::choice;
 use crate::scope::Scope;
 
 async fn markets(scope: &Scope) -> Result<PriceMarkets, Error> {
@@ -35,7 +34,7 @@ pub(crate) async fn converted(
     currency_code: Option<&str>,
     convert: fn(&ExchangeRates, Money, Currency) -> Option<Money>,
 ) -> Result<Option<Money>, Error> {
-    match choice(None, currency_code)?.currency_code.filter(|to| *to != amount.currency()) {
+    match chosen_currency(currency_code)?.filter(|to| *to != amount.currency()) {
         Some(to) => Ok(convert(&of_market(scope).await?, amount, to)),
         None => Ok(Some(amount)),
     }
@@ -51,4 +50,10 @@ pub async fn missing(scope: &Scope, from: Currency) -> Result<Vec<Currency>, Err
     currencies.sort_by_key(|currency| currency.code());
     currencies.dedup();
     Ok(currencies)
+}
+
+/// Parses the argument `currencyCode`.
+pub fn chosen_currency(code: Option<&str>) -> Result<Option<Currency>, Error> {
+    let invalid = |_| Error::invalid("currency_code", "invalid", "use an ISO 4217 currency code, such as CHF");
+    code.map(str::parse).transpose().map_err(invalid)
 }

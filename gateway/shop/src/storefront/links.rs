@@ -1,7 +1,7 @@
 //! Links in menus and sections. Saving binds one to its target, and reading gives it the target's current name and URL.
 
 use cart_client::pages::{PageSummary, PagesApi};
-use cart_client::storefront::Link;
+use cart_client::storefront::{Link, title};
 use gateway_core::clients::Clients;
 use gateway_core::paths::{category_path, decoded, page_path, product_path};
 use graphql::SimpleObject;
@@ -86,11 +86,6 @@ impl Targets {
         };
         Some(SiteLink { title: title(if link.follows_name { name } else { &link.title }), url: path + rest })
     }
-}
-
-/// Cuts a name to the length that a link's title may have.
-pub fn title(name: &str) -> String {
-    name.chars().take(100).collect()
 }
 
 /// Splits a URL before its query or fragment.

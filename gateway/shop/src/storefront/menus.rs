@@ -1,6 +1,6 @@
 //! Menus.
 
-use cart_client::storefront::{self, MenuHandle, StorefrontApi};
+use cart_client::storefront::{self, MenuHandle, StorefrontApi, title};
 use gateway_core::clients::Clients;
 use gateway_core::errors::fault;
 use gateway_core::paths::category_path;
@@ -9,7 +9,7 @@ use products_client::{Category, ProductsApi};
 use service::{Caller, Error, Found};
 
 use crate::scope::Scope;
-use crate::storefront::links::{SiteLink, Targets, title};
+use crate::storefront::links::{SiteLink, Targets};
 
 /// Number of categories in a menu that the merchant has not saved.
 const AUTOMATIC_ITEMS: usize = 6;

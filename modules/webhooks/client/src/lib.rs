@@ -4,6 +4,8 @@
 use std::fmt;
 
 use chrono::{DateTime, Utc};
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery, Permission};
@@ -57,16 +59,16 @@ impl fmt::Debug for WebhookWithSecret {
 }
 
 /// Request to create a webhook.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateWebhook {
-    /// An HTTP or HTTPS URL without a username or password.
+    /// The http or https URL to post events to: at most 2,000 characters, without a username or password.
     #[schema(min_length = 1, max_length = 2000, example = "https://warehouse.example/prost")]
     pub url: String,
-    /// The event types to send, from `GET /webhook-event-types`.
+    /// The event types to send, from webhookEventTypes; at least one.
     #[schema(min_items = 1, max_items = 50, max_length = 50)]
     pub events: Vec<String>,
-    /// A note for staff.
+    /// A note for staff, of at most 500 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub description: Option<String>,
@@ -76,20 +78,21 @@ pub struct CreateWebhook {
 }
 
 /// Request to change a webhook. Absent fields keep their value.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateWebhook {
     /// The new URL, which pending deliveries also use.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 2000)]
     pub url: Option<String>,
-    /// The event types to send from now on.
+    /// The event types to send from now on; at least one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 50, max_length = 50)]
     pub events: Option<Vec<String>>,
-    /// The new note. An empty text removes it.
+    /// The new note, of at most 500 characters. Null or an empty text removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
+    #[graphql(with = null_clears)]
     pub description: Option<String>,
     /// Whether events are sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]

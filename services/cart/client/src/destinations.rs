@@ -9,6 +9,7 @@ use domain::{
     Address, CartId, CartItemId, Charges, Currency, Money, Percent, PriceBreakdown, ShippingMethodId, TaxCategory,
 };
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Error;
@@ -28,6 +29,7 @@ pub enum Region {
 }
 
 graphql::output_as!(Region => String);
+graphql::input_as!(Region => String, graphql::scalars::from_str);
 
 impl Region {
     /// The United Kingdom.
@@ -93,7 +95,9 @@ impl From<Region> for String {
 }
 
 /// The shipping and tax rates of a shipping zone.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds, InputObject,
+)]
 #[serde(deny_unknown_fields)]
 pub struct Rate {
     /// The shipping rate. The zone applies to carts in this currency. One in the shop's currency is also converted for
@@ -104,22 +108,22 @@ pub struct Rate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(not_negative), custom(in_currency_of(&self.shipping))))]
     pub free_from: Option<Money>,
-    /// The tax rate in percent, e.g. "19".
+    /// The tax rate in percent, e.g. "19": 0 to 100, with up to four decimal places.
     #[garde(skip)]
     pub tax_percent: Percent,
     /// Whether prices include tax. If false, tax is added to both goods and shipping.
     #[garde(skip)]
     pub tax_included: bool,
-    /// How shipping is taxed. Absent in a request, it keeps its value. Absent in a response, it is `proportional`.
+    /// How shipping is taxed. Absent in a request, a zone keeps its value. The default is proportional.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
-    #[graphql(skip)]
+    #[graphql(skip_output)]
     pub shipping_tax: Option<ShippingTax>,
     /// Whether tax is added to shipping prices although `tax_included` is true. Absent in a request, it keeps its
     /// value. Absent in a response, it is false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
-    #[graphql(skip)]
+    #[graphql(skip_output)]
     pub shipping_excludes_tax: Option<bool>,
     /// The tax class whose rate all shipping has, unless it is untaxed; null if the goods decide the rate. A request
     /// without it keeps its value, and a blank removes it.
@@ -131,7 +135,8 @@ pub struct Rate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub tax_category: Option<TaxCategory>,
-    /// The legal reason for charging no tax, which invoices state. Required for an exemption, and optional for exports.
+    /// The legal reason for charging no tax, which invoices state; up to 200 characters. Required for an exemption, and
+    /// optional for exports.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(max_length = 200)]

@@ -3,6 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use domain::{CartId, CategoryId, DiscountId, DiscountTarget, Money, Percent, ProductGroupId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -17,41 +19,43 @@ pub const MAX_AUTOMATIC: i64 = 2_000;
 pub const MAX_CODES_PER_PAGE: u16 = 1_000;
 
 /// The value and conditions of a discount. Exactly one of `percent` and `amount` is required.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds, InputObject,
+)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct DiscountTerms {
     /// The amount that the discount reduces.
     pub target: DiscountTarget,
-    /// The percentage off, above 0; null for a fixed amount.
+    /// The percentage off, above 0 and up to 100, with up to three decimal places; null for a fixed amount.
     pub percent: Option<Percent>,
     /// Fixed amount off, once per order. In other currencies it is converted at their exchange rate.
     /// An automatic discount is converted only from the shop's currency.
     pub amount: Option<Money>,
-    /// The name shown to shoppers.
+    /// The name shown to shoppers, up to 100 characters.
     #[garde(length(chars, max = 100))]
     pub name: Option<String>,
-    /// The code that all shoppers can enter, in any letter case. Without one the discount is automatic, unless it
-    /// requires generated codes.
+    /// The code that all shoppers can enter, 1 to 64 characters in any letter case. Without one the discount is
+    /// automatic, unless it requires generated codes.
     #[garde(length(chars, min = 1, max = MAX_CODE_CHARS))]
     pub code: Option<String>,
     /// True for a discount that has only generated codes. Default: false.
     #[serde(default)]
-    #[graphql(skip)]
+    #[graphql(skip_output)]
     pub requires_code: bool,
     /// The first day, in the shop's time zone.
     pub starts_on: Option<NaiveDate>,
     /// The last day, in the shop's time zone.
     pub ends_on: Option<NaiveDate>,
-    /// Eligible products or single variants. If all three lists are empty, every product is eligible.
+    /// Up to 500 eligible products or single variants. If all three lists are empty, every product is eligible.
     #[serde(default)]
     #[garde(length(max = 500))]
     pub product_ids: Vec<ProductId>,
-    /// Eligible products with all their variants.
+    /// Up to 500 eligible products with all their variants.
     #[serde(default)]
     #[garde(length(max = 500))]
     pub product_group_ids: Vec<ProductGroupId>,
-    /// Eligible categories, with their subcategories and the products that match their rules.
+    /// Up to 500 eligible categories, with their subcategories and the products that match their rules.
     #[serde(default)]
     #[garde(length(max = 500))]
     pub category_ids: Vec<CategoryId>,
@@ -66,16 +70,17 @@ pub struct DiscountTerms {
     /// Limits a percentage off products to the units that others qualify for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
+    #[graphql(name = "buyXGetY")]
     pub buy_x_get_y: Option<BuyXGetY>,
     /// The shipping countries to which the discount is limited, as two-letter codes. Empty or absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 300))]
     #[schema(max_length = 2)]
     pub country_codes: Vec<String>,
-    /// The maximum number of orders. Failed and cancelled orders do not count.
+    /// The maximum number of orders, including past ones. Failed and cancelled orders do not count.
     #[garde(range(min = 1, max = 1_000_000_000))]
     pub usage_limit: Option<i32>,
-    /// The maximum number of orders per account or email address.
+    /// The maximum number of orders per account or email address, including past ones.
     #[garde(range(min = 1, max = 1_000_000_000))]
     pub per_customer_limit: Option<i32>,
     /// Whether it applies together with other discounts. Default: true.
@@ -89,9 +94,21 @@ pub struct DiscountTerms {
 
 /// The condition of a buy X, get Y discount. If all three lists are empty, the discount's eligible products qualify.
 #[derive(
-    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "BuyXGetYInput")]
 pub struct BuyXGetY {
     /// The number of qualifying units to buy, 1 to 999.
     #[garde(range(min = 1, max = 999))]
@@ -105,14 +122,17 @@ pub struct BuyXGetY {
     /// Up to 500 qualifying products or single variants.
     #[serde(default)]
     #[garde(length(max = 500))]
+    #[graphql(default = [])]
     pub product_ids: Vec<ProductId>,
     /// Up to 500 qualifying products with all their variants.
     #[serde(default)]
     #[garde(length(max = 500))]
+    #[graphql(default = [])]
     pub product_group_ids: Vec<ProductGroupId>,
     /// Up to 500 qualifying categories. Their subcategories qualify too.
     #[serde(default)]
     #[garde(length(max = 500))]
+    #[graphql(default = [])]
     pub category_ids: Vec<CategoryId>,
 }
 
@@ -159,25 +179,27 @@ impl DiscountTerms {
 }
 
 /// Changes to a discount. An absent field keeps its value, null clears an optional one, and `[]` clears a list.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(default, deny_unknown_fields)]
 pub struct UpdateDiscount {
     /// The amount that the discount reduces.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub target: Option<DiscountTarget>,
-    /// Percentage off. Replaces an amount.
+    /// The percentage off, above 0 and up to 100, with up to three decimal places.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Percent>)]
     pub percent: Option<Option<Percent>>,
-    /// Fixed amount off. Replaces a percentage.
+    /// The fixed amount off, once per order. In other currencies it is converted at their exchange rate. An automatic
+    /// discount is converted only from the shop's currency.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub amount: Option<Option<Money>>,
-    /// Name shown to shoppers.
+    /// The name shown to shoppers, up to 100 characters.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub name: Option<Option<String>>,
-    /// The code that shoppers enter. Clearing it makes the discount automatic, unless `requires_code`.
+    /// The code that shoppers enter, 1 to 64 characters in any letter case. Without one the discount is automatic,
+    /// unless `requires_code` is true.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 64)]
     pub code: Option<Option<String>>,
@@ -192,22 +214,26 @@ pub struct UpdateDiscount {
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<NaiveDate>)]
     pub ends_on: Option<Option<NaiveDate>>,
-    /// Eligible products or single variants.
+    /// Up to 500 eligible products or single variants. Without products, groups and categories, every product is
+    /// eligible.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 500)]
+    #[graphql(with = null_clears)]
     pub product_ids: Option<Vec<ProductId>>,
-    /// Eligible products with all their variants.
+    /// Up to 500 eligible products with all their variants.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 500)]
+    #[graphql(with = null_clears)]
     pub product_group_ids: Option<Vec<ProductGroupId>>,
-    /// Eligible categories, including their subcategories.
+    /// Up to 500 eligible categories, with their subcategories and the products that match their rules.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 500)]
+    #[graphql(with = null_clears)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// Whether items with a struck-out price neither get the discount nor count towards its conditions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exclude_sale_items: Option<bool>,
-    /// Minimum sum of the eligible line items.
+    /// The minimum sum of the eligible line items. In other currencies it is converted at their exchange rate.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub min_subtotal: Option<Option<Money>>,
@@ -218,12 +244,15 @@ pub struct UpdateDiscount {
     /// Limits a percentage off products to the units that others qualify for.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<BuyXGetY>)]
+    #[graphql(name = "buyXGetY")]
     pub buy_x_get_y: Option<Option<BuyXGetY>>,
-    /// The shipping countries to which the discount is limited, as two-letter codes.
+    /// The shipping countries to which the discount is limited, as ISO 3166-1 alpha-2 codes. Empty for all.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 300, max_length = 2)]
+    #[graphql(with = null_clears)]
     pub country_codes: Option<Vec<String>>,
-    /// Maximum number of orders, including past ones. At least the current `usage_count`.
+    /// The maximum number of orders, including past ones. Failed and cancelled orders do not count. It must not be
+    /// below the number of uses so far.
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
     pub usage_limit: Option<Option<i32>>,
@@ -231,10 +260,10 @@ pub struct UpdateDiscount {
     #[serde(deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<i32>, minimum = 1, maximum = 1_000_000_000)]
     pub per_customer_limit: Option<Option<i32>>,
-    /// Whether it applies together with other discounts.
+    /// Whether the discount applies together with others. A new discount does by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub combinable: Option<bool>,
-    /// Among discounts with one target, lower numbers apply first.
+    /// Among discounts with one target, lower numbers apply first. A new discount has 0 by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = -1000000, maximum = 1000000)]
     pub priority: Option<i32>,
@@ -296,13 +325,13 @@ pub struct DiscountFilter {
 }
 
 /// Request to generate single-use codes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct GenerateCodes {
-    /// Number of codes.
+    /// The number of codes, 1 to 10,000.
     #[garde(range(min = 1, max = 10_000))]
     pub count: i32,
-    /// Start of each code: ASCII letters, digits, hyphens and underscores. 12 random characters follow it.
+    /// The start of each code: up to 20 ASCII letters, digits, hyphens or underscores. 12 random characters follow it.
     #[garde(length(chars, max = 20))]
     #[schema(pattern = "^[A-Za-z0-9_-]*$")]
     pub prefix: Option<String>,
@@ -341,7 +370,7 @@ pub struct CodePageQuery {
 }
 
 /// A code as a shopper entered it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, IntoParams)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, IntoParams, InputObject)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct EnteredCode {

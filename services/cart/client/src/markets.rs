@@ -2,6 +2,7 @@
 
 use domain::{CartId, Currency, Percent};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -25,13 +26,14 @@ pub struct CountryMarket {
 }
 
 /// A shopper's choice of country and currency.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct MarketChoice {
-    /// Two-letter country code. Without it, no price list for particular countries applies before checkout.
+    /// The shopper's two-letter country code, which chooses the currency and the price lists. Without it, no price list
+    /// for particular countries applies before checkout.
     #[schema(pattern = "^[A-Za-z]{2}$")]
     pub country_code: Option<String>,
-    /// The currency; by default the country's.
+    /// The currency, e.g. CHF; by default the country's.
     #[schema(value_type = Option<String>, pattern = "^[A-Z]{3}$")]
     pub currency_code: Option<Currency>,
 }

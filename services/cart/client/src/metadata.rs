@@ -1,6 +1,7 @@
 //! Metadata of carts and their lines.
 
 use domain::{CartId, CartItemId, MetadataChange, MetadataWithLines, ProductId};
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -22,20 +23,21 @@ pub struct CreateCart {
 }
 
 /// Request to change the metadata of a cart or of one line. Keys that it does not name keep their values.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateCartMetadata {
-    /// The line to change. Without it and `product_id`, the cart's own lists are changed.
+    /// The line item to change. It absorbs another line of its product that then has the same metadata. Without
+    /// `item_id` and `product_id`, the cart's own lists are changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub item_id: Option<CartItemId>,
-    /// The product whose only line to change.
+    /// The product whose line to change. If it has several lines, `item_id` is required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub product_id: Option<ProductId>,
-    /// Changes to the public list.
+    /// Changes to the public list. Keys that are not named keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
-    /// Changes to the private list (ORDERS_WRITE).
+    /// Changes to the private list (ORDERS_WRITE). Keys that are not named keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub private_metadata: Vec<MetadataChange>,

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -123,22 +124,24 @@ pub struct Page {
 }
 
 /// Request to create or replace a page.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SavePage {
-    /// Title.
+    /// The title, 1 to 100 characters.
     #[garde(length(chars, min = 1, max = MAX_TITLE_CHARS))]
     pub title: String,
-    /// Purpose.
+    /// The page's purpose.
     #[garde(skip)]
     pub kind: PageKind,
-    /// The content, as CommonMark with tables.
+    /// The content as CommonMark with tables, 1 to 100,000 characters. Scripts, styles and images that are neither
+    /// uploaded nor https are removed. The frame of a video becomes a link with the title "Video".
     #[garde(length(chars, min = 1, max = MAX_MARKDOWN_CHARS))]
     pub markdown: String,
     /// Whether shoppers can see the page.
     #[garde(skip)]
     pub published: bool,
-    /// The version that this one replaces. Omit it to create a page.
+    /// The version that this one replaces; omit it to create a page. If it is not the current version, the request
+    /// fails with `page_changed`.
     #[garde(skip)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_version: Option<Uuid>,

@@ -3,6 +3,7 @@
 use chrono::{DateTime, Datelike, Utc};
 use domain::rules::{filled, line, lines};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -65,28 +66,28 @@ pub struct PostFilter {
 }
 
 /// Request to create or replace a post.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SavePost {
-    /// The blog's name in the URL, e.g. `news`.
+    /// The blog's name in the URL: up to 100 lowercase letters, digits or hyphens. A new name starts a blog.
     #[garde(length(chars, min = 1, max = 100), custom(handle))]
     pub blog: String,
-    /// The post's name in the URL.
+    /// The post's name in the URL: up to 255 lowercase letters, digits or hyphens.
     #[garde(length(chars, min = 1, max = 255), custom(handle))]
     pub slug: String,
-    /// Title.
+    /// The title, up to 255 characters.
     #[garde(length(chars, max = 255), custom(filled), custom(line))]
     pub title: String,
-    /// The author's public name.
+    /// The author's public name, up to 100 characters.
     #[garde(inner(length(chars, max = 100), custom(line)))]
     pub author: Option<String>,
-    /// A summary, as plain text.
+    /// A summary for lists: plain text, up to 1,000 characters.
     #[garde(inner(custom(lines(1000))))]
     pub excerpt: Option<String>,
-    /// URL of the main image: `/pictures/…` or `https://…`.
+    /// The main image: the URL of an upload, or an https URL.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
     pub image_url: Option<String>,
-    /// The content, as CommonMark with tables.
+    /// The content as CommonMark with tables, up to 100,000 characters.
     #[garde(length(chars, max = 100_000), custom(filled))]
     pub markdown: String,
     /// Whether shoppers can see the post from its date on.

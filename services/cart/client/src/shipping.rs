@@ -4,6 +4,8 @@ mod areas;
 mod checks;
 
 use domain::{LocationId, Money, MoneyError, ShippingMethodId, tax_class_key};
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -30,28 +32,33 @@ pub const MAX_POSTAL_CODES: usize = 5000;
 
 /// The amounts that a cart's contents add to the price of a shipping method, in its currency. Free shipping waives them
 /// too.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject, InputObject,
+)]
 #[serde(default, deny_unknown_fields)]
-#[graphql(name = "ShippingSurcharges")]
+#[graphql(name = "ShippingSurcharges", input_name = "ShippingSurchargesInput")]
 pub struct Surcharges {
     /// The price of each shipped unit.
     pub item_price: Option<Money>,
-    /// The prices of shipping classes. Each class in the cart is charged once.
+    /// The prices of up to 100 shipping classes. Each class in the cart is charged once.
     #[schema(max_items = 100)]
+    #[graphql(default = [])]
     pub classes: Vec<ClassPrice>,
     /// Whether only the most expensive class in the cart is charged.
+    #[graphql(default = false)]
     pub highest_class_only: bool,
     /// Whether the method is available only to carts that have one of `classes`. Without any, no cart can use it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(default = false)]
     pub listed_classes_only: bool,
 }
 
 /// The price of shipping products of one class.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject, InputObject)]
 #[serde(deny_unknown_fields)]
-#[graphql(name = "ShippingClassPrice")]
+#[graphql(name = "ShippingClassPrice", input_name = "ShippingClassPriceInput")]
 pub struct ClassPrice {
-    /// The class, in any letter case; null for products that have none.
+    /// The class, up to 100 characters in any letter case; null for products that have none.
     #[schema(max_length = 100)]
     pub shipping_class: Option<String>,
     /// The price per order.
@@ -188,13 +195,14 @@ pub struct ShippingMethodList {
 }
 
 /// Request to add a shipping method to the zone with this country and the price's currency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateShippingMethod {
-    /// The zone's ISO 3166-1 alpha-2 country code, or `*` for the rest of the world.
+    /// The zone's ISO 3166-1 alpha-2 country code. Omit it for the rest of the world.
     #[schema(value_type = String, pattern = "^([A-Za-z]{2}|[*])$", examples("DE"))]
+    #[graphql(with = or_elsewhere)]
     pub country_code: Region,
-    /// Name shown to the shopper.
+    /// The name shown to the shopper, 1 to 100 characters.
     #[schema(min_length = 1, max_length = 100)]
     pub name: String,
     /// True if the shopper collects the order. Defaults to false.
@@ -206,70 +214,71 @@ pub struct CreateShippingMethod {
     /// The location whose stock a pickup takes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
-    /// Text for the shopper, such as the pickup address and opening hours.
+    /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     #[schema(max_length = 500)]
     pub description: Option<String>,
-    /// The price.
+    /// The price. Its currency selects the zone.
     pub price: Money,
     /// Prices per item and per shipping class, which `free_from` waives too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surcharges: Option<Surcharges>,
     /// Subtotal after discounts from which the method is free.
     pub free_from: Option<Money>,
-    /// Minimum weight of the shipped lines, in grams.
+    /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
     #[schema(minimum = 0, maximum = 1000000000)]
     pub min_weight_grams: Option<i32>,
-    /// Maximum weight of the shipped lines, in grams.
+    /// The maximum weight of the shipped items, in grams.
     #[schema(minimum = 0, maximum = 1000000000)]
     pub max_weight_grams: Option<i32>,
     /// Minimum subtotal after discounts.
     pub min_subtotal: Option<Money>,
     /// Maximum subtotal after discounts.
     pub max_subtotal: Option<Money>,
-    /// Shortest estimated delivery time, in business days.
+    /// The shortest estimated delivery time, 0 to 365 business days.
     #[schema(minimum = 0, maximum = 365)]
     pub min_days: Option<i32>,
-    /// Longest estimated delivery time, in business days.
+    /// The longest estimated delivery time, 0 to 365 business days.
     #[schema(minimum = 0, maximum = 365)]
     pub max_days: Option<i32>,
-    /// Codes or names of the regions that the method is limited to; empty for all.
+    /// Up to 500 regions that the method is limited to, by code or name, such as `HI` or `US-HI`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 500, max_length = 100)]
     pub regions: Vec<String>,
-    /// Codes or names of the regions where the method is unavailable.
+    /// Up to 500 regions where the method is unavailable, by code or name.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 500, max_length = 100)]
     pub excluded_regions: Vec<String>,
-    /// The postal codes that the method is limited to, such as `90210`, `902*` or `90210...90215`; empty for all.
+    /// Up to 5,000 postal codes that the method is limited to, such as `90210`, `902*`, `90210...90215` or, for one
+    /// country of a zone, `US-902*`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5000, max_length = 100)]
     pub postal_codes: Vec<String>,
-    /// The postal codes where the method is unavailable, with the same patterns.
+    /// Up to 5,000 postal codes, prefixes or ranges where the method is unavailable.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5000, max_length = 100)]
     pub excluded_postal_codes: Vec<String>,
 }
 
 /// Request to change a shipping method. An absent field keeps its value, and null clears it.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateShippingMethod {
-    /// Name shown to the shopper. Only that of a zone's default method can be cleared.
+    /// The name shown to the shopper, up to 100 characters. Only that of a default method can be cleared.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub name: Option<Option<String>>,
-    /// True if the shopper collects the order.
+    /// Whether the shopper collects the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pickup: Option<bool>,
     /// The place at which a pickup is taxed. Null stands for the seller's address.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Place>)]
     pub pickup_place: Option<Option<Place>>,
-    /// The location whose stock a pickup takes.
+    /// The location whose stock a pickup takes; null for none.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<LocationId>)]
     pub location_id: Option<Option<LocationId>>,
-    /// Text for the shopper, such as the pickup address and opening hours.
+    /// Text for the shopper, such as the pickup address and opening hours; up to 500 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<String>, max_length = 500)]
     pub description: Option<Option<String>>,
@@ -284,11 +293,11 @@ pub struct UpdateShippingMethod {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub free_from: Option<Option<Money>>,
-    /// Minimum weight of the shipped lines, in grams.
+    /// The minimum weight of the shipped items, in grams. A product without a weight counts as 0.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
     pub min_weight_grams: Option<Option<i32>>,
-    /// Maximum weight of the shipped lines, in grams.
+    /// The maximum weight of the shipped items, in grams.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 1000000000)]
     pub max_weight_grams: Option<Option<i32>>,
@@ -300,29 +309,34 @@ pub struct UpdateShippingMethod {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub max_subtotal: Option<Option<Money>>,
-    /// Shortest estimated delivery time, in business days.
+    /// The shortest estimated delivery time, 0 to 365 business days.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
     pub min_days: Option<Option<i32>>,
-    /// Longest estimated delivery time, in business days.
+    /// The longest estimated delivery time, 0 to 365 business days.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<i32>, minimum = 0, maximum = 365)]
     pub max_days: Option<Option<i32>>,
-    /// Codes or names of the regions that the method is limited to; empty for all.
+    /// Up to 500 regions that the method is limited to, by code or name, such as `HI` or `US-HI`; `[]` clears them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 500, max_length = 100)]
+    #[graphql(with = null_clears)]
     pub regions: Option<Vec<String>>,
-    /// Codes or names of the regions where the method is unavailable.
+    /// Up to 500 regions where the method is unavailable, by code or name; `[]` clears them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 500, max_length = 100)]
+    #[graphql(with = null_clears)]
     pub excluded_regions: Option<Vec<String>>,
-    /// The postal codes that the method is limited to, such as `90210`, `902*` or `90210...90215`; empty for all.
+    /// Up to 5,000 postal codes that the method is limited to, such as `90210`, `902*`, `90210...90215` or, for one
+    /// country of a zone, `US-902*`; `[]` clears them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 5000, max_length = 100)]
+    #[graphql(with = null_clears)]
     pub postal_codes: Option<Vec<String>>,
-    /// The postal codes where the method is unavailable, with the same patterns.
+    /// Up to 5,000 postal codes, prefixes or ranges where the method is unavailable; `[]` clears them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 5000, max_length = 100)]
+    #[graphql(with = null_clears)]
     pub excluded_postal_codes: Option<Vec<String>>,
 }
 
@@ -355,4 +369,8 @@ pub trait ShippingApi: Send + Sync {
     /// Deletes a shipping method other than a zone's default ({access}).
     #[delete("/shipping-methods/{id}", staff(SettingsWrite), errors(409 = "`shipping_method_is_default`"))]
     async fn delete_shipping_method(&self, caller: &Caller, id: ShippingMethodId) -> Result<(), Error>;
+}
+
+fn or_elsewhere(country: Option<Region>) -> Region {
+    country.unwrap_or(Region::Elsewhere)
 }

@@ -7,6 +7,7 @@ use domain::{
 };
 use events::CartCheckoutInitiated;
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -16,7 +17,7 @@ use crate::shipping::ShippingMethod;
 use crate::types::fits_a_note;
 
 /// The items, addresses and special prices of an order that staff enter.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct OrderTerms {
@@ -25,11 +26,12 @@ pub struct OrderTerms {
     pub items: Vec<EnteredItem>,
     /// Shipping address.
     #[garde(dive)]
+    #[graphql(skip)]
     pub shipping_address: Address,
-    /// Billing address, if it differs.
+    /// The billing address, if it differs. It decides the tax on items that are not shipped.
     #[garde(dive)]
     pub billing_address: Option<Address>,
-    /// A discount on all items, after the shop's discounts.
+    /// A discount on all items, after the shop's automatic discounts and the codes.
     #[garde(dive)]
     pub discount: Option<ManualDiscount>,
     /// The shipping method; by default the zone's default method.
@@ -43,16 +45,17 @@ pub struct OrderTerms {
     pub discount_codes: Vec<String>,
     /// Whether to leave out the shop's automatic discounts, and those of apps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[graphql(skip)]
     pub without_automatic_discounts: bool,
-    /// The buyer's VAT ID.
+    /// The buyer's EU VAT ID, up to 30 characters. It is checked as at checkout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 30)))]
     pub vat_id: Option<String>,
-    /// The currency; by default that of the given amounts, or else that of the shipping country.
+    /// The currency, e.g. CHF; by default that of the given amounts, or else that of the shipping country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, pattern = "^[A-Z]{3}$")]
     pub currency_code: Option<Currency>,
-    /// The customer's note on the order.
+    /// The customer's note on the order, up to 1,000 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(fits_a_note)))]
     #[schema(max_length = 1000)]
@@ -60,18 +63,20 @@ pub struct OrderTerms {
 }
 
 /// A line that staff enter: a product, or a custom line with a name and a price.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "DraftOrderItemInput")]
 pub struct EnteredItem {
     /// The product; null for a custom line.
     pub product_id: Option<ProductId>,
     /// Number of units.
     #[garde(range(min = 1, max = crate::MAX_QUANTITY))]
     pub quantity: i32,
-    /// Price of one unit; by default the product's. It includes tax where catalogue prices do.
+    /// The price of one unit; by default the customer's when the draft is saved. It includes tax where catalogue prices
+    /// do. Codes and `discount` reduce it, but automatic discounts do not.
     pub unit_price: Option<Money>,
-    /// Name of a custom line.
+    /// The name of a custom line, at most 200 characters.
     #[garde(inner(length(chars, max = 200)))]
     pub name: Option<String>,
     /// Tax class of a custom line; by default the standard class.
@@ -87,16 +92,27 @@ pub struct EnteredItem {
 
 /// A discount that staff give on one order. It has either `percent` or `amount`.
 #[derive(
-    Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Default,
+    PartialEq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "ManualDiscountInput")]
 pub struct ManualDiscount {
-    /// The percentage off; null for an amount.
+    /// The percentage off, above 0 and up to 100; null for an amount.
     pub percent: Option<Percent>,
     /// The amount off before reverse charge, at most the sum of the items; null for a percentage.
     pub amount: Option<Money>,
-    /// The name that the customer sees.
+    /// The name that the customer sees, at most 100 characters.
     #[garde(inner(length(chars, max = 100)))]
     pub name: Option<String>,
 }

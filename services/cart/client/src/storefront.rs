@@ -3,6 +3,7 @@
 use domain::rules::{filled, line, lines};
 use domain::{CategoryId, ProductGroupId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -30,28 +31,35 @@ pub fn layout_path(page: Option<&str>) -> String {
 }
 
 /// A link. With a category, product or page as its target, the gateway shows that target's current URL.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "SiteLinkInput")]
 pub struct Link {
-    /// The link's text.
+    /// The link's text, up to 100 characters. If it is the target's name, it follows a rename.
     #[garde(length(chars, max = 100), custom(filled), custom(line))]
     #[schema(min_length = 1)]
+    #[graphql(with = trimmed)]
     pub title: String,
-    /// A path, or an http, https or mailto URL.
+    /// A path, or an http, https or mailto URL. The path of a category, product or page follows that target.
     #[garde(length(chars, min = 1, max = 2048), custom(rules::link))]
+    #[graphql(with = trimmed)]
     pub url: String,
     /// The target, if it is a category.
     #[garde(skip)]
+    #[graphql(skip)]
     pub category_id: Option<CategoryId>,
     /// The target, if it is a product.
     #[garde(skip)]
+    #[graphql(skip)]
     pub group_id: Option<ProductGroupId>,
     /// The target's slug, if it is a content page.
     #[garde(inner(length(chars, max = 60), custom(line)))]
+    #[graphql(skip)]
     pub page: Option<String>,
     /// Whether the target's current name replaces `title`.
     #[serde(default)]
     #[garde(skip)]
+    #[graphql(skip)]
     pub follows_name: bool,
 }
 
@@ -72,13 +80,15 @@ impl std::fmt::Display for MenuHandle {
 }
 
 /// An entry on a menu's first level.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "MenuItemInput")]
 pub struct MenuItem {
     /// Its link.
     #[garde(dive)]
+    #[graphql(flatten)]
     pub link: Link,
-    /// The second level.
+    /// The second level, up to 30 links.
     #[serde(default)]
     #[garde(length(max = 30), dive)]
     pub items: Vec<Link>,
@@ -94,13 +104,13 @@ pub struct Menu {
 }
 
 /// Request to replace a menu.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SaveMenu {
-    /// The first level. Both levels together have at most 100 links.
+    /// Up to 30 items, with at most 100 links on both levels. Without items, the menu shows the largest categories.
     #[garde(length(max = 30), dive, custom(has_few_links))]
     pub items: Vec<MenuItem>,
-    /// The revision that this one replaces.
+    /// The `Menu.revision` that this one replaces. If it is outdated, the request fails with `content_changed`.
     #[garde(range(min = 0))]
     #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
@@ -148,14 +158,26 @@ pub enum SectionKind {
 
 /// The point of an image that stays visible when the image is cropped.
 #[derive(
-    Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "FocalPointInput")]
 pub struct FocalPoint {
-    /// The distance from the left edge, in percent of the width.
+    /// The distance from the left edge, 0 to 100 percent of the width.
     #[garde(range(min = 0, max = 100))]
     pub x: i32,
-    /// The distance from the top edge, in percent of the height.
+    /// The distance from the top edge, 0 to 100 percent of the height.
     #[garde(range(min = 0, max = 100))]
     pub y: i32,
 }
@@ -181,70 +203,83 @@ pub struct SectionImage {
 
 /// An entry of an FAQ.
 #[derive(
-    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "QuestionInput")]
 pub struct Question {
-    /// The question, as plain text.
+    /// The question: up to 200 characters of plain text.
     #[garde(length(chars, max = 200), custom(filled), custom(line))]
     #[schema(min_length = 1)]
     pub question: String,
-    /// The answer, as plain text with line breaks.
+    /// The answer: up to 2,000 characters of plain text with line breaks.
     #[garde(custom(filled), custom(lines(2000)))]
     #[schema(min_length = 1)]
     pub answer: String,
 }
 
 /// A part of a page. A field that its kind does not use is refused.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "SectionInput")]
 pub struct Section {
-    /// Kind.
+    /// The section's kind.
     #[garde(skip)]
     pub kind: SectionKind,
-    /// Whether publishing leaves it out.
+    /// Whether publishing leaves the section out.
     #[serde(default)]
     #[garde(skip)]
     pub hidden: bool,
-    /// Heading.
+    /// The heading, up to 120 characters.
     #[garde(inner(length(chars, max = 120), custom(line)))]
     pub heading: Option<String>,
-    /// Markdown for rich text, and otherwise up to 2,000 characters of plain text.
+    /// Up to 2,000 characters of plain text. For RICH_TEXT, up to 20,000 of Markdown with images.
     #[garde(inner(custom(lines(20_000))))]
     pub text: Option<String>,
-    /// URL of the image: `/pictures/…` or `https://…`.
+    /// The image of a HERO or IMAGE_WITH_TEXT: from `uploadPicture`, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
     pub image_url: Option<String>,
-    /// The image's alt text.
+    /// The image's alt text, up to 512 characters.
     #[garde(inner(length(chars, max = 512), custom(line)))]
     pub image_alt: Option<String>,
-    /// Whether the text and the images change sides.
+    /// Whether the text and the images of a HERO, IMAGE_WITH_TEXT or PRODUCT_ROW change sides.
     #[serde(default)]
     #[garde(skip)]
     pub mirrored: bool,
-    /// The button.
+    /// The button of a HERO, IMAGE_WITH_TEXT or PRODUCT_ROW.
     #[garde(dive)]
     pub link: Option<Link>,
-    /// Maximum number of products, categories, reviews or posts.
+    /// The maximum number of items in a PRODUCT_ROW, CATEGORY_TILES, REVIEWS or LATEST_POSTS, 1 to 12.
     #[garde(range(min = 1, max = 12))]
     pub limit: Option<i32>,
-    /// Chosen categories.
+    /// Up to 12 categories for CATEGORY_TILES, or one for a PRODUCT_ROW without `product_ids`.
     #[serde(default)]
     #[garde(length(max = 12))]
     pub category_ids: Vec<CategoryId>,
-    /// Chosen variants.
+    /// Up to 12 variants for a PRODUCT_ROW or HERO.
     #[serde(default)]
     #[garde(length(max = 12))]
     pub product_ids: Vec<ProductId>,
-    /// The entries of an FAQ.
+    /// Up to 30 entries of an FAQ.
     #[serde(default)]
     #[garde(length(max = 30), dive)]
     pub questions: Vec<Question>,
-    /// The image's focal point; its centre by default.
+    /// The focal point of the image of a HERO or IMAGE_WITH_TEXT; its centre by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub focal_point: Option<FocalPoint>,
-    /// The images of a gallery, or the logos.
+    /// Up to 12 images for a GALLERY or LOGOS.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 12), dive)]
     pub images: Vec<SectionImage>,
@@ -303,20 +338,20 @@ pub struct SectionList {
 }
 
 /// Request to replace the draft of a page's sections.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SaveSections {
     /// A content page's slug, @product or @category. The home page by default.
     #[garde(inner(length(chars, min = 1, max = 60), custom(line)))]
     pub page: Option<String>,
-    /// All sections, in order. Together they have at most 100 links.
+    /// All sections, in order: up to 25, with at most 100 links together.
     #[garde(length(max = 25), dive, custom(have_few_links))]
     pub sections: Vec<Section>,
-    /// Whether to show them to shoppers.
+    /// Whether to show them to shoppers. By default, only the draft changes.
     #[serde(default)]
     #[garde(skip)]
     pub publish: bool,
-    /// The revision that this one replaces.
+    /// The `Layout.revision` that this one replaces. If it is outdated, the request fails with `content_changed`.
     #[garde(range(min = 0))]
     #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
@@ -366,4 +401,31 @@ pub trait StorefrontApi: Send + Sync {
     /// Renders sections as saving them would ({access}). Changes nothing.
     #[post("/section-previews", staff(SettingsRead), ignores_key, idempotent)]
     async fn preview_sections(&self, caller: &Caller, input: PreviewSections) -> Result<SectionList, Error>;
+}
+
+/// An image of a GALLERY or of LOGOS.
+#[derive(InputObject)]
+struct SectionImageInput {
+    /// The image's URL: from `uploadPicture`, or starting with https://.
+    url: String,
+    /// The alt text, or the name that a logo stands for, up to 512 characters.
+    alt: String,
+    /// The text below the image, up to 200 characters.
+    caption: Option<String>,
+    /// A path, or an http, https or mailto URL. The path of a category, product or page follows that target.
+    link_url: Option<String>,
+}
+
+graphql::input_as!(SectionImage => SectionImageInput, |SectionImageInput { url, alt, caption, link_url }| {
+    let link = link_url.map(|url| Link { title: trimmed(title(alt.trim())), url: trimmed(url), ..Link::default() });
+    Ok(SectionImage { url, alt, caption, link })
+});
+
+/// Cuts a name to the length that a link's title may have.
+pub fn title(name: &str) -> String {
+    name.chars().take(100).collect()
+}
+
+fn trimmed(text: String) -> String {
+    text.trim().to_owned()
 }

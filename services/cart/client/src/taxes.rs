@@ -5,6 +5,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use domain::{Address, Currency, Percent, TaxCategory, TaxRateId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::server::UploadRoute;
@@ -21,25 +22,36 @@ pub const TAX_RATE_UPLOAD: UploadRoute =
 
 /// The parts of an address that decide its tax.
 #[derive(
-    Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
 #[schema(as = TaxPlace)]
-#[graphql(name = "PickupPlace")]
+#[graphql(name = "PickupPlace", input_name = "PickupPlaceInput")]
 pub struct Place {
     /// ISO 3166-1 alpha-2 country code. In a tax lookup, `*` is the rest of the world.
     #[garde(skip)]
     #[schema(value_type = String, pattern = r"^([A-Za-z]{2}|\*)$", example = "US")]
     pub country_code: Region,
-    /// State or province: its code without the country, or its name.
+    /// State or province: its code without the country, or its name; up to 100 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     pub region_code: Option<String>,
-    /// Postal code, in any case and spacing.
+    /// Postal code, up to 20 characters in any case and spacing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 20))]
     pub postal_code: Option<String>,
-    /// City or town.
+    /// City or town, up to 100 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100))]
     pub city: Option<String>,
@@ -96,7 +108,7 @@ pub struct TaxRate {
 }
 
 /// Request to create a tax rate, or to replace the one with the same place, class and priority.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SetTaxRate {
     /// The rate to replace. Needed only to change a rate's place, class or priority.
@@ -110,32 +122,33 @@ pub struct SetTaxRate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub region_code: Option<String>,
-    /// Postal codes, prefixes (`902*`) and ranges (`90210...90215`), each up to 100 characters. Absent for all.
+    /// Up to 5,000 postal codes, prefixes (`902*`) and ranges (`90210...90215`), each up to 100 characters. Absent for
+    /// all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5000, max_length = 100)]
     pub postal_codes: Vec<String>,
-    /// Cities, each up to 100 characters. Absent for all.
+    /// Up to 5,000 cities, each up to 100 characters. Absent for all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5000, max_length = 100)]
     pub cities: Vec<String>,
-    /// The tax class. Default: `standard`.
+    /// The tax class, up to 100 characters; standard by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub tax_class: Option<String>,
-    /// Rates of different priority add up. Default: 1.
+    /// 0 to 10,000; 1 by default. Rates of different priority add up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 10000)]
     pub priority: Option<i32>,
-    /// The rate in percent.
+    /// The rate in percent, 0 to 100, with up to four decimal places.
     pub percent: Percent,
-    /// Name shown to shoppers, such as `VAT`.
+    /// The name shown to shoppers, e.g. VAT; up to 200 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub name: Option<String>,
     /// The VAT category. Default: `standard`, or `zero` at 0 %.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<TaxCategory>,
-    /// Legal reason why no tax is charged. Required for `exempt`, optional for `export`, and otherwise refused.
+    /// The legal reason why no tax is charged, up to 200 characters. Required for EXEMPT, and optional for EXPORT.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub exemption_reason: Option<String>,
@@ -195,7 +208,7 @@ pub struct TaxClassList {
 }
 
 /// Options of a tax rate import.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, InputObject)]
 #[into_params(parameter_in = Query)]
 pub struct TaxImportOptions {
     /// Whether to delete all existing rates first. Default: false.

@@ -9,6 +9,7 @@ use domain::{
     ShippingMethodId, UserId, VatIdCheck,
 };
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 
@@ -135,11 +136,11 @@ impl CartItem {
 }
 
 /// Request to add a product to a cart.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct AddItem {
-    /// Cart to add to. If absent, a new cart is created.
+    /// The cart to add to. If omitted, a new cart is always created.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cart_id: Option<CartId>,
     /// Product to add.
@@ -148,9 +149,12 @@ pub struct AddItem {
     #[serde(default = "one")]
     #[schema(default = 1)]
     #[garde(range(min = 1, max = MAX_QUANTITY))]
+    #[graphql(default = 1)]
     pub quantity: i32,
-    /// Public metadata of the line: at most 2,048 characters, plus 2,100 for each of the product's inputs. If the cart
-    /// already has the product with other metadata, the units get a line of their own.
+    /// Public metadata of the line, such as an engraving. If the cart already has the product with other metadata, the
+    /// units get a line of their own. The order of the entries and empty values make no difference. It must satisfy
+    /// `ProductGroup.inputs`, whose surcharges are added to the unit price. At most 2,048 characters, plus 2,100 for
+    /// each of the product's inputs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
@@ -161,13 +165,14 @@ fn one() -> i32 {
 }
 
 /// Request to update a cart line.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateItem {
     /// New quantity, 1 to 999.
     #[garde(range(min = 1, max = MAX_QUANTITY))]
     pub quantity: i32,
-    /// If true, the line is updated to the product's current price. By default it keeps its price.
+    /// true updates the line item to the product's current price. By default it keeps the price that the shopper was
+    /// shown.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub take_present_price: bool,

@@ -1,6 +1,7 @@
 //! The VAT ID of a business buyer.
 
 use domain::CartId;
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -8,10 +9,10 @@ use service::{Caller, Error};
 use crate::{Cart, CartClient};
 
 /// Request to set a cart's VAT ID.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SetVatId {
-    /// An EU VAT ID with its country prefix, in any case and spacing. Null or a blank removes it.
+    /// An EU VAT ID with its country prefix: up to 30 characters, in any case and spacing. Null or a blank removes it.
     #[schema(max_length = 30, examples("FR40303265045"))]
     pub vat_id: Option<String>,
 }

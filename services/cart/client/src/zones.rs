@@ -2,6 +2,7 @@
 
 use domain::{Currency, Percent};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -10,22 +11,23 @@ use uuid::Uuid;
 use crate::{CartClient, Destination, DestinationList, InCurrency, Rate, Region};
 
 /// Request to create or replace a zone of many countries.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct SetZone {
     /// The zone to replace. Its countries that are not listed are removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_id: Option<Uuid>,
-    /// Name shown to staff. If absent, a zone keeps its name; a blank removes it.
+    /// The zone's name, up to 100 characters. If omitted, a zone keeps its name; a blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
     pub name: Option<String>,
-    /// ISO 3166-1 alpha-2 country codes.
+    /// 1 to 300 ISO 3166-1 alpha-2 country codes.
     #[garde(length(min = 1, max = 300))]
     #[schema(value_type = Vec<String>, max_length = 2)]
     pub country_codes: Vec<Region>,
     /// The shipping and tax rates.
+    #[graphql(flatten)]
     pub rate: Rate,
     /// The countries whose tax rate is not that of `rate`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -37,13 +39,14 @@ pub struct SetZone {
 }
 
 /// The tax rate of one country in a zone.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "CountryTaxInput")]
 pub struct CountryTax {
     /// ISO 3166-1 alpha-2 country code.
     #[schema(value_type = String, pattern = "^[A-Za-z]{2}$", examples("FR"))]
     pub country_code: Region,
-    /// Tax rate in percent.
+    /// The tax rate in percent, 0 to 100, with up to four decimal places.
     pub tax_percent: Percent,
 }
 

@@ -4,6 +4,7 @@ use chrono::{DateTime, Utc};
 use domain::rules::line;
 use domain::{Address, CustomerId, ImportedOrderId, Metadata, Money, OrderId, OrderStatus, UpdateMetadata, UserId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -148,20 +149,21 @@ pub struct CustomerFilter {
 }
 
 /// The fields that staff enter. An absent field is unchanged, and an empty text clears it.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CustomerFields {
     /// Email address; required for a new customer.
     #[schema(max_length = 254)]
+    #[graphql(skip)]
     pub email: Option<String>,
-    /// Name.
+    /// The name, at most 200 characters.
     #[garde(inner(length(chars, max = 200), custom(line)))]
     pub name: Option<String>,
-    /// Phone number.
+    /// The phone number, at most 40 characters.
     #[garde(inner(length(chars, max = 40), custom(line)))]
     pub phone: Option<String>,
-    /// Note for staff.
+    /// A note for staff, at most 5,000 characters.
     #[garde(inner(length(chars, max = 5000)))]
     pub note: Option<String>,
     /// Up to 20 tags of 1 to 40 characters, without commas.

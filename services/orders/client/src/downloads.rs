@@ -3,6 +3,7 @@
 use std::fmt;
 
 use domain::{OrderId, OrderItemId, ProductFileId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -74,13 +75,14 @@ impl fmt::Debug for CheckDownload {
 }
 
 /// A shopper's decision about an order's downloads. `Debug` does not print the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SetDownloadConsent {
     /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
     pub consent: bool,
     /// The `token` in the fragment of the order's link, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(secret)]
     pub token: Option<String>,
 }
 

@@ -3,6 +3,7 @@
 use cart_client::staff_orders::{OrderTerms, PricedOrder};
 use chrono::{DateTime, Utc};
 use domain::{CustomerId, DraftOrderId, Language, MetadataChange, Money, OrderId, OrderStatus};
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -51,11 +52,11 @@ pub struct DraftOrder {
 }
 
 /// Request to turn a draft into an order.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CompleteDraft {
-    /// `paid` for money already received, `hosted`, which emails a payment link, `bank_transfer`, `cash_on_delivery`,
-    /// `pay_at_pickup`, or `none` if nothing is left to pay. `paypal` and a payment app's `app_…` also email a link.
+    /// `paid` for money already received, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, or `none` if nothing is
+    /// left to pay. `hosted`, `paypal` and a payment app's `app_…` email a link to pay within 23 hours.
     #[schema(example = "paid", max_length = 36)]
     pub payment_method: String,
     /// The total that staff saw. If the draft has another, the request fails with 409 `draft_order_changed`.

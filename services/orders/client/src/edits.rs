@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use domain::{MetadataChange, Money, OrderEditId, OrderId, OrderItemId, ProductId, RefundDestination, ReturnId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -11,13 +12,14 @@ use crate::{ItemQuantity, ListTimelines, Order, OrdersClient};
 
 /// Units to add to an order. They cost today's price less the order's percentage discounts. Those that replace units of
 /// the same product cost the amount paid, plus the difference of the regular prices.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "OrderEditAddInput")]
 pub struct AddedItem {
     /// Id of the product.
     #[garde(skip)]
     pub product_id: ProductId,
-    /// Number of units.
+    /// The number of units, 1 to 999.
     #[garde(range(min = 1, max = 999))]
     #[schema(example = 1)]
     pub quantity: u32,
@@ -25,7 +27,7 @@ pub struct AddedItem {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub unit_price: Option<Money>,
-    /// The line's public metadata; by default that of the units that it replaces.
+    /// The line's public metadata, such as an engraving; by default that of the units that it replaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(max_items = 100)]
@@ -44,11 +46,11 @@ impl AddedItem {
 }
 
 /// Request to edit an order, or to preview that.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct EditOrder {
-    /// The products to add. Each becomes a new line item, or several if its units differ in price or metadata.
+    /// Up to 50 products to add, each as a new line item, or as several if its units differ in price or metadata.
     #[serde(default)]
     #[garde(length(max = 50), dive)]
     pub add: Vec<AddedItem>,
@@ -59,20 +61,21 @@ pub struct EditOrder {
     /// A received return to exchange for the added products. Not together with `remove`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// Whether the shipping cost changes as the preview proposes. By default it stays as it is.
+    /// Whether the shipping cost changes by the preview's `proposedShippingChange`. By default it stays as it is.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub adjust_shipping: bool,
-    /// Changes the shipping cost by this amount instead; a negative one is refunded. It includes tax if the order's unit
-    /// prices do.
+    /// Changes the shipping cost by this amount instead of the proposed one; a negative amount is refunded. It includes
+    /// tax if the order's unit prices do.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_change: Option<Money>,
-    /// The difference of the preview. If it differs now, the request fails with 409 `edit_amount_changed`.
+    /// The difference that the preview showed. If it has changed, the request fails with `edit_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_difference: Option<Money>,
-    /// Where a refund goes; by default back to the payments, gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
-    /// Leaves a refund that staff must send pending and due until they record it. By default it is recorded at once.
+    /// true leaves a refund that staff must send PENDING, and in `refundsDue` until `refundPayment` records it. By
+    /// default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Whether to email the customer; true by default.

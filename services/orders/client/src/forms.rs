@@ -3,6 +3,7 @@
 use domain::Language;
 use domain::rules::{filled, line, lines};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -10,10 +11,10 @@ use service::{Caller, Error};
 use crate::OrdersClient;
 
 /// A message to staff.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ContactMessage {
-    /// The sender's name.
+    /// The sender's name, up to 200 characters.
     #[garde(length(chars, max = 200), custom(filled), custom(line))]
     #[schema(min_length = 1)]
     pub name: String,
@@ -21,29 +22,29 @@ pub struct ContactMessage {
     #[garde(skip)]
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Plain text.
+    /// Plain text, up to 5,000 characters.
     #[garde(custom(filled), custom(lines(5000)))]
     #[schema(min_length = 1)]
     pub message: String,
 }
 
 /// Request for the newsletter.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct NewsletterSignUp {
     /// The subscriber's address.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Language of the confirmation email. Defaults to the shop's.
+    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }
 
 /// Confirmation of a sign-up.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct NewsletterConfirmation {
-    /// The token from the email's link.
+    /// The token from the email's link, /newsletter#TOKEN.
     #[garde(length(chars, max = 200))]
     pub token: String,
 }

@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use domain::{FulfillmentId, LocationId, Money, OrderId, OrderItemId, OrderStatus, Tracking};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody};
@@ -115,7 +116,7 @@ pub struct FulfillmentItem {
 }
 
 /// Request to ship units of an order as one parcel.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateFulfillment {
     /// The units to ship, naming each line item at most once. If absent, all unshipped units.
@@ -132,7 +133,8 @@ pub struct CreateFulfillment {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the request fails with
+    /// `payment_disputed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
@@ -153,7 +155,7 @@ pub struct CreatedFulfillment {
 }
 
 /// Request to replace a fulfilment's tracking information.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateFulfillment {
     /// The new tracking information.
@@ -162,7 +164,7 @@ pub struct UpdateFulfillment {
 }
 
 /// Request to ship all unshipped units of several orders, as one parcel each.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ShipOrders {
     /// 1 to 100 different orders.
@@ -176,8 +178,9 @@ pub struct ShipOrders {
 }
 
 /// One order of a bulk shipment.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "OrderToShipInput")]
 pub struct OrderToShip {
     /// Order id.
     #[garde(skip)]
@@ -186,13 +189,14 @@ pub struct OrderToShip {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub tracking: Option<Tracking>,
-    /// Fingerprint (`address_stamp`) of the address on the shipping label. If the address has changed since, this order
-    /// fails with `address_changed`.
+    /// Fingerprint of the address on the shipping label, as the order states it. If the address has changed since, this
+    /// order fails with `address_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the request fails with
+    /// `payment_disputed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,

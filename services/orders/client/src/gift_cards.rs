@@ -4,6 +4,7 @@ use std::fmt;
 
 use domain::{GiftCardId, Language, OrderId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -34,14 +35,14 @@ pub trait OrderGiftCardsApi: Send + Sync {
 }
 
 /// Request to email a gift card.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SendGiftCard {
-    /// The recipient's address.
+    /// The recipient's email address.
     #[garde(custom(is_address))]
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Language of the email. Defaults to the shop's.
+    /// Language of the email, e.g. de or de-AT. Defaults to the shop's language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub language: Option<Language>,
@@ -52,14 +53,15 @@ fn is_address(text: &str, (): &()) -> garde::Result {
 }
 
 /// Request for a gift card's code. `Debug` does not print the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RevealGiftCard {
-    /// Id of the gift card.
+    /// The id of one of the order's `giftCards`.
     pub gift_card_id: GiftCardId,
     /// The `token` in the fragment of the order's link. The order's customer needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
+    #[graphql(secret)]
     pub token: Option<String>,
 }
 

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use domain::{Money, OrderId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -27,7 +28,7 @@ pub struct HistoryEntry {
 }
 
 /// Request to send an email again.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ResendEmail {
     /// The `email_id` of an entry in the order's history.

@@ -5,6 +5,7 @@ use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use domain::{FulfillmentId, LabelId, LocationId, Money, OrderId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
@@ -90,30 +91,31 @@ pub struct LabelSetup {
 }
 
 /// Request to buy one label for each of several orders.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct BuyLabels {
     /// 1 to 100 different orders.
     #[garde(length(min = 1, max = 100), dive)]
     pub orders: Vec<OrderToLabel>,
-    /// The location that the goods leave, as in a bulk shipment. Its address is the sender's, if it has one.
+    /// The location that the goods leave, as in a bulk shipment. The sender is its address, or else the seller's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub location_id: Option<LocationId>,
 }
 
 /// One order that needs a label.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "OrderToLabelInput")]
 pub struct OrderToLabel {
     /// Order id.
     #[garde(skip)]
     pub order_id: OrderId,
-    /// The units in the parcel; by default all unshipped ones. Only in a request for one order.
+    /// The units in the parcel, if the input has only this order. If omitted, all unshipped units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(min = 1, max = 100)))]
     pub items: Option<Vec<ItemQuantity>>,
-    /// The parcel's weight in grams; by default that of its products.
+    /// The parcel's weight in grams, 1 to 1,000,000. If omitted, that of its products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 1_000_000))]
     pub weight_grams: Option<u32>,
@@ -123,7 +125,8 @@ pub struct OrderToLabel {
     #[garde(inner(length(chars, max = 100)))]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the request fails with
+    /// `payment_disputed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,

@@ -1,6 +1,7 @@
 //! Metadata of orders and their items.
 
 use domain::{MetadataChange, MetadataWithLines, OrderId, OrderItemId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -8,17 +9,17 @@ use service::{Caller, Error};
 use crate::{ListTimelines, Order, OrdersClient};
 
 /// Request to change the metadata of an order or of one item. Keys that it does not name keep their values.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateOrderMetadata {
-    /// The line item to change. If absent, the order's own lists are changed.
+    /// The line item to change. If omitted, the order's own lists are changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub item_id: Option<OrderItemId>,
-    /// Changes to the public list.
+    /// Changes to the public list. Keys that are not named keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
-    /// Changes to the private list.
+    /// Changes to the private list (ORDERS_WRITE). Keys that are not named keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub private_metadata: Vec<MetadataChange>,

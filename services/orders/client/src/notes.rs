@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use domain::OrderId;
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -30,10 +31,10 @@ pub struct OrderNote {
 }
 
 /// Request to add a note to an order.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct AddOrderNote {
-    /// Plain text, 1 to 2,000 characters.
+    /// The note: 1 to 2,000 characters of plain text.
     #[garde(custom(is_note))]
     #[schema(min_length = 1, max_length = 2000)]
     pub text: String,

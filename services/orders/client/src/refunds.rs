@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use domain::{LocationId, Money, OrderEditId, OrderId, OrderItemId, RefundDestination, RefundId, ReturnId};
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -100,8 +101,9 @@ impl OrderRefund {
 }
 
 /// An amount to refund on one line item, whose units the customer keeps.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "OrderItemAmountInput")]
 pub struct ItemAmount {
     /// Id of the line item.
     pub item_id: OrderItemId,
@@ -110,7 +112,7 @@ pub struct ItemAmount {
 }
 
 /// Body of `POST /orders/{id}/refunds`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RefundOrderItems {
     /// The units to refund, each line item at most once. May be empty with `amounts` or `refund_shipping`.
@@ -139,17 +141,17 @@ pub struct RefundOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
-    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
-    /// made at once.
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
+    /// default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
-    /// Refund destination; by default back to the payments, gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
 }
 
 /// Body of `POST /orders/{id}/cancel-items`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CancelOrderItems {
     /// The units to cancel, each line item at most once. Defaults to all unshipped units.
@@ -169,30 +171,30 @@ pub struct CancelOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
-    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
-    /// made at once.
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
+    /// default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
-    /// Refund destination; by default back to the payments, gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
 }
 
 /// Body of `POST /orders/{id}/waive-balance`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct WaiveBalance {
-    /// Reason for waiving it, up to 500 characters.
+    /// The reason, which only staff see; at most 500 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub reason: Option<String>,
-    /// The balance that staff were shown. If it differs now, the request fails with 409 `balance_changed`.
+    /// The `Order.balanceDue` that staff were shown. If it differs now, the request fails with `balance_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_balance_due: Option<Money>,
 }
 
 /// Body of `POST /orders/{id}/refund-preview`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewRefund {
     /// The units, each line item at most once. Must be empty with `return_id`.
@@ -211,7 +213,7 @@ pub struct PreviewRefund {
     /// Previews the refund of this received return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// Previews cancelling the units. Empty `items` then means all unshipped units.
+    /// true previews `cancelOrderItems`. Empty `items` then means all unshipped units.
     #[serde(default)]
     pub cancel: bool,
     /// Whether the units go back into stock. Default: true with `cancel`, and otherwise false.

@@ -4,6 +4,7 @@ use cart_client::Cart;
 use chrono::{DateTime, Utc};
 use domain::{CartId, Language, Money, OrderId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -13,28 +14,28 @@ use crate::OrdersClient;
 use crate::customers::FormSubmission;
 
 /// A shopper's consent to one reminder of a cart.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CheckoutReminder {
     /// The cart.
     pub cart_id: CartId,
-    /// The shopper's address. Null withdraws the consent.
+    /// The address of the shopper who has agreed. Null withdraws the consent.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: Option<String>,
-    /// Language of the email. Defaults to the shop's.
+    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
     pub language: Option<Language>,
 }
 
 /// Request for one email when a variant is back in stock.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct StockRequest {
-    /// The variant.
+    /// The sold-out variant.
     pub product_id: ProductId,
     /// The shopper's address.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Language of the emails. Defaults to the shop's.
+    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
     pub language: Option<Language>,
 }
 
@@ -46,19 +47,19 @@ pub struct AcceptedStockRequest {
 }
 
 /// The link in a reminder.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ReminderLink {
-    /// The link's token.
+    /// The token from the email's link, /reminders/stock#token=TOKEN.
     #[garde(length(chars, max = 200))]
     pub token: String,
 }
 
 /// Request for the cart of a reminder.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RecoverCart {
-    /// The link's token.
+    /// The token from the email's link, /reminders/cart#token=TOKEN.
     #[garde(length(chars, max = 200))]
     pub token: String,
     /// The shopper's current cart. If it is the reminder's, it is returned instead of a copy.

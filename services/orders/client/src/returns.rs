@@ -4,6 +4,7 @@ use chrono::{DateTime, Utc};
 use domain::rules::{filled, lines};
 use domain::{LocationId, Money, OrderId, OrderItemId, ProductId, RefundDestination, RefundId, ReturnId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -124,26 +125,28 @@ pub struct OrderReturns {
 }
 
 /// Request to return shipped units. It does not implement `Debug`, because of the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RequestReturn {
-    /// The units to return.
+    /// The units to return: for each line item, at most its `returnableQuantity`.
     #[garde(length(min = 1, max = 1000))]
     pub items: Vec<ItemQuantity>,
-    /// The items that the shopper wants exchanged and not refunded. This reserves no stock and moves no money.
+    /// Up to 50 of the items that the shopper wants exchanged and not refunded. This reserves no stock and moves no
+    /// money.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 50))]
     pub exchanges: Vec<RequestedExchange>,
     /// Why they are returned.
     #[garde(skip)]
     pub reason: ReturnReason,
-    /// Details for staff.
+    /// Details for staff, up to 1,000 characters.
     #[serde(default)]
     #[garde(inner(custom(lines(1000))))]
     pub comment: Option<String>,
     /// The token of the link in the order's emails, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100)))]
+    #[graphql(secret)]
     pub token: Option<String>,
     /// Whether to email the customer; true by default. False needs ORDERS_WRITE.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -152,25 +155,26 @@ pub struct RequestReturn {
 }
 
 /// The variant that a shopper wants for the returned units of a line item.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "RequestedExchangeInput")]
 pub struct RequestedExchange {
-    /// The id of a line item in `items`.
+    /// The id of an `OrderItem` in the return.
     pub item_id: OrderItemId,
     /// A variant of the same product that is for sale. It may be the returned one.
     pub product_id: ProductId,
 }
 
 /// Request to approve a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ApproveReturn {
-    /// A message to the shopper.
+    /// A message to the shopper, up to 1,000 characters.
     #[serde(default)]
     #[garde(inner(custom(lines(1000))))]
     pub message: Option<String>,
-    /// Only for a bank transfer: leaves the refund of a withdrawal's unshipped units pending and due until staff record
-    /// it. By default it is recorded as made at once.
+    /// For a transfer or cash: true leaves the refund of a withdrawal's unshipped units PENDING, and in `refundsDue`
+    /// until `refundPayment` records it. By default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub record_later: bool,
@@ -181,34 +185,34 @@ pub struct ApproveReturn {
 }
 
 /// Request to close a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnMessage {
-    /// A message to the shopper.
+    /// A message to the shopper, up to 1,000 characters.
     #[serde(default)]
     #[garde(inner(custom(lines(1000))))]
     pub message: Option<String>,
 }
 
 /// Request to decline a return.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct DeclineReturn {
-    /// The reason, for the shopper.
+    /// The reason, for the shopper: 1 to 1,000 characters.
     #[garde(custom(lines(1000)), custom(filled))]
     #[schema(min_length = 1)]
     pub message: String,
 }
 
 /// Request to record the arrival of a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ReceiveReturn {
     /// The units that arrived; by default all. The others can be requested again.
     #[serde(default)]
     #[garde(length(min = 1, max = 1000))]
     pub items: Option<Vec<ItemQuantity>>,
-    /// Whether all units that arrived go back into stock. Not together with `restock_items`.
+    /// Whether all units that arrived go back into stock; false by default. Not together with `restock_items`.
     #[serde(default)]
     #[garde(skip)]
     pub restock: bool,
@@ -227,20 +231,20 @@ pub struct ReceiveReturn {
 }
 
 /// Request to refund the received units of a return.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RefundReturn {
-    /// Whether to refund what is left of the shipping cost as well.
+    /// Whether to refund what is left of the shipping cost as well; false by default.
     #[serde(default)]
     pub refund_shipping: bool,
-    /// The previewed amount. If the refund would differ, the request fails with 409.
+    /// The amount that the preview showed. If the refund would differ, nothing is refunded.
     #[serde(default)]
     pub expected_amount: Option<Money>,
-    /// Refund destination; by default back to the payments, gift cards last.
+    /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
-    /// Only for a bank transfer: leaves the refund pending and due until staff record it. By default it is recorded as
-    /// made at once.
+    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
+    /// default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Whether to email the customer; true by default.

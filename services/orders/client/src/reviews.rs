@@ -5,6 +5,7 @@ use std::fmt;
 use domain::rules::{line, lines};
 use domain::{OrderId, ProductGroupId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use products_client::reviews::Review;
 use serde::{Deserialize, Serialize};
@@ -60,7 +61,7 @@ impl fmt::Debug for ListReviewable {
 }
 
 /// A buyer's review. `Debug` does not print the token.
-#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CreateReview {
@@ -70,14 +71,15 @@ pub struct CreateReview {
     #[garde(range(min = 1, max = 5))]
     #[schema(example = 5)]
     pub rating: i32,
-    /// Plain text with line breaks.
+    /// Plain text of up to 5,000 characters.
     #[garde(inner(custom(lines(5000))))]
     pub text: Option<String>,
-    /// The name to show. Without one, the review is anonymous.
+    /// The name to show, of up to 60 characters. Without one, the review is anonymous.
     #[garde(inner(length(chars, max = 60), custom(line)))]
     pub author_name: Option<String>,
     /// The `token` in the fragment of the order's link, instead of a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(secret)]
     pub token: Option<String>,
 }
 

@@ -2,6 +2,7 @@
 
 use domain::{CustomerId, OrderId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -77,7 +78,7 @@ pub struct CustomerSummary {
 }
 
 /// Request to add and remove tags. A tag has 1 to 40 characters and no comma; case and accents are ignored.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct TagOrders {
     /// 1 to 100 orders.

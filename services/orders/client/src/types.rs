@@ -7,6 +7,7 @@ use domain::{
     TaxLine, Tracking, UserId, payment_method,
 };
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
@@ -18,29 +19,34 @@ use crate::summaries::{OrderPaymentStatus, OrderView};
 use crate::{BankTransferInstructions, OrderNumber, PaymentMethodKind};
 
 /// Request to place an order from a cart.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
-    /// Payment method: `hosted`, `paypal`, `bank_transfer`, `cash_on_delivery`, `pay_at_pickup`, `none` (if nothing is
-    /// left to pay), a payment app's `app_…`, or a card token such as `pm_card_visa`.
+    /// The payment method: one of `PaymentOptions.pages`, such as hosted or paypal, bank_transfer, cash_on_delivery,
+    /// pay_at_pickup, none (if nothing is left to pay), or a card token such as pm_card_visa. If the shop does not
+    /// accept it, the request fails with `payment_method_unavailable`. A shopper who already has `Shop.maxOpenOrders`
+    /// orders that await payment gets TOO_MANY_OPEN_ORDERS for another.
     #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
     /// Shipping address. If nothing is shipped, give the billing address here.
+    #[graphql(skip)]
     pub shipping_address: Address,
     /// Billing address, if it differs from the shipping address. It decides the tax on products that are not shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub billing_address: Option<Address>,
-    /// Total shown to the shopper, including shipping and tax. If the actual total differs, the request fails with 409
-    /// `cart_changed`, so that the shopper never pays a price that was not shown.
+    /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
+    /// the request fails with `cart_changed`, also if the cart is already being checked out for another total. The
+    /// order never costs more; it costs less if a price has fallen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_total: Option<Money>,
-    /// Language of the order's emails: `en`, `de` or a tag such as `de-AT`. English if absent or unsupported.
+    /// Language of the order's emails, e.g. de or de-AT; English if it is unsupported. In GraphQL the default is the
+    /// Prost-Language header, or else the best supported match for Accept-Language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
-    /// Version of the terms that the shopper accepted. The request fails with 409 `terms_changed` unless it is the
-    /// current version of the published terms.
+    /// The `Page.version` of the terms that the shopper accepted, which the order stores. If it is not the current
+    /// version of the published terms, no order is placed and the request fails with `terms_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
     /// The shopper's note on the order, at most 1,000 characters.
@@ -51,24 +57,27 @@ pub struct PlaceOrder {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub newsletter_consent: bool,
     /// Whether the shopper asks for the downloads at once, and accepts that this ends the right of withdrawal for them.
+    /// Without it, the downloads are delivered all the same, and the right remains.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download_consent: bool,
-    /// The buyer's EU VAT ID; by default the cart's. A blank removes it.
+    /// The buyer's EU VAT ID, checked as in `setCartVatId`; by default the cart's. A blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub vat_id: Option<String>,
-    /// The shipping method; by default the zone's default method. The request fails with 409
-    /// `shipping_method_unavailable` if the method does not apply to this cart and address. Ignored if nothing is shipped.
+    /// The id of a `ShippingOption`; by default the zone's default method. If the method does not apply to this cart
+    /// and address, no order is placed and the request fails with `shipping_method_unavailable`. Ignored if nothing is
+    /// shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping_method_id: Option<domain::ShippingMethodId>,
-    /// Codes of up to 5 gift cards, which pay first and in this order.
+    /// The codes of up to 5 gift cards, which pay first. If they cover the total, `payment_method` is not used.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 5, max_length = 100)]
+    #[graphql(secret)]
     pub gift_card_codes: Vec<String>,
 }
 
 /// Request to cancel an order.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CancelOrder {
     /// Reason for the cancellation, at most 500 characters.
@@ -78,33 +87,34 @@ pub struct CancelOrder {
 }
 
 /// Request to change an order's addresses.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CorrectAddress {
     /// New shipping address.
     #[garde(dive)]
     pub shipping_address: Address,
-    /// New billing address. If absent, the billing address is unchanged.
+    /// The new billing address. If omitted, the billing address is unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub billing_address: Option<Address>,
 }
 
 /// Request to mark an order as shipped.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ShipOrder {
-    /// Tracking information for the shipment.
+    /// The shipment's tracking details. If the order is already SHIPPED, only these are updated.
     #[serde(default)]
     #[garde(dive)]
     pub tracking: Option<Tracking>,
-    /// Fingerprint (`address_stamp`) of the address printed on the shipping label. If the address has changed since,
-    /// the request fails with 409 `address_changed`.
+    /// Fingerprint of the address on the shipping label, as the order states it. If the address has changed since, the
+    /// request fails with `address_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    /// Confirms the shipment of an order whose payment is disputed. Without it, the request fails with
+    /// `payment_disputed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
@@ -116,9 +126,10 @@ pub struct ShipOrder {
 }
 
 /// Request to mark an order as delivered or picked up.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct DeliverOrder {
-    /// Confirms the pickup of an order whose payment is disputed. Without it, that fails with `payment_disputed`.
+    /// Confirms the pickup of an order whose payment is disputed. Without it, the request fails with
+    /// `payment_disputed`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub ship_anyway: bool,
 }
@@ -550,11 +561,12 @@ impl OrderItem {
     }
 }
 
-/// Some units of one line item.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// Some units of an order's line item. A list may name each line item once.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "OrderItemQuantityInput")]
 pub struct ItemQuantity {
-    /// Id of the line item.
+    /// The id of the `OrderItem`.
     pub item_id: OrderItemId,
     /// Number of units.
     #[schema(example = 1, minimum = 1, maximum = 2_147_483_647)]

@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use domain::{Language, OrderId, ReturnId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -11,14 +12,15 @@ use uuid::Uuid;
 use crate::OrdersClient;
 
 /// A shopper's statement of withdrawal from a contract.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SubmitWithdrawal {
-    /// The shopper's name.
+    /// The shopper's name, 1 to 100 characters without a link.
     #[garde(length(chars, max = 100), custom(is_plain_line))]
     #[schema(min_length = 1)]
     pub name: String,
-    /// The order number, or any other text that identifies the order. It need not match an order.
+    /// The order number, or other text that identifies the order: 1 to 60 characters without a link. It need not match
+    /// an order.
     #[garde(length(chars, max = 60), custom(is_plain_line))]
     #[schema(min_length = 1, example = "P-100001")]
     pub order_number: String,
@@ -26,7 +28,7 @@ pub struct SubmitWithdrawal {
     #[garde(length(max = 254), email)]
     #[schema(example = "ines@example.com")]
     pub email: String,
-    /// Language of the receipt. Defaults to the shop's.
+    /// Language of the receipt, e.g. de. Defaults to the best supported match for the Accept-Language header.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub language: Option<Language>,

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use domain::{Address, Language, Money, OrderId, RefundId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -24,17 +25,18 @@ pub trait AccountsApi: Send + Sync {
 }
 
 /// Body of `POST /order-payments/{order_id}/pay-balance`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct PayBalance {
-    /// `hosted`, `paypal`, or a payment app's `app_…`.
+    /// A payment method from `PaymentOptions.pages`, e.g. hosted.
     #[schema(example = "hosted", max_length = 36)]
     pub payment_method: String,
-    /// Language of the payment page.
+    /// Language of the payment page, e.g. de or de-AT. Defaults to the request's Accept-Language header.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
     /// The order's shipping address, for PayPal or an app. Defaults to the one that the checkout's provider got.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
     pub shipping_address: Option<Address>,
 }
 

@@ -1,5 +1,6 @@
 //! Connections to Stripe and PayPal that an admin saves in the console. See ADR 69 in `docs/adr`.
 
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -48,7 +49,7 @@ pub struct ProviderConnections {
 }
 
 /// Body of `PUT /connections/stripe`. An omitted field keeps its saved value.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectStripe {
     /// The caller's password.
@@ -60,13 +61,13 @@ pub struct ConnectStripe {
     /// The webhook's signing secret (`whsec_…`). The saved one is dropped if the account or mode changes.
     #[schema(value_type = Option<String>, format = Password, max_length = 500)]
     pub webhook_secret: Option<Secret>,
-    /// The storefront's public URL. Required at first, unless `SHOP_URL` is set.
+    /// The storefront's public URL. Required unless it is already saved, or `SHOP_URL` is set.
     #[schema(max_length = 500)]
     pub shop_url: Option<String>,
 }
 
 /// Body of `PUT /connections/paypal`. An omitted field keeps its saved value.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectPayPal {
     /// The caller's password.
@@ -83,7 +84,7 @@ pub struct ConnectPayPal {
     /// The id of the app's webhook. The saved one is dropped if the app changes.
     #[schema(value_type = Option<String>, format = Password, max_length = 500)]
     pub webhook_id: Option<Secret>,
-    /// The storefront's public URL. Required at first, unless `SHOP_URL` is set.
+    /// The storefront's public URL. Required unless it is already saved, or `SHOP_URL` is set.
     #[schema(max_length = 500)]
     pub shop_url: Option<String>,
 }

@@ -4,6 +4,7 @@ use std::fmt;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use domain::{GiftCardId, GiftCardUse, Money, OrderId, UserId};
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::{Batch, Outcomes};
@@ -162,6 +163,8 @@ pub struct SentGiftCards {
 #[serde(transparent)]
 pub struct GiftCardCode(pub String);
 
+graphql::input_as!(GiftCardCode => String, |code| Ok(GiftCardCode(code)));
+
 impl fmt::Debug for GiftCardCode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("GiftCardCode(…)")
@@ -248,25 +251,25 @@ pub struct GiftCardWithCode {
 }
 
 /// Body of `POST /gift-cards`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateGiftCard {
     /// The card's value: more than 0, and at most 100,000,000.
     pub amount: Money,
-    /// Note for staff.
+    /// A note for staff, up to 500 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub note: Option<String>,
 }
 
 /// Body of `PATCH /gift-cards/{id}`. An absent field keeps its value.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateGiftCard {
     /// Whether checkout refuses the card. It keeps its balance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disabled: Option<bool>,
-    /// Note for staff. An empty text clears it.
+    /// A note for staff, up to 500 characters. "" clears it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub note: Option<String>,
@@ -290,11 +293,12 @@ pub struct GiftCardStatus {
 }
 
 /// Body of `POST /gift-cards/check`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CheckGiftCard {
     /// The code. Case, spaces and dashes do not matter.
     #[schema(value_type = String, max_length = 64)]
+    #[graphql(secret)]
     pub code: GiftCardCode,
 }
 

@@ -2,6 +2,7 @@
 
 use domain::payment_method::{self, HOSTED, PAYPAL};
 use domain::{Currency, Money, OrderId, PaymentId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -185,7 +186,7 @@ pub struct StripeStatus {
 }
 
 /// Body of `POST /order-payments/{order_id}/mark-paid`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct MarkPaid {
     /// Note for the audit log, at most 500 characters.
@@ -198,7 +199,7 @@ pub struct MarkPaid {
     /// Whether to confirm an order that waits for its transfer even if a balance stays due.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub confirm: bool,
-    /// The balance that staff were shown. If it differs now, the request fails with 409 `balance_changed`.
+    /// The `Order.balanceDue` that staff were shown. If it differs now, the request fails with `balance_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_balance_due: Option<Money>,
 }

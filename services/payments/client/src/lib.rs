@@ -19,6 +19,7 @@ use axum::http::HeaderName;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use domain::{CorrelationId, Money, OrderId, PaymentId, RefundId, UserId};
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
@@ -309,7 +310,7 @@ impl Refund {
 }
 
 /// Body of `POST /payments/{id}/refunds`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRefund {
     /// Amount to refund. Defaults to the captured amount not yet refunded. When recording the refund of a bank
@@ -323,25 +324,26 @@ pub struct CreateRefund {
     /// calling the provider. Rejected while a refund is pending at the provider, which could still complete it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub returned_elsewhere: bool,
-    /// Total of pending and succeeded refunds that the admin was shown. If the actual total differs, the request fails
-    /// with 409 `refunds_changed`, so that two admins do not issue the same refund.
+    /// The total of pending and succeeded refunds that the admin was shown, so that two admins do not issue the same
+    /// refund. If it differs now, the request fails with `refunds_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_refunded: Option<Money>,
-    /// The `refund_due` that the admin was shown. If it differs now, the request fails with 409 `refunds_changed`, so
-    /// that two admins do not record the same transfer. With it, an amount that covers only a part of a pending refund
-    /// fails with 409 `refund_due_not_covered`.
+    /// The refund due that the admin was shown, so that two admins do not record the same transfer. If it differs now,
+    /// the request fails with `refunds_changed`. With it, an amount that covers only a part of a pending refund fails
+    /// with `refund_due_not_covered`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_refund_due: Option<Money>,
-    /// Only for a bank transfer: leaves the refund pending and due, until a request without this field records it.
+    /// Only for a bank transfer: true leaves the refund pending and due, until a request without this field records it.
+    /// By default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
 }
 
 /// Body of `POST /payments/{id}/refunds/{refund_id}/take-back`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct TakeBackRefund {
-    /// Reason for reverting the refund, 1 to 500 characters.
+    /// The reason for reversing the refund, 1 to 500 characters.
     #[schema(example = "the transfer was never made", min_length = 1, max_length = 500)]
     pub reason: String,
 }

@@ -1,6 +1,7 @@
 //! Stalled refunds: those whose outcome is still unknown after several attempts, and which an admin can resolve.
 
 use domain::{PaymentId, RefundId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -36,7 +37,7 @@ pub enum RefundResolution {
 }
 
 /// Body of `POST /payments/{id}/refunds/{refund_id}/resolve`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ResolveRefund {
     /// What to do with the refund.

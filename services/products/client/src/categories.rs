@@ -4,6 +4,8 @@ use chrono::{DateTime, Utc};
 use domain::rules::filled;
 use domain::{CategoryId, ProductGroupId};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
@@ -89,16 +91,28 @@ pub enum CategorySort {
 
 /// Conditions that fill a category. A product must meet each one that is set. Case and accents are ignored.
 #[derive(
-    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "CategoryRulesInput")]
 pub struct CategoryRules {
-    /// If not empty, the product must have one of these tags.
+    /// If not empty, the product must have one of these tags, ignoring case and accents; 50 at most.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
     #[schema(min_length = 1, max_length = 255)]
     pub tags: Vec<String>,
-    /// If not empty, the product must be of one of these brands.
+    /// If not empty, the product must be of one of these brands, ignoring case and accents; 50 at most.
     #[serde(default)]
     #[garde(length(max = 50), inner(custom(is_label)))]
     #[schema(min_length = 1, max_length = 255)]
@@ -110,54 +124,55 @@ pub struct CategoryRules {
 }
 
 /// A new category.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateCategory {
-    /// Unique among its siblings, ignoring case.
+    /// The category's name, 1 to 100 characters. Must be unique among its siblings, ignoring case.
     #[garde(length(chars, max = 100), custom(filled))]
     #[schema(min_length = 1)]
     pub name: String,
-    /// Short description.
+    /// A short description of the category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 2000))]
     pub description: Option<String>,
-    /// The category that contains it; categories nest up to 10 levels deep.
+    /// The id of the parent category. Categories nest up to 10 levels deep.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub parent_id: Option<CategoryId>,
-    /// Unique name for URLs. Derived from the name by default.
+    /// Unique name for URLs: lower-case letters, digits and hyphens, but not "all". Derived from the name by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_category_slug)))]
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
-    /// Its image: a path on the gateway, or an https URL.
+    /// The category's image: a path on this server, or an https URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_picture_url)))]
     #[schema(max_length = 2048)]
     pub image_url: Option<String>,
-    /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
+    /// Formatted description, up to 20,000 characters. It is sanitised, and the start of its text becomes the
+    /// description unless that is given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 20_000)))]
     pub description_html: Option<String>,
-    /// The default order of its products.
+    /// The default order of the category's products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub sort: Option<CategorySort>,
-    /// The product groups that come first in the manual order.
+    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
     pub product_order: Option<Vec<ProductGroupId>>,
-    /// Products that match are members, besides those assigned by hand.
+    /// Products that match these rules are in the category too. A discount on the category does not cover them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub rules: Option<CategoryRules>,
 }
 
 /// A category update. Omitted fields are unchanged; `null` clears a field.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateCategory {
-    /// Unique among its siblings, ignoring case.
+    /// The category's name, 1 to 100 characters. Must be unique among its siblings, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100), inner(custom(filled)))]
     #[schema(min_length = 1)]
@@ -167,36 +182,39 @@ pub struct UpdateCategory {
     #[garde(inner(length(chars, max = 2000)))]
     #[schema(value_type = Option<String>)]
     pub description: Option<Option<String>>,
-    /// The category that contains it; `null` moves it to the top.
+    /// The id of the parent category; null moves the category to the top level.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<CategoryId>)]
     pub parent_id: Option<Option<CategoryId>>,
-    /// Unique name for URLs. `null` derives it from the name again. A change adds a redirect.
+    /// Unique name for URLs: lower-case letters, digits and hyphens, but not "all". A change adds a redirect; null
+    /// derives it from the name again.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_category_slug))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub slug: Option<Option<String>>,
-    /// Its image: a path on the gateway, or an https URL.
+    /// The category's image: a path on this server, or an https URL.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_picture_url))))]
     #[schema(value_type = Option<String>, max_length = 2048)]
     pub image_url: Option<Option<String>>,
-    /// Formatted description. It is sanitised, and the start of its text becomes `description` unless that is given.
+    /// Formatted description, up to 20,000 characters. It is sanitised, and the start of its text becomes the
+    /// description unless that is given.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 20_000))))]
     #[schema(value_type = Option<String>)]
     pub description_html: Option<Option<String>>,
-    /// The default order of its products.
+    /// The default order of the category's products.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<CategorySort>)]
     pub sort: Option<Option<CategorySort>>,
-    /// The product groups that come first in the manual order.
+    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
+    #[graphql(with = null_clears)]
     pub product_order: Option<Vec<ProductGroupId>>,
-    /// Products that match are members, besides those assigned by hand.
+    /// Products that match these rules are in the category too. A discount on the category does not cover them.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(dive)]
     #[schema(value_type = Option<CategoryRules>)]

@@ -3,6 +3,7 @@
 use domain::rules::{filled, line};
 use domain::{CustomerGroupId, UserId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -65,13 +66,14 @@ pub struct CustomerGroup {
 }
 
 /// The fields of a new or changed customer group. An absent field keeps its value.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CustomerGroupFields {
     /// The name, which is unique, ignoring case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100), inner(custom(filled), custom(line)))]
     #[schema(min_length = 1)]
+    #[graphql(skip)]
     pub name: Option<String>,
     /// Whether the storefront shows members prices without tax. False for a new group by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -89,9 +91,9 @@ pub struct Membership {
 }
 
 /// The new group of an account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SetMembership {
-    /// The group; null for none.
+    /// The account's new group; null for none.
     pub group_id: Option<CustomerGroupId>,
 }

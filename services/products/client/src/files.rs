@@ -7,6 +7,7 @@ use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use domain::{FileUploadId, ProductFileId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
@@ -117,20 +118,20 @@ pub struct ProductFile {
 }
 
 /// A file to upload.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CreateFileUpload {
-    /// The variant.
+    /// The variant's id. A variant has at most 50 files.
     pub product_id: ProductId,
-    /// The name under which buyers save it, such as `Recipes.epub`.
+    /// The name under which buyers save the file, of up to 200 characters.
     #[garde(length(chars, min = 1, max = 200), custom(is_file_name))]
     pub name: String,
-    /// Its size in bytes.
+    /// The file's size, from 1 to 2,147,483,647 bytes.
     #[garde(range(min = 1, max = MAX_FILE_BYTES))]
     #[schema(example = 1, maximum = 2_147_483_647)]
     pub size_bytes: u32,
-    /// A file of this variant that the finished upload replaces.
+    /// A file of this variant to replace. Earlier buyers get the new file through their existing links.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces_id: Option<ProductFileId>,
 }

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use domain::rules::line;
 use domain::{CategoryId, MetadataChange, Money, ProductGroupId, ProductId, ProductInput, QuantityRule};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -156,17 +158,7 @@ pub struct ProductGroup {
 
 /// The alt text of a product image.
 #[derive(
-    Debug,
-    Clone,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    ToSchema,
-    Validate,
-    graphql::SimpleObject,
-    graphql::InputObject,
-    Bounds,
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, InputObject, Bounds,
 )]
 #[serde(deny_unknown_fields)]
 #[graphql(input_name = "ImageAltInput")]
@@ -182,7 +174,7 @@ pub struct ImageAlt {
 
 /// The colour of an option value.
 #[derive(
-    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, graphql::InputObject,
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, InputObject,
 )]
 #[serde(deny_unknown_fields)]
 #[graphql(input_name = "SwatchInput")]
@@ -207,108 +199,112 @@ pub struct GroupOption {
 }
 
 /// Changes to a group and all its variants. Absent fields keep their value; `null` clears it.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateGroup {
-    /// The product's name, without options.
+    /// The product's name without options, 1 to 255 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_label)))]
     #[schema(min_length = 1, max_length = 255)]
     pub name: Option<String>,
-    /// Unique name for URLs.
+    /// Unique name for URLs: lower-case letters, digits and hyphens. A change adds a redirect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_slug)))]
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
-    /// Plain description. Changing it alone removes the formatted one.
+    /// Plain description, up to 50,000 characters. Changing it alone removes the formatted one.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_DESCRIPTION_CHARS))))]
     #[schema(value_type = Option<String>)]
     pub description: Option<Option<String>>,
-    /// The group's formatted description. It is sanitised, and its text becomes `description` unless that is given.
+    /// Formatted description, up to 100,000 characters. It is sanitised, and its text becomes the description unless
+    /// that is given.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
     #[schema(value_type = Option<String>)]
     pub description_html: Option<Option<String>>,
-    /// Brand or vendor.
+    /// Brand or vendor, up to 255 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_label))))]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub brand: Option<Option<String>>,
-    /// The manufacturer's name and contact details, as plain text.
+    /// The manufacturer's name and contact details, as plain text of up to 2,000 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 2000))))]
     #[schema(value_type = Option<String>)]
     pub manufacturer: Option<Option<String>>,
-    /// Warnings and safety information, as plain text.
+    /// Warnings and safety information, as plain text of up to 10,000 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 10_000))))]
     #[schema(value_type = Option<String>)]
     pub safety_information: Option<Option<String>>,
-    /// The page title for search engines.
+    /// The page title for search engines, up to 255 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 255), custom(line))))]
     #[schema(value_type = Option<String>)]
     pub seo_title: Option<Option<String>>,
-    /// The page description for search engines.
+    /// The page description for search engines, up to 1,000 characters.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = 1000))))]
     #[schema(value_type = Option<String>)]
     pub seo_description: Option<Option<String>>,
-    /// The complete new list of alt texts.
+    /// The complete new list of up to 250 alt texts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive, length(max = 250))]
+    #[graphql(with = null_clears)]
     pub image_alts: Option<Vec<ImageAlt>>,
-    /// The complete new list of swatches.
+    /// The complete new list of up to 250 swatches.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive, length(max = 250))]
+    #[graphql(with = null_clears)]
     pub swatches: Option<Vec<Swatch>>,
-    /// Tags for search and filters.
+    /// Up to 250 tags for search and filters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
     #[schema(min_length = 1, max_length = 255)]
     pub tags: Option<Vec<String>>,
-    /// All its categories, the main one first.
+    /// Up to 50 categories, the main one first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_CATEGORIES)))]
     pub category_ids: Option<Vec<CategoryId>>,
-    /// The gallery. A variant keeps an image of its own unless that is removed from the gallery.
+    /// The gallery, up to 250 images. A variant keeps an image of its own unless that is removed from the gallery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_IMAGES), inner(custom(is_picture_url))))]
     #[schema(max_length = 2048)]
     pub images: Option<Vec<String>>,
-    /// Shoppers cannot list, find or buy a draft.
+    /// true unpublishes all variants; false publishes them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub draft: Option<bool>,
-    /// An unlisted product sells by its link, and is in no list or search.
+    /// An unlisted product sells by its link, and is in no list, search, sitemap or feed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub unlisted: Option<bool>,
-    /// The quantities of each variant that a shopper can order.
+    /// The quantities of each variant that a shopper can order. Drafts and order edits are exempt.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(skip)]
     #[schema(value_type = Option<QuantityRule>)]
     pub quantity_rule: Option<Option<QuantityRule>>,
-    /// True excludes all variants from returns, unless they are damaged, wrong or not as described.
+    /// True excludes all variants from returns in later orders, unless they are damaged, wrong or not as described.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub final_sale: Option<bool>,
-    /// The complete new list of hand-picked related groups.
+    /// The complete new list of up to 24 hand-picked related product groups.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 24)))]
+    #[graphql(with = null_clears)]
     pub related_ids: Option<Vec<ProductGroupId>>,
-    /// Changes to the public metadata of every variant. Other keys keep their values.
+    /// Changes to the public metadata of every variant, such as custom fields. Other keys keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(skip)]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
-    /// The complete new list of options.
+    /// The complete new list of up to 3 options: adds, renames, reorders and removes them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(are_option_changes)))]
     #[schema(max_items = 3)]
     pub options: Option<Vec<OptionChange>>,
-    /// The version that was read. If it has changed since, nothing is written.
+    /// The version that was read. If it has changed since, the request fails with `product_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub expected_version: Option<i64>,
@@ -316,17 +312,19 @@ pub struct UpdateGroup {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(max_items = 20)]
+    #[graphql(skip)]
     pub inputs: Option<Vec<ProductInput>>,
 }
 
 /// An option that a group keeps, renames or gains.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "GroupOptionInput")]
 pub struct OptionChange {
-    /// Its name from now on.
+    /// The option's new name.
     #[schema(min_length = 1, max_length = 255)]
     pub name: String,
-    /// Its name so far, if it is renamed.
+    /// The option's current name, if it is being renamed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous_name: Option<String>,
     /// For a new option: the value of the existing variants.
@@ -341,13 +339,13 @@ fn are_option_changes(options: &[OptionChange], (): &()) -> garde::Result {
 }
 
 /// One change to all variants of several groups.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct BulkUpdate {
     /// The groups: 1 to 100, with at most 5,000 variants in total.
     #[garde(length(min = 1, max = MAX_LISTS))]
     pub group_ids: Vec<ProductGroupId>,
-    /// Shoppers cannot list, find or buy a draft.
+    /// true unpublishes the variants; false publishes them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub draft: Option<bool>,
@@ -359,6 +357,7 @@ pub struct BulkUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(pattern = r"^[+-]?[0-9]*\.?[0-9]*$")]
+    #[graphql(skip)]
     pub price_change_percent: Option<String>,
     /// A category to add.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -368,7 +367,7 @@ pub struct BulkUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub remove_category_id: Option<CategoryId>,
-    /// Tags to add.
+    /// Tags to add. A product has at most 250.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = MAX_TAGS), inner(custom(is_label))))]
     #[schema(min_length = 1, max_length = 255)]
@@ -381,10 +380,10 @@ pub struct BulkUpdate {
 }
 
 /// Request to duplicate a group.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct DuplicateGroup {
-    /// The duplicate's name, without options.
+    /// The duplicate's name without options, 1 to 255 characters.
     #[garde(custom(is_label))]
     #[schema(min_length = 1, max_length = 255)]
     pub name: String,

@@ -14,6 +14,7 @@ use axum::body::Bytes;
 use chrono::{DateTime, Utc};
 use domain::{Currency, Money, OrderId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -122,6 +123,7 @@ pub struct RemoteImages {
 pub struct ImportId(pub Uuid);
 
 graphql::output_as!(ImportId => graphql::ID);
+graphql::input_as!(ImportId => Uuid, |id| Ok(ImportId(id)));
 
 impl fmt::Display for ImportId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -138,13 +140,13 @@ impl FromStr for ImportId {
 }
 
 /// A file that is about to be uploaded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateImport {
-    /// The name to show. The format is detected from the contents.
+    /// The name to show, up to 255 characters. The format is detected from the contents.
     #[garde(length(chars, min = 1, max = 255))]
     pub file_name: String,
-    /// The file's size; 200 MB at most.
+    /// The file's size in bytes; 200 MB at most.
     #[garde(skip)]
     #[schema(maximum = 209715200)]
     pub size_bytes: u64,
@@ -152,7 +154,18 @@ pub struct CreateImport {
 
 /// How a file is read and applied.
 #[derive(
-    Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds,
+    Debug,
+    Clone,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    ToSchema,
+    Validate,
+    graphql::SimpleObject,
+    Bounds,
+    InputObject,
 )]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportOptions {
@@ -188,8 +201,11 @@ pub struct ImportOptions {
 }
 
 /// A heading of an imported file and its meaning.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, graphql::SimpleObject, Bounds, InputObject,
+)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "HeadingMappingInput")]
 pub struct HeadingMapping {
     /// The heading in the file.
     #[garde(length(chars, max = 1000))]

@@ -3,6 +3,7 @@
 use domain::rules::{filled, line};
 use domain::{Address, LocationId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -29,15 +30,16 @@ pub struct Location {
 }
 
 /// The fields of a location. An absent field keeps its value.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct LocationFields {
     /// The name, which a new location needs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, min = 1, max = 100), inner(custom(filled), custom(line)))]
+    #[graphql(skip)]
     pub name: Option<String>,
-    /// Whether its stock counts towards online sales. Default: true.
+    /// Whether its stock counts towards online sales. A change puts that stock on sale, or takes it off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sells_online: Option<bool>,
     /// The sender on shipping labels. `null` returns to the seller's address.

@@ -8,6 +8,8 @@ use chrono::{DateTime, Utc};
 use domain::rules::{filled, line};
 use domain::{CategoryId, Currency, CustomerGroupId, Money, Percent, PriceListId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
+use graphql::input::null_clears;
 use openapi::{Bounds, IntoParams, ToSchema};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -74,6 +76,7 @@ pub trait PriceListsApi: Send + Sync {
 pub struct Number(pub Decimal);
 
 graphql::output_as!(Number => graphql::Decimal);
+graphql::input_as!(Number => graphql::Decimal, graphql::scalars::from_str);
 
 impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -173,7 +176,7 @@ pub struct PriceList {
 }
 
 /// The fields of a new or changed price list. An absent field keeps its value, and null clears an optional one.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct PriceListFields {
@@ -181,23 +184,28 @@ pub struct PriceListFields {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 100), inner(custom(filled), custom(line)))]
     #[schema(min_length = 1)]
+    #[graphql(skip)]
     pub name: Option<String>,
     /// The currency of the prices. It cannot be changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "CHF", pattern = "^[A-Z]{3}$")]
+    #[graphql(skip)]
     pub currency_code: Option<Currency>,
-    /// The countries in which the list applies; empty for all.
+    /// The countries in which the list applies, such as CH; empty for all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 250))]
     #[schema(pattern = "^[A-Za-z]{2}$")]
+    #[graphql(with = null_clears)]
     pub country_codes: Option<Vec<String>>,
-    /// The quantity of one variant from which the list applies. Defaults to 1.
+    /// The quantity of one variant from which the list applies, 1 to 999. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 999))]
+    #[graphql(with = null_is_one)]
     pub min_quantity: Option<i32>,
-    /// The categories to which the percentage applies, with their subcategories; empty for all products.
+    /// Up to 50 categories to which the percentage applies, with their subcategories; empty for all products.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 50))]
+    #[graphql(with = null_clears)]
     pub category_ids: Option<Vec<CategoryId>>,
     /// The customer group whose members get the prices; null for all shoppers.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
@@ -236,19 +244,20 @@ pub struct PriceListFields {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Number>)]
     pub price_ending: Option<Option<Number>>,
-    /// The fixed prices to set or remove. Those of other variants stay.
+    /// Up to 10,000 fixed prices to set or remove. Those of other variants stay.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 10_000))]
     pub prices: Vec<PriceChange>,
 }
 
 /// A fixed price to set or remove.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ListPriceInput")]
 pub struct PriceChange {
     /// The variant.
     pub product_id: ProductId,
-    /// The price in the list's currency; null removes it.
+    /// The price in the list's currency. In an update, null removes the fixed price.
     pub amount: Option<Number>,
 }
 
@@ -297,4 +306,8 @@ pub struct PriceExport {
     pub csv: String,
     /// The cursor of the next part; null after the last.
     pub next_cursor: Option<String>,
+}
+
+fn null_is_one(quantity: Option<Option<i32>>) -> Option<i32> {
+    quantity.map(|quantity| quantity.unwrap_or(1))
 }

@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use domain::rules::line;
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Page, PageQuery};
@@ -61,6 +62,7 @@ pub trait RedirectsApi: Send + Sync {
 pub struct RedirectId(pub Uuid);
 
 graphql::output_as!(RedirectId => graphql::ID);
+graphql::input_as!(RedirectId => Uuid, |id| Ok(RedirectId(id)));
 
 impl std::fmt::Display for RedirectId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -82,14 +84,15 @@ pub struct Redirect {
 }
 
 /// A new redirect.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRedirect {
-    /// The old path, or a URL with that path. With a query string, only requests that have it are redirected.
+    /// The old path, or a URL with that path. Case and a trailing slash are ignored. With a query string, only requests
+    /// that have it are redirected.
     #[garde(length(chars, max = 2048))]
     #[schema(min_length = 1)]
     pub from: String,
-    /// A path, or an http or https URL.
+    /// The target: a path, or an http or https URL, of up to 2,048 bytes.
     #[garde(length(chars, max = 2048))]
     #[schema(min_length = 1)]
     pub to: String,

@@ -4,6 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use domain::rules::{filled, lines};
 use domain::{IncomingStockId, LocationId, OrderId, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, ErrorBody, Page, PageQuery};
@@ -59,13 +60,14 @@ pub struct ShortOrder {
 }
 
 /// A stock count.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CountStock {
-    /// Up to 1,000 items. One that fails is reported in its result and skipped.
+    /// 1 to 1,000 items. One that fails is reported in its result and skipped. In GraphQL, pass a long list as a
+    /// variable.
     #[garde(length(min = 1, max = MAX_IDS), dive)]
     pub items: Vec<CountedUnits>,
-    /// The reason, for the history. Default: "counted".
+    /// The reason, for the history; 1 to 500 characters. Defaults to "counted".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(filled), custom(lines(500))))]
     #[schema(min_length = 1)]
@@ -73,9 +75,10 @@ pub struct CountStock {
 }
 
 /// The counted units of a variant at one location.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "CountedUnitsInput")]
 pub struct CountedUnits {
     /// The variant's id.
     pub product_id: ProductId,
@@ -85,7 +88,8 @@ pub struct CountedUnits {
     /// The units on the shelf, including those that are sold and not yet shipped.
     #[garde(range(min = 0, max = MAX_UNITS))]
     pub on_hand: i32,
-    /// The location's units on hand that the caller read. If they have changed, the item fails with `stock_changed`.
+    /// The location's units on hand that the client last read. If they have changed since, the item fails with
+    /// `stock_changed`. A sale does not change them; a parcel does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_on_hand: Option<i32>,
 }
@@ -104,19 +108,20 @@ pub struct CountResult {
 }
 
 /// A number of units of a variant.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "ProductQuantityInput")]
 pub struct ProductQuantity {
     /// The variant's id.
     pub product_id: ProductId,
-    /// The number of units.
+    /// The number of units, at least 1.
     #[garde(range(min = 1, max = MAX_UNITS))]
     pub quantity: i32,
 }
 
 /// Units that arrive at a location or leave it, other than with an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct AdjustOnHand {
@@ -125,17 +130,17 @@ pub struct AdjustOnHand {
     /// Default: the default location.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
-    /// Units to add, or to remove if negative.
+    /// The number of units to add; negative to remove units.
     #[garde(range(min = -1_000_000_000, max = MAX_UNITS))]
     pub change: i32,
-    /// The reason, for the history.
+    /// The reason, for the history; 1 to 500 characters.
     #[garde(custom(filled), custom(lines(500)))]
     #[schema(min_length = 1)]
     pub reason: String,
 }
 
 /// A transfer between two locations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct TransferStock {
@@ -143,7 +148,7 @@ pub struct TransferStock {
     pub from_location_id: LocationId,
     /// The location that receives them.
     pub to_location_id: LocationId,
-    /// Up to 1,000 variants.
+    /// 1 to 1,000 variants.
     #[garde(length(min = 1, max = MAX_IDS), dive)]
     pub items: Vec<ProductQuantity>,
 }
@@ -164,22 +169,24 @@ pub struct IncomingStock {
 }
 
 /// An expected delivery.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct CreateIncomingStock {
-    /// Default: the default location.
+    /// The id of the receiving location. Defaults to the default location.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
     /// The expected date of arrival, in the years 2000 to 2100.
     pub expected_on: NaiveDate,
-    /// Up to 1,000 variants.
+    /// 1 to 1,000 variants.
     #[garde(length(min = 1, max = MAX_IDS), dive)]
     pub items: Vec<ProductQuantity>,
 }
 
 /// A change to incoming stock. An absent field keeps its value.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject,
+)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
 pub struct UpdateIncomingStock {
@@ -193,22 +200,23 @@ pub struct UpdateIncomingStock {
 }
 
 /// Incoming stock that has arrived.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ReceiveStock {
-    /// Up to 1,000 items, each named once.
+    /// 1 to 1,000 items, each named once.
     #[garde(length(min = 1, max = MAX_IDS), dive)]
     pub items: Vec<ReceivedUnits>,
 }
 
 /// The units of one entry of incoming stock that have arrived.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 #[garde(allow_unvalidated)]
+#[graphql(input_name = "ReceivedUnitsInput")]
 pub struct ReceivedUnits {
     /// The id of the incoming stock.
     pub id: IncomingStockId,
-    /// Default: all that are expected. With fewer, the rest stays incoming.
+    /// Defaults to all expected units. With fewer, the rest stays incoming.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = MAX_UNITS))]
     pub quantity: Option<i32>,

@@ -3,6 +3,7 @@
 use domain::rules::filled;
 use domain::{LocationId, Metadata, Money, ProductId};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::changes::ChangeQuery;
@@ -42,17 +43,19 @@ fn is_reason(text: &str, (): &()) -> garde::Result {
 }
 
 /// New stock and prices of one product. Absent fields keep their value.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "SkuUpdateInput")]
 pub struct SkuUpdate {
     /// The product's SKU.
     #[schema(min_length = 1, max_length = 255)]
     pub sku: String,
-    /// The new available stock, which excludes the units of all orders placed so far.
+    /// The new number of units available for sale. It excludes the units of all orders placed so far, shipped or not.
+    /// For the units on the shelf, give `on_hand` instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1000000000)]
     pub stock_quantity: Option<i32>,
-    /// The stock that the caller read. If it has changed since, the item fails with `stock_changed`.
+    /// The stock quantity that the client last read. If it has changed since, the item fails with `stock_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0)]
     pub expected_stock_quantity: Option<i32>,
@@ -60,17 +63,18 @@ pub struct SkuUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1000000000)]
     pub on_hand: Option<i32>,
-    /// The units on hand that the caller read. If they have changed since, the item fails with `stock_changed`.
+    /// The location's units on hand that the client last read. If they have changed since, the item fails with
+    /// `stock_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_on_hand: Option<i32>,
     /// The location of `on_hand`. Default: the default location.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
-    /// The version that the caller read. If it has changed since, the item fails with `product_changed`.
+    /// The `Product.version` that the client last read. If it has changed since, the item fails with `product_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub expected_version: Option<i64>,
-    /// Price of one unit.
+    /// The price per unit; must not be negative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
     /// The struck-out price: higher than the price, in the same currency. `null` removes it.

@@ -6,6 +6,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use domain::rules::filled;
 use domain::{BundleComponent, CategoryId, Metadata, Money, ProductGroupId, ProductId, PurchaseRules};
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::Page;
@@ -291,24 +292,27 @@ impl Precondition {
 }
 
 /// A stock adjustment. Give exactly one of `set` and `adjust`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct StockAdjustment {
-    /// New available quantity, without the units that are sold and not yet shipped. For a count, use `/stock/counts`.
+    /// The new number of units available for sale, without those that are sold and not yet shipped. For the units on
+    /// the shelf, record a stock count.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     #[schema(maximum = 1000000000)]
+    #[graphql(name = "setTo")]
     pub set: Option<i32>,
-    /// Units to add, or to remove if negative.
+    /// The number of units to add; negative to remove units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(minimum = -1000000000, maximum = 1000000000)]
+    #[graphql(name = "change")]
     pub adjust: Option<i32>,
-    /// Stock that the caller last read. If it has changed, the adjustment is rejected.
+    /// The stock quantity that the client last read. If it has changed since, the request fails with `stock_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 0))]
     pub expected_stock: Option<i32>,
-    /// Reason, recorded in the stock history.
+    /// The reason, for the stock history; 1 to 500 characters.
     #[garde(length(chars, max = 500), custom(filled))]
     #[schema(min_length = 1)]
     pub reason: String,

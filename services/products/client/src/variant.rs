@@ -9,13 +9,14 @@ use serde::{Deserialize, Serialize};
 use crate::rules::{MAX_OPTIONS, is_label};
 
 /// One choice that distinguishes a variant, such as Size: M.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "ProductOptionInput")]
 pub struct ProductOption {
-    /// The option's name, such as Size.
+    /// The option's name, such as Size; 1 to 255 characters.
     #[schema(min_length = 1, max_length = 255)]
     pub name: String,
-    /// The variant's value, such as M.
+    /// The variant's value, such as M; 1 to 255 characters.
     #[schema(min_length = 1, max_length = 255)]
     pub value: String,
 }
@@ -84,6 +85,20 @@ pub struct NetContent {
     /// The unit of the amount.
     pub unit: ContentUnit,
 }
+
+/// The quantity in one unit of a variant, such as 750 ml.
+#[derive(graphql::InputObject)]
+struct NetContentInput {
+    /// The amount, from 0.001 to 1,000,000.
+    amount: graphql::Decimal,
+    /// The unit of the amount.
+    unit: ContentUnit,
+}
+
+graphql::input_as!(NetContent => NetContentInput, |NetContentInput { amount, unit }| {
+    let invalid = |_| graphql::input::InputError::invalid("must be a decimal number").of("amount");
+    Ok(NetContent { amount: amount.0.parse().map_err(invalid)?, unit })
+});
 
 /// A unit of net content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]

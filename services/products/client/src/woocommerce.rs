@@ -4,6 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 use garde::Validate;
+use graphql::InputObject;
 use openapi::{Bounds, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::imports::Source;
@@ -64,28 +65,30 @@ impl From<FetchWooCommerce> for FetchShop {
 }
 
 /// A shop, and the records to fetch from it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct FetchShop {
     /// The shop's software.
     #[garde(skip)]
     pub source: Source,
-    /// The records to fetch. WooCommerce has settings, products, customers, orders, discounts, reviews and content.
-    /// Shopify has content.
+    /// The records to fetch. WooCommerce has SETTINGS, PRODUCTS, CUSTOMERS, ORDERS, DISCOUNTS, REVIEWS and CONTENT,
+    /// which are best imported in this order. Shopify has CONTENT.
     #[garde(skip)]
     pub records: RecordKind,
-    /// The URL of the site's home page, with `https://`.
+    /// The URL of the site's home page, with `https://`; up to 200 characters.
     #[garde(length(chars, min = 1, max = 200))]
     pub url: String,
-    /// The consumer key of a WooCommerce API key with read access.
+    /// The consumer key of a WooCommerce API key with read access. It is not stored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, min = 1, max = 200)))]
     #[schema(format = Password)]
+    #[graphql(secret)]
     pub consumer_key: Option<String>,
-    /// The consumer secret of that key.
+    /// The consumer secret of that key. It is not stored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, min = 1, max = 200)))]
     #[schema(format = Password)]
+    #[graphql(secret)]
     pub consumer_secret: Option<String>,
 }
 
@@ -107,22 +110,24 @@ impl fmt::Debug for FetchShop {
 }
 
 /// A WooCommerce shop, and the records to fetch from it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct FetchWooCommerce {
     /// The records to fetch.
     #[garde(skip)]
     pub kind: WooCommerceKind,
-    /// The URL of the site's home page, with `https://`.
+    /// The URL of the site's home page, with `https://`; up to 200 characters.
     #[garde(length(chars, min = 1, max = 200))]
     pub url: String,
-    /// The consumer key of an API key with read access.
+    /// The consumer key of an API key with read access. It is not stored.
     #[garde(length(chars, min = 1, max = 200))]
     #[schema(format = Password)]
+    #[graphql(secret)]
     pub consumer_key: String,
-    /// The consumer secret of that key.
+    /// The consumer secret of that key. It is not stored.
     #[garde(length(chars, min = 1, max = 200))]
     #[schema(format = Password)]
+    #[graphql(secret)]
     pub consumer_secret: String,
 }
 

@@ -1,6 +1,7 @@
 //! Customers' address books.
 
 use domain::{Address, SavedAddressId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -26,10 +27,10 @@ pub struct AddressBook {
 }
 
 /// `POST /addresses`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SaveAddress {
-    /// The entry to replace. If absent, the address is added, unless an identical one exists.
+    /// The id of the entry to replace. If omitted, the address is added, unless an identical one exists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<SavedAddressId>,
     /// The address.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use axum::response::{IntoResponse, Response};
 use chrono::{DateTime, Utc};
 use domain::ApiKeyId;
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
@@ -37,16 +38,16 @@ pub struct ApiKey {
 }
 
 /// `POST /api-keys`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateApiKey {
-    /// Name of 1 to 100 characters.
+    /// The key's name, 1 to 100 characters, e.g. that of the system that will use it.
     #[schema(example = "Warehouse", min_length = 1, max_length = 100)]
     pub name: String,
     /// At least one permission. The caller must have each of them.
     #[schema(min_items = 1, max_items = 14)]
     pub permissions: Vec<Permission>,
-    /// A time in the future. If omitted, the key does not expire.
+    /// When the key stops working. If omitted, it does not expire.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<DateTime<Utc>>,
 }

@@ -1,6 +1,7 @@
 //! The state of scheduled backups, and the bucket that an admin connects for them.
 
 use chrono::{DateTime, Utc};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -109,10 +110,11 @@ pub struct BackupConnection {
 }
 
 /// An S3-compatible bucket and its access key.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
+#[graphql(input_name = "BackupBucketInput")]
 pub struct BackupBucket {
-    /// The bucket's name or S3 URL, optionally with a prefix.
+    /// The bucket's name or S3 URL, optionally with a prefix: `s3://my-bucket/backups`.
     #[schema(example = "s3://my-bucket/backups", max_length = 500)]
     pub url: String,
     /// The storage server's URL. The default is Amazon S3.
@@ -130,7 +132,7 @@ pub struct BackupBucket {
 }
 
 /// `POST /connections/backups/key`
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateRecoveryKey {
     /// The caller's password.
@@ -153,15 +155,16 @@ pub struct RecoveryKey {
 }
 
 /// `PUT /connections/backups`. An omitted field keeps its saved value.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectBackups {
     /// The caller's password.
     #[schema(value_type = String, format = Password, max_length = 72)]
     pub password: Secret,
-    /// The bucket.
+    /// The bucket that receives the backups.
     pub bucket: Option<BackupBucket>,
-    /// The public `age` key (X25519) to encrypt to.
+    /// The public `age` key (X25519) to encrypt to: that of a recovery key, or one from `age-keygen`. Earlier backups
+    /// need the earlier key.
     #[schema(max_length = 500)]
     pub public_key: Option<String>,
 }

@@ -6,6 +6,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, ConfigError, Env, Error};
@@ -47,7 +48,7 @@ pub trait EmailConnectionApi: Send + Sync {
 }
 
 /// An admin's confirmation of a change.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct Confirmation {
     /// The caller's password.
@@ -111,30 +112,30 @@ pub enum MailSecurity {
 }
 
 /// `PUT /connections/email`
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectEmail {
     /// The caller's password.
     #[schema(value_type = String, format = Password, max_length = 72)]
     pub password: Secret,
-    /// The server's name or IP address.
+    /// The mail server's name or IP address.
     #[schema(max_length = 500)]
     pub host: String,
-    /// The server's port. The default depends on `security`.
+    /// The mail server's port. The default depends on `security`.
     #[schema(minimum = 1, maximum = 65535)]
     pub port: Option<i32>,
     /// The encryption. Without any, a login is allowed only for a server on the same machine.
     pub security: MailSecurity,
-    /// The user name at the server.
+    /// The user name at the mail server.
     #[schema(max_length = 500)]
     pub username: Option<String>,
-    /// The password at the server.
+    /// The password at the mail server.
     #[schema(value_type = Option<String>, format = Password, max_length = 500)]
     pub smtp_password: Option<Secret>,
-    /// The sender's address, optionally after a name.
+    /// The sender's address, optionally after a name: `Teahouse <orders@example.com>`.
     #[schema(example = "Teahouse <orders@example.com>", max_length = 500)]
     pub sender: String,
-    /// The storefront's public URL. Required unless `SHOP_URL` is set.
+    /// The storefront's public URL. Required unless the shop already knows it, as from `SHOP_URL`.
     #[schema(max_length = 500)]
     pub shop_url: Option<String>,
 }

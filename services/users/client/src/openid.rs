@@ -1,6 +1,7 @@
 //! Login with an OpenID Connect provider. See ADR 89 in `docs/adr`.
 
 use chrono::{DateTime, Utc};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -52,10 +53,11 @@ pub struct ProviderOffer {
 }
 
 /// `POST /provider-login/begin`
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct BeginProviderLogin {
-    /// The redirect URI: `/login` at the shop's URL (the default) or at `BACKEND_URL`.
+    /// The redirect URI: `/login` at the shop's URL (the default) or at the server's BACKEND_URL. Any other URL is
+    /// rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub redirect_uri: Option<String>,
@@ -71,17 +73,19 @@ pub struct ProviderLogin {
 }
 
 /// `POST /provider-login/complete`
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CompleteProviderLogin {
-    /// The latest `attempt` of this login.
+    /// The latest `attempt` of this login: from its start, or from the response that asked for a TOTP code.
     #[schema(value_type = String, format = Password, max_length = 8000)]
+    #[graphql(secret)]
     pub attempt: Secret,
     /// The parameter `state` of the URL to which the provider sent the browser.
     #[schema(value_type = String, format = Password, max_length = 8000)]
     pub state: Secret,
     /// The parameter `code` of that URL.
     #[schema(value_type = String, format = Password, max_length = 8000)]
+    #[graphql(secret)]
     pub code: Secret,
     /// A TOTP or recovery code, after a response without a session.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -134,16 +138,17 @@ pub struct LoginConnection {
 }
 
 /// `PUT /connections/login`
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectLogin {
     /// The caller's password.
     #[schema(value_type = String, format = Password, max_length = 72)]
     pub password: Secret,
-    /// The provider's name on the login button.
+    /// The provider's name on the login button, at most 40 characters.
     #[schema(example = "Google", min_length = 1, max_length = 40)]
     pub name: String,
-    /// The provider's issuer URL. It must use HTTPS, unless it is on the shop's machine.
+    /// The provider's issuer URL, such as `https://accounts.google.com`. It must use HTTPS, unless it is on the shop's
+    /// machine.
     #[schema(example = "https://accounts.google.com", max_length = 500)]
     pub issuer: String,
     /// The shop's client id at the provider.
@@ -152,7 +157,7 @@ pub struct ConnectLogin {
     /// The client's secret. Omit it to keep the saved one, if the issuer and the client id stay the same.
     #[schema(value_type = Option<String>, format = Password, max_length = 500)]
     pub client_secret: Option<Secret>,
-    /// The storefront's public URL. Required at first, unless `SHOP_URL` is set.
+    /// The storefront's public URL. Required unless it is already saved, or `SHOP_URL` is set.
     #[schema(max_length = 500)]
     pub shop_url: Option<String>,
 }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use domain::UserId;
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -14,7 +15,7 @@ use crate::{LoginAnswer, Secret, UsersClient};
 const TEST_EMAIL_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// `POST /setup/admin`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct FirstAdmin {
     /// The token of the setup link. The demo admin omits it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -64,13 +65,14 @@ pub struct TestEmail {
 }
 
 /// Request to render a customer email with example data.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewEmail {
     /// The email and its wording, which is not saved.
     pub wording: shop_settings::EmailText,
-    /// Whether to also send it to the caller.
+    /// Whether to also send it to the caller's own address. A shop can send 20 test emails an hour.
     #[serde(default)]
+    #[graphql(default = false)]
     pub send: bool,
 }
 

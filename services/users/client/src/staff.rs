@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use domain::{Language, UserId};
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error, Permission, Permissions};
@@ -78,22 +79,22 @@ pub struct StaffInvitation {
 }
 
 /// `POST /staff/roles`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateStaffRole {
     /// Name of 1 to 64 characters. Must be unique, ignoring case.
     #[schema(example = "Accounting", min_length = 1, max_length = 64)]
     pub name: String,
-    /// At least one permission.
+    /// At least one permission. The caller must have each of them.
     #[schema(min_items = 1, max_items = 100)]
     pub permissions: Vec<Permission>,
 }
 
 /// `PATCH /staff/roles/{id}`. Omitted fields are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct UpdateStaffRole {
-    /// A new name.
+    /// The new name: 1 to 64 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub name: Option<String>,
@@ -104,7 +105,7 @@ pub struct UpdateStaffRole {
 }
 
 /// `POST /staff/members/{id}/role`
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct SetStaffRole {
     /// The new role.
@@ -112,7 +113,7 @@ pub struct SetStaffRole {
 }
 
 /// `POST /staff/invitations`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct InviteStaff {
     /// The email address to invite.
@@ -122,6 +123,7 @@ pub struct InviteStaff {
     pub role_id: Uuid,
     /// Language of the invitation email.
     #[serde(default)]
+    #[graphql(skip)]
     pub language: Language,
 }
 
@@ -155,7 +157,7 @@ pub struct InvitationPreview {
 }
 
 /// `POST /invitation/accept`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptInvitation {
     /// The part of the invitation's link after `#`.
@@ -164,7 +166,7 @@ pub struct AcceptInvitation {
     /// The existing account's password, or a new one of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, max_length = 72)]
     pub password: Secret,
-    /// Username of a new account. An existing account keeps its own.
+    /// The display name of a new account. Must be unique. An existing account keeps its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub username: Option<String>,

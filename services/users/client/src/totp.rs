@@ -1,5 +1,6 @@
 //! Two-factor authentication with time-based one-time passwords (TOTP) and recovery codes.
 
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -21,7 +22,7 @@ pub struct TwoFactorStatus {
 }
 
 /// `POST /totp/setup`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct BeginTotpSetup {
     /// The account's password.
@@ -39,7 +40,7 @@ pub struct TotpSetup {
 }
 
 /// `POST /totp/confirm`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmTotpSetup {
     /// The authenticator app's current code.
@@ -57,7 +58,7 @@ pub struct TotpEnabled {
 }
 
 /// `POST /totp/recovery-codes` and `POST /totp/disable`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct BothFactors {
     /// The account's password.

@@ -4,6 +4,7 @@ use std::fmt;
 
 use chrono::{DateTime, Utc};
 use domain::{Language, UserId};
+use graphql::InputObject;
 use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::{Permissions, Role};
@@ -17,6 +18,8 @@ pub const MAX_IDS: usize = 200;
 #[serde(transparent)]
 #[schema(value_type = String, format = Password)]
 pub struct Secret(String);
+
+graphql::input_as!(Secret => String, |text| Ok(Secret(text)));
 
 impl Secret {
     /// Wraps a secret string.
@@ -37,7 +40,7 @@ impl fmt::Debug for Secret {
 }
 
 /// `POST /register`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct Register {
     /// Email address. Must be unique, ignoring case.
     #[schema(example = "ada@example.com", max_length = 254)]
@@ -51,15 +54,15 @@ pub struct Register {
 }
 
 /// `POST /guests`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct Guest {
-    /// Contact email address. Does not have to be unique.
+    /// The email address for messages about the guest's orders. It need not be unique.
     #[schema(example = "ada@example.com", max_length = 254)]
     pub email: String,
 }
 
 /// `POST /keep-account`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct KeepAccount {
     /// Username of 1 to 64 characters. Must be unique. By default it is derived from the email address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -71,14 +74,15 @@ pub struct KeepAccount {
 }
 
 /// `POST /login`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct Login {
-    /// Email address, case-insensitive.
+    /// The account's email address; case-insensitive.
     #[schema(max_length = 254)]
     pub email: String,
-    /// The password.
+    /// The account's password.
     pub password: Secret,
-    /// A TOTP or recovery code, if the account has two-factor authentication.
+    /// A TOTP or recovery code. Without it, the login of an account with two-factor authentication fails with
+    /// `totp_required`. A wrong one fails with `invalid_totp_code`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = Password, max_length = 64)]
     pub totp_code: Option<Secret>,
@@ -101,15 +105,16 @@ pub struct Logout {
 }
 
 /// `POST /password`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct ChangePassword {
-    /// The current password. Empty if the account has none.
+    /// The current password. Empty if the account has none (see `hasPassword`).
     pub current_password: Secret,
     /// New password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
     pub new_password: Secret,
     /// Language of the notification email.
     #[serde(default)]
+    #[graphql(skip)]
     pub language: Language,
 }
 
@@ -124,18 +129,19 @@ pub struct ResetOffer {
 }
 
 /// `POST /password/forgotten`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct ForgottenPassword {
-    /// Email address, case-insensitive.
+    /// The account's email address; case-insensitive.
     #[schema(max_length = 254)]
     pub email: String,
     /// Language of the password reset email.
     #[serde(default)]
+    #[graphql(skip)]
     pub language: Language,
 }
 
 /// `POST /password/reset`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct ResetPassword {
     /// Token from the link in the password reset email.
     pub token: Secret,
@@ -144,6 +150,7 @@ pub struct ResetPassword {
     pub new_password: Secret,
     /// Language of the notification email.
     #[serde(default)]
+    #[graphql(skip)]
     pub language: Language,
     /// A TOTP or recovery code, if the account has two-factor authentication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -152,17 +159,17 @@ pub struct ResetPassword {
 }
 
 /// `POST /close-account`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct CloseAccount {
-    /// The current password. Required if the account has one.
+    /// The current password, as confirmation. Omit it if the account has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password: Option<Secret>,
 }
 
 /// `POST /profile/{id}/role`
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct SetRole {
-    /// The new role, effective from the account's next token.
+    /// The new role. It takes effect with the user's next token.
     pub role: Role,
 }
 
@@ -180,7 +187,7 @@ pub struct UserFilter {
 }
 
 /// `PATCH /profile/{id}`. Omitted fields are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct UpdateProfile {
     /// New email address. Changing it resets `email_verified`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -194,7 +201,7 @@ pub struct UpdateProfile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = Password, max_length = 72)]
     pub current_password: Option<Secret>,
-    /// Language of the email to the previous address. Defaults to the shop's.
+    /// Language of the email to the previous address, e.g. de or de-AT. Defaults to the shop's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }

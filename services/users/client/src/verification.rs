@@ -1,6 +1,7 @@
 //! Email verification: a user proves their address by a link that is sent to it.
 
 use domain::Language;
+use graphql::InputObject;
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
 use service::{Caller, Error};
@@ -8,20 +9,22 @@ use service::{Caller, Error};
 use crate::{Secret, User, UsersClient};
 
 /// Request for a verification email.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RequestVerification {
-    /// Language of the email; by default the shop's.
+    /// Language of the email, e.g. de or de-AT. In GraphQL the default is the best supported match for Accept-Language,
+    /// and otherwise the shop's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }
 
 /// Request to verify the caller's email address.
-#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct VerifyEmail {
     /// The `token` in the fragment of the link.
     #[schema(value_type = String, max_length = 200)]
+    #[graphql(secret)]
     pub token: Secret,
 }
 
