@@ -430,7 +430,7 @@ async fn ask_server(url: &str) -> Result<DatabaseServer, database::Error> {
     let limit = database::connect_timeout(&database::parse_url(url)?);
     let connected = timeout(limit, database::connect(url)).await;
     let (client, connection) = connected.map_err(|_| database::Error::TimedOut(limit))??;
-    let connection = erased::spawn(connection);
+    let connection = tokio::spawn(connection);
     // `backend_type` is hidden for the sessions of other users, but only client sessions have a user and a database.
     let sql = format!(
         "SELECT current_setting('server_version') AS version,

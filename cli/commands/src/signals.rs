@@ -9,7 +9,7 @@ use crate::error::{Error, Result};
 pub fn listen(kinds: &[SignalKind], heard: impl Fn(u32) + Send + 'static) -> Result<()> {
     let signals: std::io::Result<Vec<_>> = kinds.iter().map(|kind| signal(*kind)).collect();
     let mut signals = signals.map_err(Error::system("listening for signals"))?;
-    erased::spawn(async move {
+    tokio::spawn(async move {
         for nth in 1.. {
             select_all(signals.iter_mut().map(|signal| Box::pin(signal.recv()))).await;
             heard(nth);

@@ -128,7 +128,7 @@ impl Admin {
         if caller.idempotency_key.is_some() {
             return idempotency::write(&self.database, operation, move |_| Box::pin(act)).await;
         }
-        erased::spawn(act).await.map_err(Error::internal)?
+        tokio::spawn(act).await.map_err(Error::internal)?
     }
 }
 

@@ -52,7 +52,7 @@ impl CallLog {
         row["app_version"] = json!(app.version);
         let mut unwritten = self.unwritten();
         if unwritten.is_none() {
-            erased::spawn(Arc::clone(self).write_all());
+            tokio::spawn(Arc::clone(self).write_all());
         }
         let rows = unwritten.get_or_insert_default();
         if rows.len() < MAX_UNWRITTEN {

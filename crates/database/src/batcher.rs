@@ -9,11 +9,11 @@ use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use erased::{Erased, restore};
 use tokio::sync::oneshot;
 use tracing::{Instrument, Span};
 
 use crate::connection::lock;
+use crate::erased::{Erased, restore};
 use crate::{BoxFuture, Error, Pace};
 
 /// Maximum number of callers in one batch.
@@ -172,7 +172,7 @@ impl<E: Failure> Inner<E> {
         Box::pin(async move {
             let (reply, receiver) = oneshot::channel();
             match self.join(Caller { item, reply, span: Span::current() }) {
-                Place::First => drop(erased::spawn(Arc::clone(self).run())),
+                Place::First => drop(tokio::spawn(Arc::clone(self).run())),
                 Place::InLine => {}
                 Place::None => return Err(E::from(Error::Overloaded)),
             }
@@ -208,7 +208,7 @@ impl<E: Failure> Inner<E> {
             let (count, started) = (callers.len(), Instant::now());
             // A separate task, so that a panic fails only this batch's callers and the next batch still runs.
             tokio::select! {
-                served = erased::spawn(Arc::clone(&self).serve(callers)) => {
+                served = tokio::spawn(Arc::clone(&self).serve(callers)) => {
                     if let Err(error) = served {
                         tracing::error!(%error, "a batch was aborted");
                     }
@@ -259,7 +259,7 @@ impl<E: Failure> Inner<E> {
             match results.next().flatten() {
                 Some(reply) => caller.respond(reply),
                 // Spawned, so that it does not delay the other callers.
-                None => drop(erased::spawn(Arc::clone(&self).serve_alone(caller))),
+                None => drop(tokio::spawn(Arc::clone(&self).serve_alone(caller))),
             }
         }
     }

@@ -10,6 +10,7 @@ mod batcher;
 mod command;
 mod connection;
 mod destructive;
+pub mod erased;
 mod error;
 mod failover;
 mod handover;

@@ -9,7 +9,6 @@ use deadpool_postgres::{
     Connect, Hook, HookError, Manager, ManagerConfig, Object, Pool, PoolError, RecyclingMethod, Runtime, Timeouts,
     WeakPool,
 };
-use erased::{Erased, restore};
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio_postgres::Client;
@@ -19,6 +18,7 @@ use traces::TraceParent;
 use tracing::Instrument;
 
 use crate::connection::STATEMENT_TIMEOUT;
+use crate::erased::{Erased, restore};
 use crate::failover::{FAILOVER_WAIT, Failover};
 use crate::handover::{self, Handover, HandoverReceiver};
 use crate::migrate::assume_role;
@@ -242,7 +242,7 @@ impl Database {
             queues_beside: Arc::default(),
             handover: Arc::default(),
         };
-        erased::spawn(keep_pool(database.pool.weak(), limits.clone(), login.application_name.clone()));
+        tokio::spawn(keep_pool(database.pool.weak(), limits.clone(), login.application_name.clone()));
         Ok(database)
     }
 
@@ -391,7 +391,7 @@ impl Database {
             Ok(result)
         };
         // Its log lines carry the caller's correlation id.
-        let task = erased::spawn(transaction.in_current_span());
+        let task = tokio::spawn(transaction.in_current_span());
         Box::pin(async { task.await.unwrap_or(Err(Error::Panicked)) })
     }
 

@@ -6,7 +6,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use erased::Task;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::{Error, Result};
@@ -39,11 +39,11 @@ fn copy_and_truncate(log: &Path) -> io::Result<()> {
 }
 
 /// Rotates the logs as they grow, until cancelled. Missing ones are skipped.
-pub fn rotate_logs(logs: Vec<PathBuf>, stop: CancellationToken) -> Task<()> {
-    erased::spawn(async move {
+pub fn rotate_logs(logs: Vec<PathBuf>, stop: CancellationToken) -> JoinHandle<()> {
+    tokio::spawn(async move {
         while stop.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_some() {
             for log in logs.clone() {
-                if let Ok(Err(error)) = erased::spawn_blocking(move || rotate_log(&log)).await {
+                if let Ok(Err(error)) = tokio::task::spawn_blocking(move || rotate_log(&log)).await {
                     tracing::warn!(%error, "log rotation failed");
                 }
             }

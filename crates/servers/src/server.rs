@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use async_trait::async_trait;
-use erased::Task;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::{Progress, Result};
@@ -54,11 +54,11 @@ pub trait Server: Send + Sync {
 }
 
 /// Spawns a watchdog that restarts a dead server until `shutdown`: at once, then with exponential backoff up to 10 s.
-pub fn watch(server: Arc<dyn Server>, progress: Progress, shutdown: CancellationToken) -> Task<()> {
+pub fn watch(server: Arc<dyn Server>, progress: Progress, shutdown: CancellationToken) -> JoinHandle<()> {
     const LOOK_EVERY: Duration = Duration::from_millis(250);
     const SHORTEST_PAUSE: Duration = Duration::from_millis(250);
     const LONGEST_PAUSE: Duration = Duration::from_secs(10);
-    erased::spawn(async move {
+    tokio::spawn(async move {
         let mut pause = SHORTEST_PAUSE;
         let mut wait = LOOK_EVERY;
         while shutdown.run_until_cancelled(tokio::time::sleep(wait)).await.is_some() {

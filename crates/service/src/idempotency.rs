@@ -286,7 +286,7 @@ where
     });
     Box::pin(async move {
         match write_erased(database, operation, effect).await {
-            Ok(Ok(Outcome::New(response))) => Ok(erased::restore(response)),
+            Ok(Ok(Outcome::New(response))) => Ok(database::erased::restore(response)),
             Ok(Ok(Outcome::Replayed(json))) => parse(&json),
             Ok(Err(error)) | Err(error) => Err(error),
         }

@@ -76,7 +76,7 @@ impl Exporter {
     pub async fn finish(self, limit: Duration) {
         let end = |provider: SdkTracerProvider| move || provider.shutdown_with_timeout(limit);
         // Shut down concurrently: each provider blocks on its own thread.
-        let ends: Vec<_> = self.providers.into_iter().map(|it| erased::spawn_blocking(end(it))).collect();
+        let ends: Vec<_> = self.providers.into_iter().map(|it| tokio::task::spawn_blocking(end(it))).collect();
         for ended in ends {
             match ended.await {
                 Ok(Ok(())) => {}

@@ -43,7 +43,7 @@ pub async fn save(
     repository::lock(tx).await?;
     let stored = repository::read(tx, language, &input.ids()).await?;
     let apply = move || model::apply(&originals, stored, &input, render);
-    let (texts, saved) = erased::spawn_blocking(apply).await.map_err(Error::internal)??;
+    let (texts, saved) = tokio::task::spawn_blocking(apply).await.map_err(Error::internal)??;
     repository::write(tx, language, &texts).await?;
     Ok(saved)
 }

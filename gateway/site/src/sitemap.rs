@@ -51,7 +51,7 @@ impl SitemapCache {
             return Ok(paths.clone());
         }
         // In a task, so that a read that outlasts its request still fills the cache for the next one.
-        let read = erased::spawn(async move {
+        let read = tokio::spawn(async move {
             let paths = Arc::new(read_paths(&clients).await?);
             *cached = (paths.len() > CACHED_ABOVE).then(|| (Instant::now(), paths.clone()));
             Ok::<Paths, Error>(paths)

@@ -121,5 +121,5 @@ fn visible_to(caller: &Caller, page: Option<Page>) -> Result<Page, Error> {
 }
 
 pub(crate) async fn render(source: String) -> Result<Rendered, Error> {
-    erased::spawn_blocking(move || markdown::render(&source)).await.map_err(Error::internal)?
+    tokio::task::spawn_blocking(move || markdown::render(&source)).await.map_err(Error::internal)?
 }

@@ -97,5 +97,5 @@ impl StorefrontApi for Content {
 }
 
 async fn render(sections: Vec<Section>) -> Result<Vec<RenderedSection>, Error> {
-    erased::spawn_blocking(move || model::render(sections)).await.map_err(Error::internal)?
+    tokio::task::spawn_blocking(move || model::render(sections)).await.map_err(Error::internal)?
 }

@@ -98,7 +98,7 @@ impl<'a> Run<'a> {
     pub async fn fetched(mut self, job: &Job) -> Result<(), Stop> {
         let bytes = files::read(&self.imports.database.read().await?, job.import.id, job.import.size_bytes).await?;
         let bytes = bytes.ok_or(Stop::LeaseLost)?;
-        let read = erased::spawn_blocking(move || woocommerce::open_content(bytes));
+        let read = tokio::task::spawn_blocking(move || woocommerce::open_content(bytes));
         let read = read.await.map_err(Error::internal)?;
         let (format, mut listing) = read.map_err(|error| Stop::Rejected(failure::unreadable(error)))?;
         (self.site, self.scope) = (listing.site.clone(), listing.site.host().to_owned());
@@ -202,7 +202,7 @@ impl<'a> Run<'a> {
     /// Sanitises HTML, with the shop's addresses for its links, its images and a main image.
     async fn localise(&mut self, source: &str, image: Option<String>) -> Result<(String, Option<String>), Error> {
         let (site, source) = (self.site.clone(), source.to_owned());
-        let cleaned = erased::spawn_blocking(move || site.clean(&source)).await.map_err(Error::internal)??;
+        let cleaned = tokio::task::spawn_blocking(move || site.clean(&source)).await.map_err(Error::internal)??;
         self.notices.extend(cleaned.notices.iter().cloned());
         let image = image.and_then(|url| self.site.image(&url));
         let urls = Vec::from_iter(cleaned.images.iter().chain(&image).cloned());

@@ -200,7 +200,8 @@ impl ImportsApi for Imports {
         let sales = proof::repository::latest(&self.database.read().await?, proof::repository::KEPT).await?;
         let unsure = proof::repository::without_pickup(&self.database.read().await?).await?;
         let seller = self.shop.get().seller.clone();
-        let proposed = erased::spawn_blocking(move || serde_json::to_vec(&proposal::propose(sales, &unsure, &seller)));
+        let proposed =
+            tokio::task::spawn_blocking(move || serde_json::to_vec(&proposal::propose(sales, &unsure, &seller)));
         let file = proposed.await.map_err(Error::internal)?.map_err(Error::internal)?;
         let operation = Operation::new(ProductsClient::PROPOSE_ZONES, caller, None, &())?;
         let queue = idempotency::write(&self.database, operation, move |tx| {

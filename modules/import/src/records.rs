@@ -47,12 +47,12 @@ pub async fn run(imports: &Imports, job: &Job, mut file: Box<RecordFile>) -> Res
     let batch = Batch { import_id: job.import.id.0, source, dry_run: context.pass == Pass::Preview };
     let locations = inventory::create_locations(&context, mapping).await?.into();
     let (listed, file) =
-        erased::spawn_blocking(move || (Arc::new(listed(&file)), file)).await.map_err(Error::internal)?;
+        tokio::task::spawn_blocking(move || (Arc::new(listed(&file)), file)).await.map_err(Error::internal)?;
     let run = Run { imports, context, kind: file.kind, site: file.site.clone(), batch, locations, listed };
     let mut batches = Batches::new(file);
     loop {
         let position = progress.position;
-        let read = erased::spawn_blocking(move || (batches.at(position), batches));
+        let read = tokio::task::spawn_blocking(move || (batches.at(position), batches));
         let (rows, rest) = read.await.map_err(Error::internal)?;
         batches = rest;
         let rows: Arc<[Row]> = rows?.into();

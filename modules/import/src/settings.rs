@@ -49,7 +49,7 @@ pub async fn run(imports: &Imports, job: &Job) -> Result<(), Stop> {
         false => json::from_slice::<Settings>(&bytes).ok(),
     };
     let bytes = bytes.ok_or(Stop::LeaseLost)?;
-    let wanted = erased::spawn_blocking(move || read(bytes)).await.map_err(Error::internal)?.ok_or_else(|| {
+    let wanted = tokio::task::spawn_blocking(move || read(bytes)).await.map_err(Error::internal)?.ok_or_else(|| {
         let message = "The fetch was not complete. Fetch the settings again.";
         Stop::Rejected(failure::unreadable(ReadError::new(ErrorCode::UnsupportedFile, message)))
     })?;

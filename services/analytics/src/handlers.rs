@@ -82,7 +82,7 @@ impl Analytics {
             repository::generations(&db).await?
         };
         let database = self.database.clone();
-        erased::spawn(async move {
+        tokio::spawn(async move {
             match rebuild::continue_with(&database, begun, |_| Next::Go).await {
                 Ok(Rebuilt::Shown) => tracing::info!("report rebuild completed"),
                 Ok(Rebuilt::GivenUp) => tracing::info!("report rebuild cancelled; the reports are unchanged"),

@@ -81,7 +81,7 @@ impl Console {
     async fn parse(&self, variables: &Variables) -> Result<MailConfig, Error> {
         let (env, templates) = (variables.under(&self.environment), self.templates.clone());
         // It reads certificates, and renders every template once.
-        let parsed = erased::spawn_blocking(move || MailConfig::from_env(&env, &templates));
+        let parsed = tokio::task::spawn_blocking(move || MailConfig::from_env(&env, &templates));
         let config = parsed
             .await
             .map_err(Error::internal)?

@@ -66,7 +66,7 @@ async fn check(options: &Options) -> Result<Report> {
     let listener = TcpListener::bind("127.0.0.1:0").await.map_err(Error::system("opening a port for callbacks"))?;
     let address = listener.local_addr().map_err(Error::system("reading the port for callbacks"))?;
     let shop = axum::Router::new().fallback(|| async { "prost apps check continues in the terminal.\n" });
-    let server = erased::spawn(axum::serve(listener, shop).into_future());
+    let server = tokio::spawn(axum::serve(listener, shop).into_future());
 
     let samples = Samples { currency: options.currency, shop_url: format!("http://{address}") };
     let mut run = Run { app, named: &options.capabilities, report: Report::default() };

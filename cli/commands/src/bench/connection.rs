@@ -32,7 +32,7 @@ impl Connection {
         let stream = TcpStream::connect(host).await.map_err(failed)?;
         stream.set_nodelay(true).map_err(failed)?;
         let (requests, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(failed)?;
-        erased::spawn(async move {
+        tokio::spawn(async move {
             if let Err(error) = connection.await {
                 tracing::debug!(%error, "load generator connection closed");
             }

@@ -2,12 +2,12 @@
 
 use std::{io::IsTerminal, path::Path, sync::Arc, time::Duration};
 
-use erased::Task;
 use gateway::WebFiles;
 use messaging::{Declares, RabbitConfig};
 use servers::{FolderLock, Progress, Server, Started, watch};
 use service::Env;
 use tokio::signal::unix::SignalKind;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use users::connections::bucket::Installation;
 
@@ -129,7 +129,7 @@ async fn open(
         Audience::User | Audience::Parent => String::new(),
     };
     let watching = CancellationToken::new();
-    let mut watches: Vec<Task<()>> =
+    let mut watches: Vec<JoinHandle<()>> =
         private.iter().map(|server| watch(Arc::clone(server), Progress::to_log(), watching.clone())).collect();
     let folder = &plan.folder;
     let logs = vec![folder.log(), folder.postgres().log(), folder.rabbit().log(), folder.redis().log()];
@@ -272,11 +272,11 @@ pub(super) fn private_settings(folder: &DataFolder, shop: &Shop) -> Result<Setti
 
 /// Starts the servers in spawned tasks, so that cancellation leaves none half-started.
 async fn start_all(private: &[Arc<dyn Server>], progress: &Progress) -> Result<()> {
-    let starts: Vec<Task<servers::Result<Started>>> = private
+    let starts: Vec<JoinHandle<servers::Result<Started>>> = private
         .iter()
         .map(|server| {
             let (server, progress) = (Arc::clone(server), progress.clone());
-            erased::spawn(async move { server.start(&progress).await })
+            tokio::spawn(async move { server.start(&progress).await })
         })
         .collect();
     for start in starts {

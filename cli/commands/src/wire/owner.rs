@@ -28,7 +28,7 @@ pub async fn ensure_database(settings: &Settings, url: &str) -> Result<(), Error
 /// One connection with the owner's rights; its driver runs until the client is dropped.
 pub async fn connect(url: &str) -> Result<Client, Error> {
     let (client, connection) = database::connect(url).await.map_err(Error::Connect)?;
-    erased::spawn(async move {
+    tokio::spawn(async move {
         if let Err(error) = connection.await.map_err(database::Error::from) {
             tracing::debug!(%error, "the database owner's connection closed");
         }

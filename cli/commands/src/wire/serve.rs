@@ -221,7 +221,7 @@ impl<'a> Process<'a> {
         };
         let sockets = Shutdown::new();
         let (begun, closing) = (shutdown.clone(), sockets.clone());
-        erased::spawn(async move {
+        tokio::spawn(async move {
             begun.cancelled().await;
             closing.begin();
         });

@@ -15,7 +15,6 @@ fn crates_without_a_test_build_have_no_unit_tests() {
             "crates/graphql",
             "gateway/schema",
             "crates/service-macros",
-            "crates/erased",
             "crates/openapi",
             "crates/spreadsheets",
             "modules/app-registry",

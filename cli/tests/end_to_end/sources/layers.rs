@@ -16,15 +16,12 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     let mut allow = |crates: &str, dependencies: &str| {
         for name in crates.split_whitespace() {
             // These depend on no other crate, so every crate may use them.
-            let dependencies = dependencies.split_whitespace().chain(["addresses", "erased", "json"]);
+            let dependencies = dependencies.split_whitespace().chain(["addresses", "json"]);
             rules.entry(name.to_owned()).or_default().extend(dependencies.map(str::to_owned));
         }
     };
     let clients = SERVICES.split(' ').map(|service| format!("{service}-client ")).collect::<String>();
-    allow(
-        "addresses erased json events asyncapi cache servers product-images service-macros graphql-macros spreadsheets",
-        "",
-    );
+    allow("addresses json events asyncapi cache servers product-images service-macros graphql-macros spreadsheets", "");
     allow("catalogue-files cart orders products gateway-admin fuzz-checks", "spreadsheets");
     allow("storage html-limits", "");
     allow("catalogue-values content shop-import", "html-limits");

@@ -40,7 +40,7 @@ impl PostgresTap {
         let (tell, tapped) = mpsc::channel(TAPPED_AHEAD);
         let end = CancellationToken::new();
         let pipe = Pipe { transport, queue, exchanges: exchanges.to_vec(), tell };
-        erased::spawn(end.clone().run_until_cancelled_owned(pipe.run()));
+        tokio::spawn(end.clone().run_until_cancelled_owned(pipe.run()));
         PostgresTap { tapped, _end: end.drop_guard() }
     }
 

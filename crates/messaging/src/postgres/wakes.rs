@@ -47,7 +47,7 @@ impl Wakes {
     pub fn listening(login: Login, shutdown: CancellationToken) -> Wakes {
         let wakes = Wakes { others: Some(Arc::default()), ..Wakes::new() };
         let listener = wakes.clone();
-        erased::spawn(async move {
+        tokio::spawn(async move {
             let mut delay = Duration::from_millis(100);
             while !shutdown.is_cancelled() {
                 let started = Instant::now();
@@ -71,7 +71,7 @@ impl Wakes {
     async fn listen(&self, login: &Login) -> Result<(), tokio_postgres::Error> {
         let (client, mut connection) = login.connect().await?;
         let (sender, mut notices) = mpsc::channel(256);
-        let reader = erased::spawn(async move {
+        let reader = tokio::spawn(async move {
             loop {
                 match std::future::poll_fn(|context| connection.poll_message(context)).await {
                     Some(Ok(message)) => {

@@ -45,7 +45,7 @@ impl RabbitTransport {
 /// Takes the lock in a transaction that lasts until the returned sender is dropped.
 async fn lock(database: Database) -> Result<oneshot::Sender<()>, database::Error> {
     let (locked, is_locked) = oneshot::channel();
-    let holder = erased::spawn(async move {
+    let holder = tokio::spawn(async move {
         database
             .write(move |tx| {
                 Box::pin(async move {

@@ -160,7 +160,7 @@ pub(super) fn too_slow(what: &str, limit: Duration) -> TransportError {
 fn watch_blocked(connection: &Connection) -> watch::Receiver<Option<String>> {
     let (tell, blocked) = watch::channel(None);
     let mut events = connection.events_listener();
-    erased::spawn(async move {
+    tokio::spawn(async move {
         loop {
             let event = tokio::select! {
                 event = events.next() => event,
@@ -244,7 +244,7 @@ impl Slot {
             return Ok(Arc::clone(link));
         }
         let (slot, asked_at) = (Arc::clone(self), Instant::now());
-        match erased::spawn(async move { slot.build(asked_at).await }).await {
+        match tokio::spawn(async move { slot.build(asked_at).await }).await {
             Ok(link) => link,
             Err(error) => Err(TransportError::Rabbit(format!("connecting was interrupted: {error}"))),
         }

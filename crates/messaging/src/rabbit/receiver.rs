@@ -105,7 +105,7 @@ impl RabbitReceiver {
             // A subscription that completed late would hold messages that nobody reads. The connection stays open for
             // the other queues.
             let channel = channel.clone();
-            erased::spawn(async move { request("closing a channel", channel.close(200, "abandoned".into())).await });
+            tokio::spawn(async move { request("closing a channel", channel.close(200, "abandoned".into())).await });
         })?;
         let inner = Inner {
             queue: *queue,
@@ -164,7 +164,7 @@ impl RabbitReceiver {
         }
         if was == 0 {
             let inner = Arc::downgrade(&self.inner);
-            erased::spawn(async move {
+            tokio::spawn(async move {
                 tokio::time::sleep(ACK_DELAY).await;
                 if let Some(inner) = inner.upgrade() {
                     inner.acknowledge_at_leisure().await;

@@ -31,7 +31,7 @@ impl RabbitTap {
     pub(super) fn open(connection: Arc<Slot>, exchanges: &[Exchange]) -> RabbitTap {
         let (tell, tapped) = mpsc::channel(TAPPED_AHEAD);
         let end = CancellationToken::new();
-        erased::spawn(end.clone().run_until_cancelled_owned(run(connection, exchanges.to_vec(), tell)));
+        tokio::spawn(end.clone().run_until_cancelled_owned(run(connection, exchanges.to_vec(), tell)));
         RabbitTap { tapped, _end: end.drop_guard() }
     }
 

@@ -131,7 +131,7 @@ impl PostgresServer {
             cause: describe(&error),
         };
         let (client, connection) = tokio_postgres::connect(&self.url("postgres")?, NoTls).await.map_err(refused)?;
-        let connection = erased::spawn(connection);
+        let connection = tokio::spawn(connection);
         let known =
             client.query_opt("SELECT 1 FROM pg_database WHERE datname = $1", &[&name]).await.map_err(refused)?;
         if known.is_none() {

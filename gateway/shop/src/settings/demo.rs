@@ -39,7 +39,7 @@ impl Demo {
         self.sent
             // Spawned, so that a client that disconnects and retries does not send a second message.
             .try_get_with((admin, key.as_str().to_owned()), async {
-                erased::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
+                tokio::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
             })
             .await
     }

@@ -50,7 +50,8 @@ impl Run<'_> {
     /// Previews or imports a file of translations.
     pub async fn translated(mut self, job: &Job, mut file: Box<RecordFile>) -> Result<(), Stop> {
         let (summary, mut issues) = (Report::of_records(&file).summary, std::mem::take(&mut file.issues));
-        let entries = erased::spawn_blocking(move || Vec::from_iter(file.entries())).await.map_err(Error::internal)?;
+        let entries =
+            tokio::task::spawn_blocking(move || Vec::from_iter(file.entries())).await.map_err(Error::internal)?;
         let (mut listing, mut objects) = (Listing::default(), Vec::new());
         for entry in entries {
             issues.extend(entry.issues);

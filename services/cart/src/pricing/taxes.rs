@@ -17,5 +17,5 @@ pub use table::{Extent, LineRates, TaxTable, components};
 /// Reads and indexes all tax rates.
 pub async fn load(db: &Connection) -> Result<TaxTable, Error> {
     let rates = repository::all(db).await?;
-    erased::spawn_blocking(move || TaxTable::new(rates)).await.map_err(Error::internal)
+    tokio::task::spawn_blocking(move || TaxTable::new(rates)).await.map_err(Error::internal)
 }

@@ -173,7 +173,7 @@ impl LabelsApi for Labels {
         validate(&input)?;
         let _permit = self.printers.acquire().await.map_err(Error::internal)?;
         let files = repository::files(&self.orders.database.read().await?, &input).await?;
-        erased::spawn_blocking(move || pdf::merge(files)).await.map_err(Error::internal)?.map(LabelFile)
+        tokio::task::spawn_blocking(move || pdf::merge(files)).await.map_err(Error::internal)?.map(LabelFile)
     }
 
     async fn label_callback(&self, _: &Caller, id: LabelId) -> Result<(), Error> {

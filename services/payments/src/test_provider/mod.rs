@@ -124,7 +124,7 @@ impl TestProvider {
     /// `pm_test_slow`. Must be called inside a tokio runtime.
     pub fn new(database: Database, slow_delay: Duration) -> TestProvider {
         let (till, requests) = mpsc::channel(BATCH);
-        erased::spawn(write_ledger(database.clone(), requests));
+        tokio::spawn(write_ledger(database.clone(), requests));
         TestProvider { database, slow_delay, till }
     }
 

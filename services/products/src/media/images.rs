@@ -36,7 +36,7 @@ impl ImageThread {
             let _permit = permit;
             job()
         };
-        erased::spawn_blocking(work).await.map_err(Error::internal)
+        tokio::task::spawn_blocking(work).await.map_err(Error::internal)
     }
 }
 

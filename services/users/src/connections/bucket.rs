@@ -85,7 +85,7 @@ impl Console {
         }
         let public_key = model::required(variables, model::PUBLIC_KEY, "public_key")?;
         // It reads certificates.
-        let opened = erased::spawn_blocking(move || Bucket::open(&url, &access)).await.map_err(Error::internal)?;
+        let opened = tokio::task::spawn_blocking(move || Bucket::open(&url, &access)).await.map_err(Error::internal)?;
         let bucket = opened.map_err(|error| match error {
             storage::Error::Invalid(_) => model::invalid_url(),
             other => failed(other),

@@ -122,7 +122,7 @@ impl SetupApi for Setup {
         let PreviewEmail { wording, send } = input;
         validate(&wording)?;
         let (mailer, templates) = (self.mailer.clone(), self.templates.clone());
-        let rendered = erased::spawn_blocking(move || mailer.preview(&templates, &wording)).await;
+        let rendered = tokio::task::spawn_blocking(move || mailer.preview(&templates, &wording)).await;
         let is_off = || Error::invalid("template", "invalid", "an empty file in MAIL_TEMPLATES turns this email off");
         let mail::Preview { subject, text, html } =
             rendered.map_err(Error::internal)?.map_err(Error::internal)?.ok_or_else(is_off)?;

@@ -19,7 +19,7 @@ const FACTOR: usize = 10;
 pub async fn run(shop: &Shop, discounts: u32, length: Duration) -> Result<Outcome> {
     shop.rest().await;
     let before = shop.cpu_seconds();
-    let timed = erased::spawn_blocking(move || alternate(discounts, length)).await;
+    let timed = tokio::task::spawn_blocking(move || alternate(discounts, length)).await;
     let (latencies, baseline) = timed.map_err(failed).and_then(|timed| timed).map_err(setup_failed)?;
     let reference_rate = Some(latencies.len() as f64 / baseline.as_secs_f64());
     let elapsed: Duration = latencies.iter().sum();

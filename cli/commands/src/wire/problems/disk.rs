@@ -28,7 +28,7 @@ pub fn source(config: &ProblemsConfig) -> Result<Option<Source>, ConfigError> {
     }
     let disk = Arc::new(Disk { path, min_mb: config.disk_min_mb, is_low: AtomicBool::new(false) });
     Ok(Some(Source::new(Kind::DiskLow, disk, |disk| async move {
-        erased::spawn_blocking(move || disk.check()).await.map_err(Error::internal)
+        tokio::task::spawn_blocking(move || disk.check()).await.map_err(Error::internal)
     })))
 }
 

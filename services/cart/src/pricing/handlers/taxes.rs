@@ -93,7 +93,7 @@ impl TaxesApi for Pricing {
         options: TaxImportOptions,
     ) -> Result<TaxImport, Error> {
         let operation = Operation::new(CartClient::IMPORT_TAX_RATES, caller, None, &(options, &file[..]))?;
-        let file = erased::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
+        let file = tokio::task::spawn_blocking(move || file::read(&file)).await.map_err(Error::internal)??;
         let reason = format!("{} rates{}", file.rates.len(), if options.replace { ", replacing all" } else { "" });
         let operator = caller.operator()?.because(reason);
         idempotency::write(&self.database, operation, move |tx| {
@@ -183,7 +183,7 @@ async fn import(tx: &Transaction, file: RateFile, options: TaxImportOptions) -> 
     }
     let imported = u32::try_from(rates.len()).map_err(Error::internal)?;
     let (all, zones) = (repository::all(tx).await?, destinations::read(tx).await?);
-    let checks = erased::spawn_blocking(move || {
+    let checks = tokio::task::spawn_blocking(move || {
         let table = TaxTable::new(all);
         (review::compounded_line(&table, &compound), tax_warnings(&table, &rates, &zones))
     });

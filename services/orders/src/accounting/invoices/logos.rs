@@ -46,7 +46,8 @@ impl LogoCopier {
         let file = url.strip_prefix(UPLOADS).ok_or_else(|| unusable("the logo is not an upload".to_owned()))?;
         let caller = Caller::anonymous(CorrelationId::new());
         let picture = self.products.picture(&caller, file, PictureQuery { size: Some(800) }).await?;
-        let logo = erased::spawn_blocking(move || Logo::from_file(&picture.bytes)).await.map_err(Error::internal)?;
+        let logo =
+            tokio::task::spawn_blocking(move || Logo::from_file(&picture.bytes)).await.map_err(Error::internal)?;
         let logo = logo.map_err(|error| unusable(format!("upload the logo as PNG, JPEG or WebP: {error}")))?;
         Ok(repository::insert_logo(&orders.database, url, &logo).await?)
     }

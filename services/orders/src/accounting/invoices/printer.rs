@@ -46,14 +46,14 @@ impl Printer {
                     .ok_or_else(|| Error::not_found("invoice_has_no_xml", "EN 16931 cannot express this invoice")),
             }
         };
-        let bytes = erased::spawn_blocking(render).await.map_err(Error::internal)??;
+        let bytes = tokio::task::spawn_blocking(render).await.map_err(Error::internal)??;
         Ok(InvoiceFile { name, format, bytes })
     }
 
     /// Renders a legal page as a PDF. It takes no permit, because each version is rendered only once.
     pub async fn print_prose(&self, prose: Prose) -> Result<Vec<u8>, Error> {
         let renderer = Arc::clone(&self.renderer);
-        let rendered = erased::spawn_blocking(move || renderer.prose_pdf(&prose)).await;
+        let rendered = tokio::task::spawn_blocking(move || renderer.prose_pdf(&prose)).await;
         rendered.map_err(Error::internal)?.map_err(Error::internal)
     }
 }

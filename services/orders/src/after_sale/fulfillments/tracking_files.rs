@@ -37,7 +37,7 @@ impl TrackingFilesApi for TrackingFiles {
         file: Bytes,
         options: TrackingOptions,
     ) -> Result<Vec<TrackingRow>, Error> {
-        let read = erased::spawn_blocking(move || file::read(&file, &options.carrier.unwrap_or_default()));
+        let read = tokio::task::spawn_blocking(move || file::read(&file, &options.carrier.unwrap_or_default()));
         let mut rows = read.await.map_err(Error::internal)??;
         let number = |row: &TrackingRow| row.order_number.parse::<OrderNumber>().ok().map(String::from);
         let numbers: Vec<String> = rows.iter().filter_map(number).collect();

@@ -98,7 +98,7 @@ impl PriceListsApi for Products {
 
     async fn import_prices(&self, caller: &Caller, id: PriceListId, file: Bytes) -> Result<PriceImport, Error> {
         let operation = Operation::new(ProductsClient::IMPORT_PRICES, caller, None, &(id, &file[..]))?;
-        let file = erased::spawn_blocking(move || PriceFile::read(&file)).await.map_err(Error::internal)??;
+        let file = tokio::task::spawn_blocking(move || PriceFile::read(&file)).await.map_err(Error::internal)??;
         self.change_prices(caller, operation, UPDATE, id.0, move |tx| Box::pin(import(tx, id, file))).await
     }
 
