@@ -21,9 +21,9 @@ use async_graphql::parser::types::{
     DocumentOperations, ExecutableDocument, FragmentDefinition, OperationDefinition, Selection, SelectionSet,
 };
 use async_graphql::{Name, Pos, Positioned, ServerError, Variables};
-use cache::{Bounds, MemoryCache};
 pub use executed::{executed, selected};
 use gateway_core::errors::coded;
+use moka::future::Cache;
 pub use requested::item_costs;
 pub use uses::check_variables;
 pub use worst_case::is_small;
@@ -69,14 +69,16 @@ impl Default for DocumentLimits {
 /// Document parser that enforces the limits and caches parsed documents.
 pub struct Documents {
     limits: DocumentLimits,
-    kept: MemoryCache<Box<str>, Arc<ExecutableDocument>>,
+    kept: Cache<Box<str>, Arc<ExecutableDocument>>,
 }
 
 impl Documents {
     /// Creates a parser with an empty cache.
     pub fn new(limits: DocumentLimits) -> Self {
-        let kept =
-            MemoryCache::<Box<str>, _>::weighted(Bounds::of(KEPT_BYTES), |text, _| text.len() * BYTES_PER_CHARACTER);
+        let kept = Cache::<Box<str>, _>::builder()
+            .max_capacity(KEPT_BYTES)
+            .weigher(|text, _| (text.len() * BYTES_PER_CHARACTER).try_into().unwrap_or(u32::MAX))
+            .build();
         Self { limits, kept }
     }
 
@@ -84,7 +86,7 @@ impl Documents {
     ///
     /// Errors: a syntax error or an exceeded limit; the error's `extensions.code` says which.
     pub async fn parse(&self, text: &str) -> Result<Arc<ExecutableDocument>, ServerError> {
-        if let Some(document) = self.kept.get(text.into()).await {
+        if let Some(document) = self.kept.get(text).await {
             return Ok(document);
         }
         let document = Arc::new(self.parse_anew(text)?);

@@ -12,7 +12,7 @@ use axum::http::header::{AUTHORIZATION, HeaderValue};
 use axum::http::request::Parts;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use cache::{Bounds, MemoryCache};
+use moka::future::Cache;
 use service::{Caller, Claims, Error, TOKEN_LIFETIME, Token, TokenKeys};
 use sha2::{Digest, Sha256};
 use users_client::api_keys::{ApiKeysApi, token_expiry};
@@ -29,13 +29,13 @@ const MAX_AGE: Duration = Duration::from_secs(30);
 pub struct KeyExchange {
     api: UsersClient,
     keys: TokenKeys,
-    tokens: MemoryCache<[u8; 32], Token>,
+    tokens: Cache<[u8; 32], Token>,
 }
 
 impl KeyExchange {
     /// Creates an exchange with an empty cache.
     pub fn new(api: UsersClient, keys: TokenKeys) -> Self {
-        Self { api, keys, tokens: MemoryCache::new(Bounds::of(MAX_TOKENS).aged(MAX_AGE)) }
+        Self { api, keys, tokens: Cache::builder().max_capacity(MAX_TOKENS).time_to_live(MAX_AGE).build() }
     }
 
     /// Returns a token for the key. Unknown keys count against the address of `caller`.
@@ -43,7 +43,7 @@ impl KeyExchange {
     /// Errors: 401 if the key is unknown, revoked or expired; 429; 503 if the users service is unreachable.
     pub async fn token(&self, caller: &Caller, key: Secret) -> Result<Token, Error> {
         let hash: [u8; 32] = Sha256::digest(key.reveal()).into();
-        if let Some(token) = self.tokens.get(hash).await.filter(|token| self.keys.verify(token.reveal()).is_ok()) {
+        if let Some(token) = self.tokens.get(&hash).await.filter(|token| self.keys.verify(token.reveal()).is_ok()) {
             return Ok(token);
         }
         let exchanged = self.api.exchange_api_key(caller, key).await?;

@@ -7,8 +7,9 @@
 use std::sync::Arc;
 
 use async_graphql::ServerError;
-use cache::{Bounds, MemoryCache};
 use gateway_core::errors::coded;
+use moka::future::Cache;
+use moka::policy::EvictionPolicy;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
@@ -30,12 +31,12 @@ pub struct PersistedQuery {
 }
 
 /// The store of documents by hash. When it is full, the least recently used are evicted.
-pub struct PersistedQueries(MemoryCache<String, Arc<str>>);
+pub struct PersistedQueries(Cache<String, Arc<str>>);
 
 impl Default for PersistedQueries {
     fn default() -> Self {
-        let bounds = Bounds { prefers_recent: true, ..Bounds::of(MAX_BYTES) };
-        Self(MemoryCache::<_, Arc<str>>::weighted(bounds, |_, text| text.len() + ENTRY_BYTES))
+        let weight = |_: &String, text: &Arc<str>| (text.len() + ENTRY_BYTES).try_into().unwrap_or(u32::MAX);
+        Self(Cache::builder().max_capacity(MAX_BYTES).weigher(weight).eviction_policy(EvictionPolicy::lru()).build())
     }
 }
 
@@ -51,7 +52,7 @@ impl PersistedQueries {
         }
         let hash = query.sha256_hash.to_ascii_lowercase();
         let Some(text) = text else {
-            let stored = self.0.get(hash).await.map(|text| text.to_string());
+            let stored = self.0.get(&hash).await.map(|text| text.to_string());
             return stored.ok_or_else(|| not_persisted("PersistedQueryNotFound", "PERSISTED_QUERY_NOT_FOUND"));
         };
         if hex::encode(Sha256::digest(&text)) != hash {
@@ -73,7 +74,7 @@ mod tests {
     async fn is_stored(store: &PersistedQueries, text: String) -> bool {
         let query = PersistedQuery { version: 1, sha256_hash: hex::encode(Sha256::digest(&text)) };
         assert!(store.resolve(&query, Some(text)).await.is_ok());
-        store.0.size().await;
+        store.0.run_pending_tasks().await;
         store.resolve(&query, None).await.is_ok()
     }
 
@@ -83,8 +84,8 @@ mod tests {
         for number in 0..200 {
             assert!(is_stored(&store, number.to_string() + &" ".repeat(60_000)).await, "{number}");
         }
-        let (count, bytes) = store.0.size().await;
-        assert!(bytes <= MAX_BYTES && count < 200);
+        store.0.run_pending_tasks().await;
+        assert!(store.0.weighted_size() <= MAX_BYTES && store.0.entry_count() < 200);
         assert!(!is_stored(&store, " ".repeat(MAX_DOCUMENT_BYTES + 1)).await);
     }
 }

@@ -10,7 +10,8 @@ use std::time::Duration;
 
 use async_graphql::parser::types::{OperationDefinition, OperationType};
 use axum::body::Bytes;
-use cache::{Bounds, Dependencies, MemoryCache};
+use cache::Dependencies;
+use moka::future::Cache;
 use products_client::CatalogueVersion;
 use service::Caller;
 
@@ -30,7 +31,7 @@ const ENTRY_BYTES: usize = 200;
 pub const MAX_AGE: Duration = Duration::from_secs(1);
 
 /// The response cache.
-pub struct ResponseCache(MemoryCache<Box<str>, CachedResponse>);
+pub struct ResponseCache(Cache<Box<str>, CachedResponse>);
 
 #[derive(Clone)]
 struct CachedResponse {
@@ -61,17 +62,17 @@ impl<'a> CacheKey<'a> {
 impl ResponseCache {
     /// Creates an empty cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> Self {
-        Self(MemoryCache::<Box<str>, CachedResponse>::weighted(
-            Bounds::of(MAX_BYTES).aged(max_age),
-            |body, response| weight(body, &response.json, &response.dependencies),
-        ))
+        let builder = Cache::<Box<str>, CachedResponse>::builder().weigher(|body, response| {
+            weight(body, &response.json, &response.dependencies).try_into().unwrap_or(u32::MAX)
+        });
+        Self(builder.max_capacity(MAX_BYTES).time_to_live(max_age).build())
     }
 
     /// Returns the cached JSON response, if there is one for this request and catalogue version.
     pub async fn get(&self, key: &CacheKey<'_>) -> Option<Bytes> {
         let response = self
             .0
-            .get((*key.request).into())
+            .get(&*key.request)
             .await
             .filter(|response| response.version == key.version && response.dependencies.are_current())?;
         metrics::counter!("cache_reads_total", "cache" => "answer", "outcome" => "hit").increment(1);
@@ -133,7 +134,8 @@ mod tests {
                 let body = number.to_string() + &" ".repeat(question_bytes);
                 response_cache.insert(key(&body, 1), &" ".repeat(answer_bytes), Dependencies::default()).await;
             }
-            let (count, bytes) = response_cache.0.size().await;
+            response_cache.0.run_pending_tasks().await;
+            let (count, bytes) = (response_cache.0.entry_count(), response_cache.0.weighted_size());
             assert!(bytes <= MAX_BYTES && (50..100).contains(&count), "{count} with {bytes} bytes");
         }
     }

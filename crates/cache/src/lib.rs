@@ -20,18 +20,16 @@
 //!   cases: when only the writer cannot reach Redis, and between a commit and the end of its change if Redis was
 //!   flushed just before that commit.
 //!
-//! Caches are bounded by entry count and by age. [`MemoryCache`] and [`SyncCache`] are plain caches, without tags.
+//! Caches are bounded by entry count and by age. For a plain cache without tags, use moka.
 
 mod backend;
 mod dependencies;
 mod local;
-mod memory;
 mod redis;
 mod region;
 mod tag;
 
 pub use backend::{Backend, BadUrl, Change};
 pub use dependencies::Dependencies;
-pub use memory::{Bounds, CacheKey, MemoryCache, SyncCache};
 pub use region::{Cache, Limits};
 pub use tag::{Tag, Version};

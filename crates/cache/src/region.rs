@@ -1,9 +1,11 @@
 //! Typed, bounded cache of values, keyed by their key and the version of their tags.
 
+use std::any::Any;
 use std::collections::HashMap;
 use std::fmt::Display;
 use std::hash::Hash;
 use std::marker::PhantomData;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,7 +13,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::backend::Backend;
-use crate::{Bounds, MemoryCache, Tag, Version};
+use crate::{Tag, Version};
 
 /// Size and age limits of a cache.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -27,8 +29,8 @@ pub struct Cache<K, V> {
     name: &'static str,
     backend: Backend,
     age: Duration,
-    values: MemoryCache<String, Arc<V>>,
-    key: PhantomData<fn(K)>,
+    values: Values,
+    types: PhantomData<fn(K) -> V>,
 }
 
 impl<K, V> Cache<K, V>
@@ -39,14 +41,14 @@ where
     /// Creates an empty cache. `name` identifies it in Redis keys and in metrics.
     pub fn new(name: &'static str, backend: &Backend, limits: Limits) -> Cache<K, V> {
         let age = backend.age(limits.age);
-        let values = MemoryCache::new(Bounds::of(limits.values).aged(age));
-        Cache { name, backend: backend.clone(), age, values, key: PhantomData }
+        let values = Values::new(limits.values, age);
+        Cache { name, backend: backend.clone(), age, values, types: PhantomData }
     }
 
     /// Returns the value for `key`, which depends on `tags`, and calls `load` on a miss. Concurrent callers for the
     /// same key and version share one load.
     ///
-    /// Errors: those of `load`. They are not cached.
+    /// Errors: those of `load`. They are not cached. All loads of one cache must have the same error type.
     pub async fn get_or_load<E, F>(&self, key: K, tags: &[Tag], load: impl FnOnce() -> F + Send) -> Result<Arc<V>, E>
     where
         E: Clone + Send + Sync + 'static,
@@ -57,9 +59,9 @@ where
             return Box::pin(load()).await.map(Arc::new);
         };
         let name = self.entry_name(&key, version);
-        if let Some(value) = self.values.get(name.clone()).await {
+        if let Some(value) = self.values.get(&name).await {
             self.count("hit");
-            return Ok(value);
+            return Ok(typed(value));
         }
         // Boxed, so that the future stays small on a hit.
         Box::pin(self.load(&name, load)).await
@@ -72,14 +74,17 @@ where
     {
         let miss = async {
             if let Some(value) = self.fetch(name).await {
-                return Ok(Arc::new(value));
+                return Ok(Arc::new(value) as Erased);
             }
             self.count("miss");
-            let value = load().await?;
+            let value = load().await.map_err(|error| Arc::new(error) as Erased)?;
             self.offer(&[(name.to_owned(), &value)]).await;
-            Ok(Arc::new(value))
+            Ok(Arc::new(value) as Erased)
         };
-        self.values.try_get_with(name.to_owned(), miss).await
+        match self.values.get_with(name, Box::pin(miss)).await {
+            Ok(value) => Ok(typed(value)),
+            Err(error) => Err(E::clone(&typed(error))),
+        }
     }
 
     /// Returns the values for `keys`, each of which depends on the tag that `tag` returns for it. Calls `load` once for
@@ -100,11 +105,11 @@ where
         let mut missing = HashMap::new();
         for (key, version) in places {
             let value = match version {
-                Some(version) => self.values.get(self.entry_name(&key, version)).await,
+                Some(version) => self.values.get(&self.entry_name(&key, version)).await,
                 None => None,
             };
             match value {
-                Some(value) => drop(found.insert(key, value)),
+                Some(value) => drop(found.insert(key, typed(value))),
                 None => drop(missing.insert(key, version)),
             }
         }
@@ -188,5 +193,39 @@ where
 
     fn count(&self, outcome: &'static str) {
         metrics::counter!("cache_reads_total", "cache" => self.name, "outcome" => outcome).increment(1);
+    }
+}
+
+type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+
+/// A value or an error.
+type Erased = Arc<dyn Any + Send + Sync>;
+
+fn typed<T: Any + Send + Sync>(erased: Erased) -> Arc<T> {
+    erased.downcast().expect("a cache has one value type and one error type")
+}
+
+/// The values in this process. Their type is erased, so that moka is compiled once for all caches (ADR 83).
+struct Values(moka::future::Cache<String, Erased>);
+
+impl Values {
+    fn new(capacity: u64, age: Duration) -> Self {
+        Self(moka::future::Cache::builder().max_capacity(capacity).time_to_live(age).build())
+    }
+
+    fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Option<Erased>> {
+        Box::pin(self.0.get(name))
+    }
+
+    fn insert(&self, name: String, value: Erased) -> BoxFuture<'_, ()> {
+        Box::pin(self.0.insert(name, value))
+    }
+
+    fn get_with<'a>(
+        &'a self,
+        name: &'a str,
+        load: BoxFuture<'a, Result<Erased, Erased>>,
+    ) -> BoxFuture<'a, Result<Erased, Erased>> {
+        Box::pin(async move { self.0.try_get_with_by_ref(name, load).await.map_err(Arc::unwrap_or_clone) })
     }
 }

@@ -11,8 +11,9 @@ use analytics_client::AnalyticsClient;
 use analytics_client::visits::{
     CountedPath, CountedVisits, MAX_ENTRIES, MAX_ORDERS, MAX_PATH_CHARS, VisitBatch, VisitSource, VisitsApi,
 };
-use cache::{Bounds, MemoryCache};
 use domain::OrderId;
+use moka::future::Cache;
+use moka::policy::EvictionPolicy;
 use service::jobs::Jobs;
 use service::{Caller, Error, Shutdown, TokenKeys};
 
@@ -31,7 +32,7 @@ pub struct Visitors {
     analytics: AnalyticsClient,
     keys: TokenKeys,
     hasher: RandomState,
-    recent: MemoryCache<u64, (Instant, VisitSource)>,
+    recent: Cache<u64, (Instant, VisitSource)>,
     unsent: Mutex<Unsent>,
     /// Held while a batch is sent, so that a report can wait for it.
     sending: tokio::sync::Mutex<()>,
@@ -56,12 +57,12 @@ impl Unsent {
 impl Visitors {
     /// Creates the counter, which sends its sums every few seconds and at `shutdown`.
     pub fn start(analytics: AnalyticsClient, keys: TokenKeys, shutdown: &Shutdown) -> Arc<Visitors> {
-        let recent = Bounds { prefers_recent: true, ..Bounds::of(MAX_VISITORS).aged(REMEMBERED_FOR) };
+        let recent = Cache::builder().max_capacity(MAX_VISITORS).time_to_live(REMEMBERED_FOR);
         let visitors = Arc::new(Visitors {
             analytics,
             keys,
             hasher: RandomState::new(),
-            recent: MemoryCache::new(recent),
+            recent: recent.eviction_policy(EvictionPolicy::lru()).build(),
             unsent: Mutex::default(),
             sending: tokio::sync::Mutex::default(),
         });
@@ -78,7 +79,7 @@ impl Visitors {
         let continues = |(at, known): &(Instant, VisitSource)| {
             at.elapsed() < VISIT_PAUSE && (source.name.is_empty() || source == *known)
         };
-        let source = match self.recent.get(visitor).await.filter(continues) {
+        let source = match self.recent.get(&visitor).await.filter(continues) {
             Some((_, known)) => known,
             None => {
                 self.unsent().source(source.clone()).visits += 1;
@@ -90,7 +91,7 @@ impl Visitors {
 
     /// Attributes an order to the source of the shopper's last visit, if there was one.
     pub async fn order_placed(&self, caller: &Caller, session: &Session, order: OrderId) {
-        let Some((_, source)) = self.recent.get(self.visitor(caller, session)).await else { return };
+        let Some((_, source)) = self.recent.get(&self.visitor(caller, session)).await else { return };
         let mut unsent = self.unsent();
         if unsent.orders < MAX_ORDERS {
             unsent.orders += 1;

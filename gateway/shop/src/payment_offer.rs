@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cache::{Bounds, MemoryCache};
+use moka::future::Cache;
 use payments_client::PaymentsClient;
 use payments_client::gift_cards::GiftCardsApi;
 use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
@@ -20,11 +20,11 @@ pub(crate) struct Offer {
 }
 
 /// The cache of one gateway.
-pub struct OfferCache(MemoryCache<(), Option<Arc<Offer>>>);
+pub struct OfferCache(Cache<(), Option<Arc<Offer>>>);
 
 impl Default for OfferCache {
     fn default() -> Self {
-        OfferCache(MemoryCache::new(Bounds::default().aged(MAX_AGE)))
+        OfferCache(Cache::builder().time_to_live(MAX_AGE).build())
     }
 }
 

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::StatusCode;
-use cache::{Bounds, Dependencies, MemoryCache};
+use cache::Dependencies;
+use moka::future::Cache;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::Error;
@@ -63,7 +64,7 @@ type Entry = (Result<Rendered, String>, Arc<Dependencies>);
 
 /// Cache of rendered pages. Concurrent requests for a page share one read.
 pub struct PageCache {
-    pages: MemoryCache<Key, Entry>,
+    pages: Cache<Key, Entry>,
     reads: Semaphore,
     generation: AtomicU64,
 }
@@ -72,9 +73,9 @@ impl PageCache {
     /// Creates a cache whose entries expire after `max_age`.
     pub fn new(max_age: Duration) -> PageCache {
         let weight = |_: &Key, (page, dependencies): &Entry| {
-            page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()
+            (page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()).try_into().unwrap_or(u32::MAX)
         };
-        let pages = MemoryCache::weighted(Bounds::of(CACHE_BYTES).aged(max_age), weight);
+        let pages = Cache::builder().max_capacity(CACHE_BYTES).time_to_live(max_age).weigher(weight).build();
         PageCache { pages, reads: Semaphore::new(MAX_READS), generation: AtomicU64::new(0) }
     }
 
@@ -118,7 +119,7 @@ impl PageCache {
         if is_fresh || catalogue_version.is_none() || dependencies.are_current() {
             return rendered.map_err(Error::internal);
         }
-        self.pages.invalidate(key.clone()).await;
+        self.pages.invalidate(&key).await;
         self.pages.get_with(key, Box::pin(page())).await.0.map_err(Error::internal)
     }
 

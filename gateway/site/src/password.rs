@@ -12,8 +12,9 @@ use axum::http::header::{CONTENT_SECURITY_POLICY, SET_COOKIE};
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::middleware::Next;
 use axum::response::{Html, IntoResponse, Redirect, Response};
-use cache::{Bounds, MemoryCache};
 use gateway_core::session::Session;
+use moka::future::Cache;
+use moka::policy::EvictionPolicy;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use service::{Caller, Error, network_of};
@@ -31,11 +32,11 @@ const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src 'se
                       form-action 'self'; frame-ancestors 'none'";
 
 /// Recent incorrect passwords by client network.
-pub type Failures = MemoryCache<Option<IpAddr>, Arc<AtomicU32>>;
+pub type Failures = Cache<Option<IpAddr>, Arc<AtomicU32>>;
 
 /// Creates the empty counts.
 pub fn failures() -> Failures {
-    MemoryCache::new(Bounds { prefers_recent: true, ..Bounds::of(10_000).aged(WINDOW) })
+    Cache::builder().max_capacity(10_000).time_to_live(WINDOW).eviction_policy(EvictionPolicy::lru()).build()
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize)]

@@ -5,9 +5,9 @@ use std::time::Duration;
 use axum::http::header::{CACHE_CONTROL, LOCATION};
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use cache::{Bounds, MemoryCache};
 use cart_client::pages::PagesApi;
 use gateway_core::paths::page_path;
+use moka::future::Cache;
 use products_client::redirects::{RedirectsApi, ResolveRedirects, WORDPRESS_PARAMETERS, split_locale};
 use service::{Error, Found};
 
@@ -23,11 +23,11 @@ const FILES: &str = "css gif ico jpeg jpg js json map png svg txt webp woff2 xml
 const OVERRIDE_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The stored redirects of paths with a language, so that a busy page costs one lookup per second.
-pub type Overrides = MemoryCache<String, Option<String>>;
+pub type Overrides = Cache<String, Option<String>>;
 
 /// Creates an empty cache.
 pub fn overrides() -> Overrides {
-    MemoryCache::new(Bounds::of(1000).aged(Duration::from_secs(1)))
+    Cache::builder().max_capacity(1000).time_to_live(Duration::from_secs(1)).build()
 }
 
 /// Returns the redirect of a URL without a page. If there is none, counts the URL as missing. Errors: 503.

@@ -10,9 +10,9 @@ use async_graphql::extensions::{
     Extension, ExtensionContext, ExtensionFactory, NextExecute, NextResolve, NextValidation, ResolveInfo,
 };
 use async_graphql::{QueryPathSegment, Response, ServerError, ServerResult, ValidationResult, Value};
-use cache::{Bounds, SyncCache};
 use gateway_core::errors::coded;
 use gateway_core::meter::{Meter, with_cost};
+use moka::sync::Cache;
 
 use super::Shape;
 
@@ -22,7 +22,7 @@ const PENDING_COST: usize = 8;
 const VALUE_BYTES: usize = 6;
 
 /// The results of requests that passed validation, which costs a tenth of the time that Prost spends on a purchase.
-static VALID: LazyLock<SyncCache<Shape, ValidationResult>> = LazyLock::new(|| SyncCache::new(Bounds::of(10_000)));
+static VALID: LazyLock<Cache<Shape, ValidationResult>> = LazyLock::new(|| Cache::new(10_000));
 
 /// The extension. Every request must have a [`Meter`] and its [`Shape`] in its data.
 #[derive(Clone, Copy)]
@@ -45,7 +45,7 @@ impl Extension for Metering {
         next: NextValidation<'_>,
     ) -> Result<ValidationResult, Vec<ServerError>> {
         let shape = *ctx.data_unchecked::<Shape>();
-        let result = match VALID.get(shape) {
+        let result = match VALID.get(&shape) {
             Some(result) => result,
             None => next.run(ctx).await.inspect(|result| VALID.insert(shape, *result))?,
         };

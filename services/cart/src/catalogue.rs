@@ -8,9 +8,9 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cache::{Bounds, SyncCache};
 use database::{Connection, Database, Lookup};
 use domain::{CorrelationId, Language, Market, ProductId};
+use moka::sync::Cache;
 use products_client::{Category, MAX_IDS, Product, ProductsApi};
 use service::{Caller, Error};
 use uuid::Uuid;
@@ -38,13 +38,13 @@ pub struct Catalogue {
     database: Database,
     pub(crate) api: Arc<dyn ProductsApi>,
     table: Lookup<ProductId, CatalogueProduct, Error>,
-    cache: SyncCache<ProductId, Arc<CatalogueProduct>>,
+    cache: Cache<ProductId, Arc<CatalogueProduct>>,
 }
 
 impl Catalogue {
     /// Creates the lookup on `database`. Products missing from the read model are fetched from `api`.
     pub fn new(database: Database, api: Arc<dyn ProductsApi>) -> Catalogue {
-        let cache = SyncCache::new(Bounds::of(CACHED).aged(CACHED_FOR));
+        let cache = Cache::builder().max_capacity(CACHED).time_to_live(CACHED_FOR).build();
         let table = Lookup::new(database.clone(), |db, ids| Box::pin(repository::find_each(db, ids)));
         Catalogue { database, api, table, cache }
     }
@@ -52,7 +52,7 @@ impl Catalogue {
     /// Finds a product, possibly in a stale version. `None` if it is deleted or never existed. Do not call this inside
     /// a transaction: it may call the products service.
     pub async fn find(&self, caller: &Caller, id: ProductId) -> Result<Option<Arc<CatalogueProduct>>, Error> {
-        if let Some(copy) = self.cache.get(id) {
+        if let Some(copy) = self.cache.get(&id) {
             return Ok(Some(copy).filter(|copy| !copy.deleted));
         }
         match self.table.find(id).await? {
@@ -116,7 +116,7 @@ impl Catalogue {
     /// Evicts these products from the in-memory cache.
     pub fn forget(&self, ids: impl IntoIterator<Item = ProductId>) {
         for id in ids {
-            self.cache.invalidate(id);
+            self.cache.invalidate(&id);
         }
     }
 

@@ -7,7 +7,7 @@ use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
-use cache::{Backend, Bounds, Cache, Limits, MemoryCache, Tag};
+use cache::{Backend, Cache, Limits, Tag};
 use domain::{CategoryId, Money, ProductGroupId, ProductId};
 use products_client::reviews::Rating;
 use products_client::{
@@ -66,7 +66,7 @@ pub struct Cached {
     /// Covers of several categories.
     pub covers: Cache<FacetsKey, Vec<CategoryCover>>,
     /// Images by file name and size, weighted by their bytes.
-    pub pictures: MemoryCache<(String, Option<u32>), Picture>,
+    pub pictures: moka::future::Cache<(String, Option<u32>), Picture>,
     /// Facets of product lists.
     pub facets: Cache<FacetsKey, Vec<ProductFacets>>,
     /// Facets for brands, tags and options.
@@ -96,9 +96,11 @@ impl Cached {
             category_slugs: Cache::new("category_slug", &backend, limits(LISTS)),
             largest_categories: Cache::new("largest_categories", &backend, limits(LISTS)),
             covers: Cache::new("covers", &backend, limits(LISTS)),
-            pictures: MemoryCache::weighted(Bounds::of(PICTURE_BYTES).aged(PICTURE_AGE), |_, picture: &Picture| {
-                picture.bytes.len()
-            }),
+            pictures: moka::future::Cache::builder()
+                .max_capacity(PICTURE_BYTES)
+                .time_to_live(PICTURE_AGE)
+                .weigher(|_, picture: &Picture| picture.bytes.len().try_into().unwrap_or(u32::MAX))
+                .build(),
             facets: Cache::new("facets", &backend, limits(LISTS)),
             attributes: Cache::new("attributes", &backend, limits(LISTS)),
             groups: Cache::new("groups", &backend, limits(LISTS)),

@@ -70,7 +70,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("webhooks", "orders-client products-client users-client");
 
     allow(GATEWAY, &format!("domain events traces messaging service admin-api shop-settings gateway-core {clients}"));
-    allow("cart orders gateway gateway-core gateway-shop gateway-site", "cache");
+    allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
     allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cache::{Bounds, MemoryCache};
 use domain::UserId;
 use futures_util::future::BoxFuture;
 use graphql::{Context, Object, Result};
 use messaging::Poison;
+use moka::future::Cache;
 use service::{Caller, Error, Permission, Role};
 
 use crate::scope::Scope;
@@ -22,13 +22,13 @@ pub struct Demo {
     logins: Vec<DemoLogin>,
     poison: SendPoison,
     /// Sent messages by admin and idempotency key. Kept only in memory, since nothing depends on them.
-    sent: MemoryCache<(UserId, String), Poison>,
+    sent: Cache<(UserId, String), Poison>,
 }
 
 impl Demo {
     /// Creates the demo features from the public logins and a function that sends a poison message.
     pub fn new(logins: Vec<DemoLogin>, poison: SendPoison) -> Arc<Demo> {
-        let sent = MemoryCache::new(Bounds::of(MOST_KEYS).aged(KEPT));
+        let sent = Cache::builder().max_capacity(MOST_KEYS).time_to_live(KEPT).build();
         Arc::new(Demo { logins, poison, sent })
     }
 
@@ -42,6 +42,7 @@ impl Demo {
                 tokio::spawn((self.poison)()).await.unwrap_or_else(|error| Err(Error::internal(error.to_string())))
             })
             .await
+            .map_err(Arc::unwrap_or_clone)
     }
 }
 

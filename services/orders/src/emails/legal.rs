@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cache::{Bounds, MemoryCache};
 use cart_client::pages::{Page, PageKind, PageSummary, PagesApi};
 use domain::{CorrelationId, Language, Market};
 use invoice::Prose;
 use mail::{Attachment, Mailer};
+use moka::future::Cache;
 use service::{Caller, Error};
 use uuid::Uuid;
 
@@ -23,14 +23,14 @@ pub struct LegalTexts {
     orders: Arc<Orders>,
     pages: Arc<dyn PagesApi>,
     mailer: Arc<Mailer>,
-    notice: MemoryCache<Language, Option<PageSummary>>,
-    files: MemoryCache<Uuid, Attachment>,
+    notice: Cache<Language, Option<PageSummary>>,
+    files: Cache<Uuid, Attachment>,
 }
 
 impl LegalTexts {
     pub fn new(orders: Arc<Orders>, pages: Arc<dyn PagesApi>, mailer: Arc<Mailer>) -> LegalTexts {
-        let notice = MemoryCache::new(Bounds::default().aged(NOTICE_TTL));
-        LegalTexts { orders, pages, mailer, notice, files: MemoryCache::new(Bounds::of(CACHED_VERSIONS)) }
+        let notice = Cache::builder().time_to_live(NOTICE_TTL).build();
+        LegalTexts { orders, pages, mailer, notice, files: Cache::new(CACHED_VERSIONS) }
     }
 
     /// Returns the terms in this version, if any were accepted, and the withdrawal notice, if one is published.
@@ -45,7 +45,7 @@ impl LegalTexts {
             let pages = self.pages.list_pages(&caller).await?.items;
             Ok::<_, Error>(pages.into_iter().find(|page| page.kind == PageKind::Returns))
         };
-        if let Some(notice) = self.notice.try_get_with(language, find_notice).await? {
+        if let Some(notice) = self.notice.try_get_with(language, find_notice).await.map_err(Arc::unwrap_or_clone)? {
             files.push(self.file(notice.version, self.pages.get_page(&caller, &notice.slug)).await?);
         }
         Ok(files)
@@ -67,6 +67,6 @@ impl LegalTexts {
                 self.orders.printer.print_prose(Prose { title, date, language: shop.language(None), html }).await?;
             Ok::<_, Error>(Attachment::pdf(format!("{slug}.pdf"), pdf))
         });
-        self.files.try_get_with(version, print).await
+        self.files.try_get_with(version, print).await.map_err(Arc::unwrap_or_clone)
     }
 }

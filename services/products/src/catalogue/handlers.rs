@@ -1,5 +1,7 @@
 //! Implementation of [`ProductsApi`]. Each write validates the input and runs one transaction.
 
+use std::sync::Arc;
+
 use database::Connection;
 use domain::{CategoryId, ProductId};
 use futures_util::future::try_join_all;
@@ -413,11 +415,11 @@ impl Products {
         check_picture_name(file)?;
         let size = picture::size(file, query);
         let key = (file.to_owned(), size);
-        if let Some(picture) = self.cached.pictures.get(key.clone()).await {
+        if let Some(picture) = self.cached.pictures.get(&key).await {
             return Ok(picture);
         }
         let read = Box::pin(images::read(&self.image_store, &self.served_images, file, size));
-        self.cached.pictures.try_get_with(key, read).await
+        self.cached.pictures.try_get_with(key, read).await.map_err(Arc::unwrap_or_clone)
     }
 
     pub(crate) async fn find_many(&self, ids: Vec<ProductId>) -> Result<Vec<(ProductId, Product)>, Error> {

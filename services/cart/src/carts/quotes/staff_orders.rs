@@ -6,13 +6,13 @@ use std::future::ready;
 use std::time::Duration;
 
 use apps::protocol::Source;
-use cache::{Bounds, SyncCache};
 use cart_client::SendTo;
 use cart_client::markets::MarketChoice;
 use cart_client::staff_orders::{OrderTerms, PriceDraft, PricedOrder, RedeemDiscounts, StaffOrdersApi};
 use cart_client::taxes::Place;
 use chrono::Utc;
 use domain::{Market, Metadata, ProductId, UserId, VatIdCheck};
+use moka::sync::Cache;
 use service::{Caller, Error, async_methods, validate};
 
 use crate::carts::Carts;
@@ -21,11 +21,11 @@ use crate::pricing::apps::{Inquiry, Replies};
 use crate::pricing::discounts::{Customer, Ledger, checked_code, staff_orders, wrong_codes};
 
 /// The latest check of each VAT ID that staff entered, so that not every preview of a draft asks VIES.
-pub type VatChecks = SyncCache<String, VatIdCheck>;
+pub type VatChecks = Cache<String, VatIdCheck>;
 
 /// Creates the cache.
 pub fn vat_checks() -> VatChecks {
-    SyncCache::new(Bounds { idle: Some(Duration::from_secs(24 * 3600)), ..Bounds::of(1000) })
+    Cache::builder().max_capacity(1000).time_to_idle(Duration::from_secs(24 * 3600)).build()
 }
 
 #[async_methods]
@@ -123,7 +123,7 @@ impl Carts {
     }
 
     async fn entered_vat_check(&self, caller: &Caller, vat_id: &str) -> Result<Option<VatIdCheck>, Error> {
-        let check = self.current_vat_check(caller, vat_id, self.vat_checks.get(vat_id.to_owned())).await?;
+        let check = self.current_vat_check(caller, vat_id, self.vat_checks.get(vat_id)).await?;
         if let Some(check) = &check {
             self.vat_checks.insert(vat_id.to_owned(), check.clone());
         }

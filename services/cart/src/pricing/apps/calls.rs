@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use apps::Capability;
-use cache::{Bounds, MemoryCache, SyncCache};
 use cart_client::order_checks::is_from_app;
 use database::BoxFuture;
 use domain::{AppId, CartId};
 use futures_util::future::join_all;
+use moka::sync::Cache;
 use service::Error;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
@@ -31,19 +31,19 @@ const LAST_ROUND_AFTER: Duration = Duration::from_secs(8);
 /// The cart service's calls to apps. Never use it in a transaction or while holding a connection.
 pub struct AppCalls {
     pub directory: Arc<Directory>,
-    quoted: MemoryCache<Uuid, Reply>,
-    quote_permits: SyncCache<(AppId, Capability), Arc<Semaphore>>,
+    quoted: moka::future::Cache<Uuid, Reply>,
+    quote_permits: Cache<(AppId, Capability), Arc<Semaphore>>,
     /// The carts whose checkout has seen newer replies than the cache may have.
-    checked_out: SyncCache<CartId, ()>,
+    checked_out: Cache<CartId, ()>,
 }
 
 impl AppCalls {
     pub fn new(directory: Directory) -> AppCalls {
         AppCalls {
             directory: Arc::new(directory),
-            quoted: MemoryCache::new(Bounds::of(2000).aged(CACHED_FOR)),
-            quote_permits: SyncCache::new(Bounds { idle: Some(CACHED_FOR), ..Bounds::default() }),
-            checked_out: SyncCache::new(Bounds::of(10_000).aged(CACHED_FOR)),
+            quoted: moka::future::Cache::builder().max_capacity(2000).time_to_live(CACHED_FOR).build(),
+            quote_permits: Cache::builder().time_to_idle(CACHED_FOR).build(),
+            checked_out: Cache::builder().max_capacity(10_000).time_to_live(CACHED_FOR).build(),
         }
     }
 
@@ -93,10 +93,10 @@ impl AppCalls {
             reply.await
         };
         Box::pin(async move {
-            if quoted.is_some_and(|cart| self.checked_out.get(cart).is_none()) {
+            if quoted.is_some_and(|cart| self.checked_out.get(&cart).is_none()) {
                 return (key, self.quoted.try_get_with(key, async { call.await.ok_or(()) }).await.ok());
             }
-            self.quoted.invalidate(key).await;
+            self.quoted.invalidate(&key).await;
             (key, call.await)
         })
     }

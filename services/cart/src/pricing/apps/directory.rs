@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use apps::Apps;
 use apps::protocol::{Named, Source};
-use cache::{Bounds, SyncCache};
 use database::Database;
 use domain::{ProductId, UserId};
+use moka::sync::Cache;
 use products_client::customer_groups::CustomerGroupsApi;
 use products_client::prices::{LineToPrice, PriceLookup, PricesApi};
 use products_client::{ProductsApi, ProductsClient};
@@ -30,12 +30,12 @@ pub struct Directory {
     pub(super) database: Database,
     products: Arc<ProductsClient>,
     keys: TokenKeys,
-    names: SyncCache<Uuid, String>,
+    names: Cache<Uuid, String>,
 }
 
 impl Directory {
     pub fn new(apps: Arc<Apps>, database: Database, products: Arc<ProductsClient>, keys: TokenKeys) -> Directory {
-        let names = SyncCache::new(Bounds::of(100_000).aged(NAMED_FOR));
+        let names = Cache::builder().max_capacity(100_000).time_to_live(NAMED_FOR).build();
         Directory { apps, database, products, keys, names }
     }
 
@@ -94,6 +94,6 @@ impl Directory {
     }
 
     fn named(&self, id: Uuid) -> Option<Named> {
-        Some(Named { id, name: self.names.get(id)? })
+        Some(Named { id, name: self.names.get(&id)? })
     }
 }

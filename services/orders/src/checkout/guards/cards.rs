@@ -4,11 +4,11 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use cache::{Bounds, MemoryCache};
 use cart_client::SendTo;
 use cart_client::taxes::Place;
 use domain::payment_method::{HOSTED, names_provider};
 use domain::{Currency, GiftCardUse, Money};
+use moka::future::Cache;
 use orders_client::{PaymentMethodKind, PlaceOrder};
 use payments_client::hosted::{HostedPaymentsApi, MinimumCharges, ProviderStatus};
 use service::{Caller, Error};
@@ -24,12 +24,12 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 pub(crate) struct CardProvider {
     pub(crate) payments: Arc<dyn HostedPaymentsApi>,
     cached: Mutex<Option<(Instant, Option<ProviderStatus>)>>,
-    rules: MemoryCache<(), Arc<[MinimumCharges]>>,
+    rules: Cache<(), Arc<[MinimumCharges]>>,
 }
 
 impl CardProvider {
     pub(crate) fn new(payments: Arc<dyn HostedPaymentsApi>) -> CardProvider {
-        CardProvider { payments, cached: Mutex::new(None), rules: MemoryCache::new(Bounds::default().aged(CACHED_FOR)) }
+        CardProvider { payments, cached: Mutex::new(None), rules: Cache::builder().time_to_live(CACHED_FOR).build() }
     }
 
     /// Returns whether a provider is missing; false while the payments service does not respond. A refusal never
