@@ -36,6 +36,8 @@ pub fn computed(mut item: ItemImpl) -> Result<TokenStream> {
 
 /// Returns each method's description, and the arms that call the methods.
 fn take_fields(item: &mut ItemImpl) -> Result<(Vec<TokenStream>, Vec<TokenStream>)> {
+    // A resolver that never waits would compile a needless state machine.
+    item.attrs.push(syn::parse_quote!(#[warn(clippy::unused_async)]));
     let (mut fields, mut arms) = (Vec::new(), Vec::new());
     for (index, member) in item.items.iter_mut().enumerate() {
         let ImplItem::Fn(method) = member else { return Err(Error::new_spanned(member, "expected a resolver")) };
