@@ -129,6 +129,7 @@ impl Parameters {
     /// Reads the body of a request, or the payload of a WebSocket's `subscribe`.
     ///
     /// Errors: it is a batch, or a parameter has the wrong type.
+    #[expect(clippy::disallowed_methods, reason = "clients get these error messages")]
     pub fn parse(json: &RawValue) -> Result<Parameters, String> {
         if json.get().starts_with('[') {
             return Err("batched requests are not supported: send one operation per request".to_owned());
@@ -148,6 +149,7 @@ struct QueryString {
 }
 
 impl QueryString {
+    #[expect(clippy::disallowed_methods, reason = "clients get these error messages")]
     fn parameters(self) -> Result<Parameters, serde_json::Error> {
         let given = |text: Option<String>| text.filter(|text| !text.is_empty());
         let variables = given(self.variables).map(|text| serde_json::from_str(&text)).transpose()?;

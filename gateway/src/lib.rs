@@ -4,6 +4,8 @@
 //! This crate has HTTP, WebSockets and the limits. [`router`] returns the routes. The fields are in
 //! `gateway-shop` and `gateway-admin`, their roots in `gateway-schema`, and the pages in `gateway-site`.
 
+#![expect(clippy::disallowed_macros, reason = "implements async-graphql's extensions")]
+
 mod document;
 mod execution;
 mod http;

@@ -291,7 +291,7 @@ impl Connection {
         if !text.trim_start().starts_with('{') {
             return Err(Close::NOT_A_MESSAGE);
         }
-        match serde_json::from_str(text).map_err(|_| Close::NOT_A_MESSAGE)? {
+        match json::from_str(text).map_err(|_| Close::NOT_A_MESSAGE)? {
             Incoming::ConnectionInit { payload } => {
                 if self.is_initialised {
                     return Err(Close::SECOND_INIT);

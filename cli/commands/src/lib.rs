@@ -2,6 +2,8 @@
 //!
 //! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
 
+#![expect(clippy::disallowed_macros, reason = "the bench's baseline uses async-graphql's macros")]
+
 mod address;
 mod analytics;
 mod apps;

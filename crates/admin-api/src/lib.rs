@@ -4,6 +4,8 @@
 //!
 //! Events are immutable, so a message cannot be edited. Fix the code or the data, then replay it.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod api;
 mod dead_letters;
 mod handlers;

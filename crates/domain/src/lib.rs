@@ -1,6 +1,8 @@
 //! The values that every service understands alike: ids, money, languages, addresses, prices and the rules for them.
 //! No I/O.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod address;
 mod charges;
 mod exchange_rates;

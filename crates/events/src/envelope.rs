@@ -113,6 +113,7 @@ fn readable(event_type: &str) -> String {
 
 impl Envelope {
     /// Parses the bytes of a message.
+    #[expect(clippy::disallowed_methods, reason = "json cannot read a RawValue")]
     pub fn parse(body: &[u8]) -> Result<Envelope, DecodeError> {
         serde_json::from_slice(body).map_err(DecodeError::Envelope)
     }

@@ -6,6 +6,8 @@
 //!
 //! A service's client derives GraphQL on its requests and responses, so that each field is declared once (ADR 54).
 
+#![expect(clippy::disallowed_macros, reason = "implements async-graphql's traits")]
+
 pub mod description;
 mod execution;
 pub mod input;

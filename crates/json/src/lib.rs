@@ -6,6 +6,8 @@
 //! Unlike serde_json, this reads a struct only from an object, and cannot read a `RawValue` or a borrowed type. It also
 //! refuses broken text in a field that the type ignores, so read other companies' responses with serde_json.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod column;
 mod reader;
 #[cfg(test)]
@@ -89,6 +91,7 @@ impl<'a> Tree<'a> {
     }
 
     /// Errors: the bytes are not JSON, or are nested more than 127 levels deep.
+    #[expect(clippy::disallowed_methods, reason = "serde_json is the parser")]
     pub fn parse(json: &'a [u8]) -> Result<Self, Error> {
         serde_json::from_slice(json).map(Tree::new)
     }

@@ -9,6 +9,8 @@
 //! line is the subject. `TEMPLATE.json` (or one `examples.json` for all templates) lists example data, with which every
 //! template is test-rendered at startup. A file whose name starts with `_` is a part that templates include.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod body;
 mod branding;
 mod config;

@@ -3,6 +3,8 @@
 //! All arithmetic is in integer minor units. Every amount is rounded once and then allocated to its parts, so the parts
 //! always add up. `docs/merchants/pricing.md` has the rules.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod arithmetic;
 mod buy_x_get_y;
 mod checkout;

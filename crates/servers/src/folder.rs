@@ -110,9 +110,7 @@ pub(crate) fn load_state<T: DeserializeOwned>(path: &Path) -> Result<Option<T>> 
     let Some(text) = read_secret(path)? else {
         return Ok(None);
     };
-    serde_json::from_str(&text)
-        .map(Some)
-        .map_err(|error| Error::Damaged { path: path.to_owned(), cause: error.to_string() })
+    json::from_str(&text).map(Some).map_err(|error| Error::Damaged { path: path.to_owned(), cause: error.to_string() })
 }
 
 /// Saves settings for the next run.

@@ -7,6 +7,8 @@
 //! All state is in the folder, so any process can construct a handle to the same server. Starting and stopping take a
 //! lock in that folder.
 
+#![expect(clippy::disallowed_macros, reason = "does not depend on service")]
+
 mod error;
 mod folder;
 pub mod install;

@@ -130,6 +130,7 @@ fn holds_nul(json: &[u8]) -> bool {
 }
 
 /// Reads a JSON body without parsing its values. The errors are those of the [`Json`] extractor.
+#[expect(clippy::disallowed_methods, reason = "json cannot read a RawValue")]
 pub async fn raw_json(request: Request) -> Result<Box<RawValue>, Error> {
     require_json(request.headers())?;
     serde_json::from_slice(storable(&read(request, &()).await?)?).map_err(malformed)

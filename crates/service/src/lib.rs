@@ -5,6 +5,8 @@
 //! adds them to an [`Api`]. Its routes are merged with [`health::standard_routes`], wrapped with [`server::app`] and
 //! run with [`server::serve`]. This crate contains no commerce logic.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 pub mod api;
 mod auth;
 mod caller;

@@ -2,6 +2,8 @@
 //!
 //! The cart service stores the settings, and every service reads them. See ADR 39 in `docs/adr`.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod changes;
 mod client;
 mod colors;

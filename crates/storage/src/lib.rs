@@ -1,5 +1,7 @@
 //! S3-compatible object storage, for backups and images. The tests of the products service cover this crate.
 
+#![expect(clippy::disallowed_macros, reason = "implements object_store's trait")]
+
 mod access;
 mod bucket;
 mod checksum;

@@ -69,6 +69,7 @@ impl MailServer {
     }
 
     /// Waits for the next accepted email.
+    #[expect(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
     pub async fn next_email(&mut self) -> ReceivedEmail {
         let line = tokio::time::timeout(RECEIVE_TIMEOUT, self.output.next_line()).await.expect("no email arrived");
         let line = line.expect("read an email").expect("the mail server ended");

@@ -7,6 +7,8 @@
 //! Spans are created for requests, events and messages, and contain only the attributes that Prost sets explicitly:
 //! never a path, query, body, address or error message. Log output of libraries is not included.
 
+#![expect(clippy::disallowed_macros, reason = "implements OpenTelemetry's trait")]
+
 mod exporter;
 mod parent;
 mod span;

@@ -3,6 +3,8 @@
 //!
 //! They are ordinary functions, so that the tests compile them and run them on the inputs in `fuzz/seeds`.
 
+#![expect(clippy::disallowed_methods, reason = "the checks read JSON independently of the shop")]
+
 pub mod csv;
 pub mod cursor;
 pub mod document;

@@ -1,5 +1,7 @@
 //! Shared parts of the gateway: clients, errors, scalars, pagination, sessions, the meter and live orders.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 pub mod clients;
 pub mod connections;
 pub mod errors;

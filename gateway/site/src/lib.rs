@@ -3,6 +3,8 @@
 //!
 //! The app's page is served with the content of its URL, for search engines and link previews. See ADR 44.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod address;
 pub mod assets;
 mod blog;

@@ -1,6 +1,7 @@
 //! Integration tests of the gateway against in-memory fake services: requests, responses and the number of service
 //! calls. The end-to-end tests cover the gateway with the real services.
 
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
 mod api_keys;

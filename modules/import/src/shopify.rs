@@ -1,6 +1,8 @@
 //! Fetches the public content of a Shopify storefront, one paced request at a time (ADR 64). The steps, the job's
 //! file and the retries are those of [`crate::woocommerce`].
 
+#![expect(clippy::disallowed_methods, reason = "reads another company's responses")]
+
 mod read;
 
 use std::time::Duration;

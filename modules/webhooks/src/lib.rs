@@ -4,6 +4,8 @@
 //! Its event consumer stores messages and their deliveries. The worker then loads each message's data from the service
 //! that owns it, and sends the deliveries of each endpoint in a task of their own.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod feeds;
 mod handlers;
 mod http;

@@ -9,6 +9,8 @@
 //! read model is fetched from the products service, outside any transaction. So are the prices of price lists: a cart
 //! that has one takes the current prices whenever its shopper reads it.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 // Public so that the `proof` crate and the tests can call their rules.
 #[doc(hidden)]
 pub mod carts;

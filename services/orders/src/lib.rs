@@ -2,6 +2,8 @@
 //!
 //! Dependencies run `customers`, `accounting` → `after_sale` → `checkout` → `record`. The other modules join the groups.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 pub mod accounting;
 pub mod after_sale;
 mod api;

@@ -4,6 +4,8 @@
 //! PayPal captures an order at most once. PayPal cannot cancel an order, so that row also decides between a capture and
 //! a void. PayPal forgets request ids, so a read precedes every request that moves money.
 
+#![expect(clippy::disallowed_methods, reason = "reads another company's responses")]
+
 mod api;
 mod delivery;
 mod disputes;

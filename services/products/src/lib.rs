@@ -13,6 +13,8 @@
 //!
 //! An expired reservation is released by its saga, never by this service. See [`background`].
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod cached;
 pub mod catalogue;
 mod closed_accounts;

@@ -2,6 +2,8 @@
 //!
 //! It publishes and consumes no events, because registration and login succeed or fail synchronously.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod accounts;
 mod address_book;
 pub mod api_keys;

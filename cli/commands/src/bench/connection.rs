@@ -83,6 +83,7 @@ pub fn question(query: &str, variables: &Value) -> Bytes {
 }
 
 /// Extracts `data` from a GraphQL response. Fails if the response has `errors`.
+#[expect(clippy::disallowed_methods, reason = "a tree would slow the load generator down")]
 pub fn data(response: &[u8]) -> Result<Value, Failure> {
     let mut response: Value = serde_json::from_slice(response).map_err(failed)?;
     match response.get("errors") {

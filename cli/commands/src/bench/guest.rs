@@ -28,7 +28,7 @@ impl Storefront {
 
     /// Parses one of the two sets.
     pub fn load(documents: &str) -> Result<Storefront, Failure> {
-        serde_json::from_str(documents).map_err(failed)
+        json::from_str(documents).map_err(failed)
     }
 
     /// Makes one purchase, from the empty cart to CONFIRMED.

@@ -66,7 +66,7 @@ impl OrderSocket {
     async fn message(&mut self) -> Result<Value, Failure> {
         loop {
             match self.socket.next().await {
-                Some(Ok(Message::Text(text))) => return serde_json::from_str(&text).map_err(failed),
+                Some(Ok(Message::Text(text))) => return json::from_str(&text).map_err(failed),
                 Some(Ok(Message::Close(frame))) => return Err(format!("the socket was closed: {frame:?}")),
                 Some(Ok(_)) => {}
                 Some(Err(error)) => return Err(failed(error)),

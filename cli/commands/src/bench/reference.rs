@@ -1,6 +1,8 @@
 //! Baseline for the catalogue scenarios: a bare async-graphql HTTP server that answers the same query from a value in
 //! memory. The difference from it is the shop's own overhead.
 
+#![expect(clippy::disallowed_methods, reason = "the baseline uses only the libraries")]
+
 use std::sync::Arc;
 
 use async_graphql::{EmptyMutation, EmptySubscription, ID, Object, Request, Schema, SimpleObject};

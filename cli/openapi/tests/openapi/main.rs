@@ -1,5 +1,7 @@
 //! Generates the OpenAPI documents, and checks that the committed ones are up to date.
 
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
+
 mod apps;
 mod declarations;
 

@@ -45,6 +45,18 @@ fn debug_assertions_are_only_in_crates_that_enable_them() {
     }
 }
 
+/// Clippy cannot check this: while the documents are generated, the derives in `openapi` are utoipa's.
+#[test]
+fn services_derive_schemas_through_openapi() {
+    let search = Command::new("grep")
+        .args(["-rlE", "--include=*.rs", "utoipa::.*(ToSchema|IntoParams)", "services", "modules"])
+        .args(["crates/admin-api", "crates/apps", "crates/shop-settings", "crates/translation"])
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .output()
+        .expect("run grep");
+    assert_eq!((search.status.code(), String::from_utf8_lossy(&search.stdout).as_ref()), (Some(1), ""));
+}
+
 /// Returns each crate that this selection links, with its features.
 fn features(selection: &[&str]) -> BTreeSet<String> {
     let tree = Command::new(env!("CARGO"))

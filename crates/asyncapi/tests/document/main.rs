@@ -1,6 +1,8 @@
 //! Tests that the AsyncAPI document is up to date, valid and complete, and that its schemas accept what the code
 //! accepts.
 
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
+
 mod channels;
 mod generator;
 mod messages;

@@ -47,6 +47,7 @@ impl Admin {
         Ok(())
     }
 
+    #[expect(clippy::disallowed_methods, reason = "reads another program's response")]
     pub async fn vhosts(&self) -> Result<Vec<String>> {
         let response = self.call(Method::GET, "vhosts", None).await?;
         let vhosts: Vec<Vhost> = serde_json::from_slice(&response).map_err(|error| Error::Refused {

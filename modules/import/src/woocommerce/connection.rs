@@ -1,5 +1,7 @@
 //! Requests to a WooCommerce shop. No error repeats a query string or a response's body, which can contain the key.
 
+#![expect(clippy::disallowed_methods, reason = "reads another company's responses")]
+
 use std::time::Duration;
 
 use base64::Engine;

@@ -1,5 +1,7 @@
 //! The file in which a job stores what it has fetched: a first line that marks it, and then one line of JSON per entry.
 
+#![expect(clippy::disallowed_methods, reason = "json cannot read a RawValue")]
+
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 

@@ -21,6 +21,7 @@ fn complete(bytes: Vec<u8>) -> Result<File, ReadError> {
 }
 
 /// Reads the content that was fetched from WordPress or Shopify.
+#[expect(clippy::disallowed_methods, reason = "reads another company's responses")]
 pub fn open_content(bytes: Vec<u8>) -> Result<(Format, crate::content::model::Listing), ReadError> {
     let file = complete(bytes)?;
     let responses = Vec::from_iter(file.list(lists::List::Storefront).flat_map(serde_json::from_value));

@@ -1,9 +1,9 @@
 //! The progress of fetches, and the products that coupons can name.
 
 use database::{Connection, Transaction};
+use json::Json;
 use products_client::imports::{ImportId, RecordKind};
 use service::Error;
-use tokio_postgres::types::Json;
 
 use super::progress::Progress;
 use super::{Targets, lists};

@@ -1,5 +1,6 @@
 //! Webhooks from the event to the receiver, managed through the REST client.
 
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 #![expect(clippy::unwrap_used, reason = "a failed set-up fails the test")]
 
 mod fixture;

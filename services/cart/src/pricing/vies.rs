@@ -124,6 +124,7 @@ impl Vies {
         attempt
     }
 
+    #[expect(clippy::disallowed_methods, reason = "reads another company's response")]
     async fn request(&self, buyer: &VatId, seller: &VatId) -> Attempt {
         let url: reqwest::Url = self.url.as_deref().ok_or("no URL is configured")?.parse()?;
         let _permit = self.permits.try_acquire().map_err(|_| "too many checks are running")?;

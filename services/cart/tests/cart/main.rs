@@ -1,5 +1,7 @@
 //! Integration tests of the cart service, with a real database and real messages.
 
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests read JSON independently of the shop")]
+
 mod app_prices;
 mod checkout;
 mod consumers;

@@ -5,6 +5,8 @@
 //! intent at most once. This holds for payments of any age, whereas Stripe's idempotency keys expire after a day. See
 //! ADR 26.
 
+#![expect(clippy::disallowed_methods, reason = "reads another company's responses")]
+
 mod amount;
 mod api;
 mod disputes;

@@ -1,5 +1,6 @@
 //! Integration tests of the products service on a real database: stored data, events and responses.
 
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
 mod caching;

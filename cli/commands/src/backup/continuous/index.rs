@@ -65,6 +65,7 @@ struct Stored {
 
 impl Index {
     /// Reads a chain's index. Returns `None` if it is missing or damaged.
+    #[expect(clippy::disallowed_methods, reason = "json cannot read a RawValue")]
     pub async fn read(chain: &Destination) -> Result<Option<Index>> {
         let bytes = in_time(chain, 0, Box::pin(chain.get(INDEX))).await?.unwrap_or_default();
         let Ok(stored) = serde_json::from_slice::<Stored>(&bytes) else {

@@ -151,7 +151,7 @@ async fn wrong(owner: &Client, orders: &[Uuid], product: &str, units: u32, carts
     let row = owner.query_one(BOOKS, &[&orders, &product]).await?;
     let books: &str = row.get("books");
     let wanted = json!({"confirmed": units, "refused": carts - units, "sold": units, "available": 0, "charged": units});
-    let found: serde_json::Value = serde_json::from_str(books).unwrap_or_default();
+    let found: serde_json::Value = json::from_str(books).unwrap_or_default();
     Ok((found != wanted)
         .then(|| format!("{units} units for {carts} carts: the database has {books}, expected {wanted}")))
 }

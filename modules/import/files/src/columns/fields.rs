@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use catalogue_values::html::has_markup;
 use domain::{FieldLimits, FieldType};
-use serde_json::{from_value, json};
+use serde_json::json;
 use shop_settings::{FieldDefinition, FieldOwner};
 use spreadsheets::Record;
 
@@ -55,7 +55,7 @@ pub(super) fn column(
         (guess_type(&values), path, VISIBLE.iter().any(|namespace| path.starts_with(namespace)))
     } else {
         let (kind, key) = path.split_once('.')?;
-        (from_value(json!(kind)).ok()?, key, prefix == "field.")
+        (json::from_value(json!(kind)).ok()?, key, prefix == "field.")
     };
     let field = known.iter().find(|field| field.key == key).cloned().or_else(|| {
         let label = Some(label.trim()).filter(|label| !label.is_empty()).unwrap_or(key);

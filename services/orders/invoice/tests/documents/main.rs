@@ -1,4 +1,5 @@
 //! Tests of the XML and PDF, with the official Factur-X rules as an independent check.
+#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 #![allow(clippy::unwrap_used)]
 
 mod samples;
