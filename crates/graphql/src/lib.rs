@@ -4,6 +4,16 @@
 //! field, and instantiate the executor for each type. The macros here generate a constant description and one `match`
 //! for each type, and this crate connects those to the library once (ADR 83).
 //!
+//! `gateway/tests/gateway/derives` compares the two on one schema. These differences are intended, and each has a test:
+//!
+//! - A resolver can be a plain `fn`. `nullable`, `default = []`, tuple structs and the names of generic types are
+//!   additions. Any option that `graphql-macros` does not list is a compile error.
+//! - A digit neither starts nor ends a word: `Last30Days` is `LAST30_DAYS`, and not `LAST_30_DAYS`.
+//! - Flattened fields come before an object's own.
+//! - Two fields with one name are a panic. The library keeps one of them.
+//! - An extension sees that a list's items are nullable. The library reports all items as non-null.
+//! - A `DateTime` ends with `Z`, and not with `+00:00`.
+//!
 //! A service's client derives GraphQL on its requests and responses, so that each field is declared once (ADR 54).
 
 #![expect(clippy::disallowed_macros, reason = "implements async-graphql's traits")]

@@ -2,6 +2,7 @@
 //! calls. The end-to-end tests cover the gateway with the real services.
 
 #![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
+#![allow(clippy::disallowed_macros, reason = "`derives` compares our macros with async-graphql's")]
 #![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
 mod api_keys;
@@ -9,6 +10,7 @@ mod catalogue;
 mod checklist;
 mod cost;
 mod demo;
+mod derives;
 mod destinations;
 mod executed;
 mod http;
