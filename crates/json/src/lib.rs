@@ -1,10 +1,16 @@
 //! Reads JSON into typed values, with one small deserialiser for all sources.
 //!
-//! serde_json compiles its parser into the code of each type, and does so again for bytes, for text, for a `Value`
-//! and for `serde_path_to_error`. Here it only parses into a tree, and every type is read from that tree (ADR 83).
+//! serde_json names neither the field that is invalid nor the fields that it ignores, and the REST API returns both.
+//! Here it only parses into a tree, and every type is read from that tree. That also compiles less (ADR 83).
 //!
-//! Unlike serde_json, this reads a struct only from an object, and cannot read a `RawValue` or a borrowed type. It also
-//! refuses broken text in a field that the type ignores, so read other companies' responses with serde_json.
+//! The fuzz target `json` compares the two. These differences are intended, and each has a test:
+//!
+//! - A value of the wrong type is reported with its path, and not with its line and column.
+//! - A struct is read only from an object, and not from a list.
+//! - Broken text is refused also in a field that the type ignores, so read other companies' responses with serde_json.
+//! - A key is read like a query parameter, so `"+1"` and `"01"` are numbers too.
+//! - Numbers have 64 bits, as in a `Value`: a larger integer is refused, and an `f32` that overflows is infinite.
+//! - A `RawValue` cannot be read. Neither can a borrowed type, which does not compile.
 
 #![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
 

@@ -126,9 +126,41 @@ fn an_ignored_field_is_named_or_refused() {
     assert!(from_str_strict::<Order>(&order().to_string()).is_ok());
 }
 
+#[derive(Debug, PartialEq, Deserialize)]
+struct Parcel {
+    number: u8,
+}
+
+/// Returns whether this crate, and whether serde_json, accepts the text.
+fn accepts<T: DeserializeOwned>(json: &str) -> (bool, bool) {
+    (from_str::<T>(json).is_ok(), serde_json::from_str::<T>(json).is_ok())
+}
+
 #[test]
 fn a_list_is_not_a_struct() {
     assert_eq!(mismatch("[7]"), ": invalid type: sequence, expected struct Order");
+    assert_eq!(accepts::<Parcel>("[7]"), (false, true));
+}
+
+#[test]
+fn broken_text_is_refused_in_an_ignored_field() {
+    assert_eq!(accepts::<Parcel>(r#"{"number": 7, "other": "\ud800"}"#), (false, true));
+}
+
+#[test]
+fn a_key_is_read_like_a_parameter() {
+    assert_eq!(accepts::<BTreeMap<u8, ()>>(r#"{"+1": null, "02": null}"#), (true, false));
+}
+
+#[test]
+fn numbers_have_64_bits() {
+    assert_eq!(accepts::<u128>("18446744073709551616"), (false, true));
+    assert_eq!(from_str::<f32>("1e39").unwrap(), f32::INFINITY);
+}
+
+#[test]
+fn a_raw_value_is_refused() {
+    assert_eq!(accepts::<Box<serde_json::value::RawValue>>("{}"), (false, true));
 }
 
 #[test]

@@ -8,6 +8,7 @@
 pub mod csv;
 pub mod cursor;
 pub mod document;
+pub mod json;
 pub mod money;
 mod shop;
 pub mod stripe_signature;
@@ -33,6 +34,7 @@ mod tests {
         check_seeds("csv", super::csv::check);
         check_seeds("cursor", super::cursor::check);
         check_seeds("document", super::document::check);
+        check_seeds("json", super::json::check);
         check_seeds("money", super::money::check);
         check_seeds("stripe_signature", super::stripe_signature::check);
         check_seeds("websocket", super::websocket::check);
