@@ -3,6 +3,7 @@
 #![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 
 mod apps;
+mod bounds;
 mod declarations;
 
 use std::path::Path;

@@ -5,4 +5,5 @@
 
 mod guarded_client;
 mod http;
+mod macros;
 mod postgres;
