@@ -260,7 +260,8 @@ pub struct UpdateMetadata {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub metadata: Vec<MetadataChange>,
-    /// Changes to the private list, which shoppers can neither read nor change. Other keys keep their values.
+    /// Changes to the private list, which shoppers can neither read nor change (CUSTOMERS_WRITE, or CATALOGUE_WRITE for
+    /// a product). Other keys keep their values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 100)]
     pub private_metadata: Vec<MetadataChange>,

@@ -10,6 +10,9 @@
 //!   additions. Any option that `graphql-macros` does not list is a compile error.
 //! - A digit neither starts nor ends a word: `Last30Days` is `LAST30_DAYS`, and not `LAST_30_DAYS`.
 //! - Flattened fields come before an object's own.
+//! - An input follows `#[serde(default)]`, and has `with` and `required`. `Option<Option<T>>` replaces `MaybeUndefined`.
+//! - A negative `u32`, and a text that is no id or amount, is [`input::Invalid`].
+//! - An error does not name a flattened input, which is not in the schema.
 //! - Two fields with one name are a panic. The library keeps one of them.
 //! - An extension sees that a list's items are nullable. The library reports all items as non-null.
 //! - A `DateTime` ends with `Z`, and not with `+00:00`.

@@ -83,8 +83,9 @@ async fn run<Query: ObjectType + 'static, Mutation: ObjectType + 'static>(
 /// Asserts that both schemas behave alike, and returns the response with its complexity.
 async fn compare(document: &str, variables: Value) -> Value {
     let (found, expected) = (run(ours, document, &variables).await, run(library, document, &variables).await);
-    // The library reports nullable items as non-null, which `differences` tests.
+    // The library reports nullable items as non-null, and names a flattened input. `differences` tests both.
     let expected = format!("{expected:#}").replace("Dimensions! in [Dimensions!]", "Dimensions in [Dimensions]");
+    let expected = expected.replace(r#" (occurred while parsing \"Login\")"#, "");
     for (found, expected) in format!("{found:#}").lines().zip(expected.lines()) {
         assert_eq!(found, expected, "{document} with {variables}");
     }

@@ -72,6 +72,8 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow(GATEWAY, &format!("domain events traces messaging service admin-api shop-settings gateway-core {clients}"));
     allow("gateway gateway-site", "cache");
     allow("gateway-admin", "gateway-shop");
+    allow("gateway-macros", "");
+    allow("gateway-shop gateway-admin", "gateway-macros");
     allow("gateway-schema", "graphql gateway-shop gateway-admin");
     allow("gateway", "asyncapi gateway-shop gateway-admin gateway-schema gateway-site");
 

@@ -142,3 +142,67 @@ fn a_repeated_field_is_refused() {
     struct Twice(Stock, Wrapper);
     schema(Adapter(Twice::default()));
 }
+
+#[derive(Debug, serde::Deserialize, InputObject)]
+#[expect(dead_code, reason = "only printed")]
+struct Request {
+    /// With `is_gift`, it fails with `no_wrapping`.
+    #[serde(default = "one")]
+    units: u32,
+    #[serde(default)]
+    is_gift: bool,
+    #[serde(default)]
+    #[graphql(required)]
+    ids: Vec<uuid::Uuid>,
+    #[graphql(with = graphql::input::null_clears)]
+    note: Option<String>,
+    parts: Option<Vec<Request>>,
+}
+
+fn one() -> u32 {
+    1
+}
+
+#[derive(Debug, InputObject)]
+struct Outer {
+    #[graphql(flatten)]
+    request: Request,
+}
+
+struct Requests;
+
+#[Object]
+impl Requests {
+    fn echo(&self, input: graphql::input::Deferred<Outer>) -> String {
+        input.0.map_or_else(|it| format!("{}: {}", it.path, it.message), |it| format!("{:?}", it.request))
+    }
+}
+
+async fn echo(input: &str) -> Value {
+    respond(Adapter(Requests), &format!("{{ echo(input: {input}) }}")).await
+}
+
+#[tokio::test]
+async fn a_request_has_the_defaults_and_descriptions_of_rest() {
+    let sdl = schema(Adapter(Requests)).sdl();
+    for part in ["With `isGift`, it fails with `NO_WRAPPING`.", "\tunits: Int\n", "\tisGift: Boolean\n", "ids: [ID!]!"]
+    {
+        assert!(sdl.contains(part), "{sdl} lacks {part}");
+    }
+    let printed = r#"Request { units: 1, is_gift: false, ids: [], note: Some(""), parts: None }"#;
+    assert_eq!(echo("{ids: [], units: null, note: null}").await["data"]["echo"], printed);
+}
+
+#[tokio::test]
+async fn an_invalid_value_reaches_the_resolver_with_its_path() {
+    assert_eq!(echo(r#"{ids: ["x"]}"#).await["data"]["echo"], "ids: must be a valid id");
+    let nested = echo("{ids: [], parts: [{ids: []}, {ids: [], units: -1}]}").await;
+    assert_eq!(nested["data"]["echo"], "parts[1].units: must not be negative");
+}
+
+#[tokio::test]
+async fn an_error_does_not_name_a_flattened_input() {
+    let response = echo("{ids: [], units: 2147483648}").await;
+    let message = response["errors"][0]["message"].as_str().unwrap();
+    assert!(message.ends_with(r#"(occurred while parsing "Outer")"#) && !message.contains("Request"), "{message}");
+}

@@ -6,7 +6,7 @@ macro_rules! shop {
         use std::borrow::Cow;
         use std::sync::{Arc, Mutex};
 
-        use async_graphql::{Context, Error, ErrorExtensions, ID, MaybeUndefined, Result};
+        use async_graphql::{Context, Error, ErrorExtensions, ID, Result};
         use $macros::{ComplexObject, Enum, InputObject, MergedObject, Object, SimpleObject};
 
         /// How a product is sold.
@@ -115,7 +115,7 @@ macro_rules! shop {
             id: ID,
             /// Null removes it.
             #[graphql(name = "title")]
-            name: MaybeUndefined<String>,
+            name: MaybeText,
             #[graphql(flatten)]
             login: Login,
             #[graphql(default = true)]
@@ -142,8 +142,8 @@ macro_rules! shop {
             }
 
             #[graphql(complexity = 5)]
-            $($wait)? fn product(&self, #[graphql(name = "number")] id: u32) -> Option<Product> {
-                (id > 0).then(|| product(id))
+            $($wait)? fn product(&self, #[graphql(name = "number")] id: u16) -> Option<Product> {
+                (id > 0).then(|| product(id.into()))
             }
         }
 
@@ -156,7 +156,7 @@ macro_rules! shop {
                 &self,
                 small_numbers: Option<Vec<Vec<u8>>>,
                 units: Option<Vec<Option<Unit>>>,
-                note: MaybeUndefined<String>,
+                note: MaybeText,
                 #[graphql(default = 4)] limit: Option<i32>,
                 #[graphql(secret, deprecation = "Use a header.")] token: Option<String>,
             ) -> String {
@@ -193,9 +193,23 @@ macro_rules! shop {
 }
 
 pub mod library {
+    type MaybeText = async_graphql::MaybeUndefined<String>;
+
     shop!(async_graphql async);
 }
 
 pub mod ours {
+    /// Prints as the library's `MaybeUndefined`, for which we use `Option<Option<T>>`.
+    #[derive(Debug)]
+    enum MaybeText {
+        Undefined,
+        Null,
+        Value(#[expect(dead_code, reason = "only printed")] String),
+    }
+
+    graphql::input_as!(MaybeText => Option<Option<String>>, |text| {
+        Ok(text.map_or(MaybeText::Undefined, |text| text.map_or(MaybeText::Null, MaybeText::Value)))
+    });
+
     shop!(graphql);
 }
