@@ -10,7 +10,7 @@ import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { isSold } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { IssueInvoiceMutation } from './documents'
 import { awaitsCreditNote } from './progress'
@@ -107,7 +107,7 @@ async function issue() {
         {{ $t('consoleAfterSale.invoices.issue.action') }}
       </UButton>
     </div>
-    <ActionDialog
+    <FormDialog
       v-if="isAsking"
       v-model:open="isAsking"
       :title="$t('consoleAfterSale.invoices.issue.title')"

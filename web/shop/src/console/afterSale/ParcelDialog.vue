@@ -4,7 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import { parseTracking } from '../orders/tracking'
 import TrackingInputs from '../orders/TrackingInputs.vue'
 import type { ConsoleParcel } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { CancelFulfillmentMutation, UpdateFulfillmentTrackingMutation } from './documents'
 import { useFinish } from './useFinish'
 
@@ -35,7 +35,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`${texts}.title`, { n: parcel.number })"
     :text="$t(`${texts}.text`)"
@@ -50,5 +50,5 @@ async function confirm() {
   >
     <TrackingInputs v-if="isTracking" v-model="typed" required />
     <p v-else-if="hasLabel" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleLabels.void.withParcel') }}</p>
-  </ActionDialog>
+  </FormDialog>
 </template>

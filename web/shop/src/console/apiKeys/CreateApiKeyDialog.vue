@@ -5,7 +5,7 @@ import type { Permission } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import JsonView from '../parts/values/JsonView.vue'
 import PermissionPicker from '../parts/access/PermissionPicker.vue'
 import SecretDialog from '../parts/dialogs/SecretDialog.vue'
@@ -61,7 +61,7 @@ async function confirm() {
       <JsonView :text="exampleWith(secret)" :label="$t('consoleApiKeys.secret.example')" />
     </div>
   </SecretDialog>
-  <ActionDialog
+  <FormDialog
     v-else
     open
     :title="$t('consoleApiKeys.create.action')"
@@ -84,5 +84,5 @@ async function confirm() {
     />
     <PermissionPicker v-model="permissions" />
     <SelectField v-model="expiresAt" :label="$t('consoleApiKeys.expires')" :options="expiries" large />
-  </ActionDialog>
+  </FormDialog>
 </template>

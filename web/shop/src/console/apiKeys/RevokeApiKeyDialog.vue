@@ -2,7 +2,7 @@
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import type { ApiKey } from './apiKeys'
 import { RevokeApiKeyMutation } from './documents'
 
@@ -20,7 +20,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     destructive
     :title="$t('consoleApiKeys.revoke.title', { name: apiKey.name })"

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteAppMutation, RotateAppSecretMutation, UpdateAppMutation } from './documents'
 import AppForm from './AppForm.vue'
 import AppSecret from './AppSecret.vue'
@@ -69,7 +69,7 @@ function confirm() {
     {{ $t(`consoleApps.${name}.action`) }}
   </UButton>
   <AppForm v-if="step === 'edit'" :app="app" v-bind="progress" @save="save" @close="step = null" />
-  <ActionDialog
+  <FormDialog
     v-else-if="step"
     open
     :title="$t(`consoleApps.${step}.title`)"
@@ -81,6 +81,6 @@ function confirm() {
     @confirm="confirm"
   >
     <p v-for="key in effects" :key="key" class="border-l-2 border-warning py-1 pl-4 text-sm">{{ $t(key) }}</p>
-  </ActionDialog>
+  </FormDialog>
   <AppSecret v-if="rotated" :secret="rotated.secret" @close="rotated = null" />
 </template>

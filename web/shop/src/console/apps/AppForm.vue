@@ -4,7 +4,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import type { UserError } from '@/graphql/errors'
 import { useShop } from '@/shop/useShop'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors } from '../parts/forms/problems'
 import CheckField from '../settings/CheckField.vue'
 import { isEndpointUrl } from '../webhooks/webhooks'
@@ -48,7 +48,7 @@ function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(app ? 'consoleApps.edit.title' : 'consoleApps.create')"
     :text="$t('consoleApps.form.text')"
@@ -111,5 +111,5 @@ function confirm() {
         :help="$t('consoleApps.form.enabledHelp')"
       />
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>

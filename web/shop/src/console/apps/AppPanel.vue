@@ -5,7 +5,7 @@ import PanelLink from '@/account/apps/PanelLink.vue'
 import PanelRows from '@/account/apps/PanelRows.vue'
 import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { usePanel } from './usePanel'
 import type { PanelAction, PanelTarget } from './usePanel'
@@ -94,7 +94,7 @@ async function run({ actionId }: PanelAction) {
         <PanelLink v-if="result.url" :url="result.url">{{ $t('consoleApps.panel.open') }}</PanelLink>
       </div>
     </div>
-    <ActionDialog
+    <FormDialog
       v-if="isConfirming && chosen"
       v-model:open="isConfirming"
       :title="chosen.label"

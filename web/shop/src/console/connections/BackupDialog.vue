@@ -4,7 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import { save } from '../parts/files/download'
 import { bucketForm, bucketInput, bucketValidity, isMoved } from './bucketForm'
 import ConnectionField from './ConnectionField.vue'
-import ConnectionFormFrame from './ConnectionFormFrame.vue'
+import ConnectionDialog from './ConnectionDialog.vue'
 import { ConnectBackupsMutation, CreateRecoveryKeyMutation } from './documents'
 import OwnPasswordField from './OwnPasswordField.vue'
 import type { Connections } from './useConnections'
@@ -63,7 +63,7 @@ function download({ fileName, file }: { fileName: string; file: string }) {
     @update:open="emit('close')"
   >
     <template #body>
-      <ConnectionFormFrame
+      <ConnectionDialog
         :key="key?.publicKey"
         v-bind="outcome"
         :state="form"
@@ -106,7 +106,7 @@ function download({ fileName, file }: { fileName: string; file: string }) {
           <ConnectionField v-model="form.secretAccessKey" name="secretAccessKey" secret />
           <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
         </template>
-      </ConnectionFormFrame>
+      </ConnectionDialog>
     </template>
   </UModal>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { Setup } from '../setup/useSetup'
 import ConnectionField from './ConnectionField.vue'
 import { EMPTY_FORM, isLoopback, validityOf } from './connectionForm'
-import ConnectionFormFrame from './ConnectionFormFrame.vue'
+import ConnectionDialog from './ConnectionDialog.vue'
 import { providerOf } from './connectionState'
 import EmailFields from './EmailFields.vue'
 import OwnPasswordField from './OwnPasswordField.vue'
@@ -43,7 +43,7 @@ async function submit() {
     @update:open="emit('close')"
   >
     <template #body>
-      <ConnectionFormFrame
+      <ConnectionDialog
         :state="form"
         :validity="validityOf(form, context)"
         :confirm="$t('consoleConnections.save')"
@@ -73,7 +73,7 @@ async function submit() {
           :has-webhook="provider?.hasWebhook ?? false"
         />
         <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
-      </ConnectionFormFrame>
+      </ConnectionDialog>
     </template>
   </UModal>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DisconnectBackupsMutation, DisconnectMutation } from './documents'
 import OwnPasswordField from './OwnPasswordField.vue'
 import type { ConnectionKind } from './useConnections'
@@ -20,7 +20,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleConnections.${kind}.disconnect`)"
     :text="$t(`consoleConnections.${kind}.effect`)"
@@ -33,5 +33,5 @@ async function confirm() {
     @confirm="confirm"
   >
     <OwnPasswordField v-model="password" />
-  </ActionDialog>
+  </FormDialog>
 </template>

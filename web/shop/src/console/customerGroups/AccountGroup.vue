@@ -4,7 +4,7 @@ import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { SetCustomerGroupMutation } from './documents'
 import { useAccountGroup, useCustomerGroups } from './useCustomerGroups'
@@ -43,7 +43,7 @@ async function confirm(accountId: string) {
       >
         {{ $t('consoleCustomerGroups.change') }}
       </UButton>
-      <ActionDialog
+      <FormDialog
         v-if="chosen !== undefined"
         open
         :title="$t('consoleCustomerGroups.change')"
@@ -61,7 +61,7 @@ async function confirm(accountId: string) {
           :options="[{ value: '', text: $t('console.none') }, ...options]"
           large
         />
-      </ActionDialog>
+      </FormDialog>
     </template>
   </section>
 </template>

@@ -7,7 +7,7 @@ import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -99,7 +99,7 @@ async function remove({ id }: CustomerGroup) {
   </DataTable>
   <GroupMembers v-if="opened" :group="opened" />
   <GroupDialog v-if="editing !== undefined" :group="editing" @saved="refresh" @close="editing = undefined" />
-  <ActionDialog
+  <FormDialog
     v-if="deleting"
     open
     :title="$t('consoleCustomerGroups.deleteOf', { name: deleting.name })"

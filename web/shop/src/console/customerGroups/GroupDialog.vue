@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { CreateCustomerGroupMutation, UpdateCustomerGroupMutation } from './documents'
 import type { CustomerGroup } from './useCustomerGroups'
 
@@ -30,7 +30,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="group ? $t('consoleCustomerGroups.editOf', { name: group.name }) : $t('consoleCustomerGroups.new')"
     :text="$t('consoleCustomerGroups.lead')"
@@ -54,5 +54,5 @@ async function confirm() {
       :label="$t('consoleCustomerGroups.showNetPrices')"
       :description="$t('consoleCustomerGroups.showNetPricesHelp')"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, reactive } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import TagsField from '../parts/forms/TagsField.vue'
 import { changesOf, formOf } from './customerForm'
 import { CreateCustomerMutation, UpdateCustomerMutation } from './documents'
@@ -33,7 +33,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(customer ? 'consoleCustomers.edit' : 'consoleCustomers.add')"
     :text="$t(customer ? 'consoleCustomers.editText' : 'consoleCustomers.addText')"
@@ -63,5 +63,5 @@ async function confirm() {
     </UFormField>
     <UCheckbox v-model="form.newsletterConsent" :label="$t('consoleCustomers.consent')" />
     <ActionErrors domain="consoleCustomers" :errors="userErrors.filter(({ code }) => code === 'VALIDATION_FAILED')" />
-  </ActionDialog>
+  </FormDialog>
 </template>

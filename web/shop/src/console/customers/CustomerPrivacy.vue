@@ -7,7 +7,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { save } from '../parts/files/download'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useReading } from '../parts/data/useReading'
@@ -55,7 +55,7 @@ async function erase() {
       </UButton>
     </div>
     <ActionErrors :errors="[]" :fault="downloadFault" domain="console" class="mt-3" />
-    <ActionDialog
+    <FormDialog
       v-model:open="isErasing"
       :title="$t('consoleCustomers.erase.title', { name: customer.name ?? customer.email })"
       :text="$t('consoleCustomers.erase.text', { email: customer.email || customer.name })"
@@ -67,6 +67,6 @@ async function erase() {
       @confirm="erase"
     >
       <p class="text-sm">{{ $t('consoleCustomers.erase.stays') }}</p>
-    </ActionDialog>
+    </FormDialog>
   </section>
 </template>

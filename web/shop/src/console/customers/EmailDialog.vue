@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { CorrectEmailMutation } from './documents'
 import type { Account } from './useCustomers'
 
@@ -27,7 +27,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleCustomers.correct.action')"
     :text="$t('consoleCustomers.correct.text')"
@@ -54,5 +54,5 @@ async function confirm() {
       type="password"
       autocomplete="current-password"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

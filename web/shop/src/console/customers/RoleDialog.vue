@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { SetRoleMutation } from './documents'
 import type { Account } from './useCustomers'
 
@@ -24,7 +24,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleCustomers.change.${role}.title`, { email: account.email })"
     :text="$t(`consoleCustomers.change.${role}.text`)"

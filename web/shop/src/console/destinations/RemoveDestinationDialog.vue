@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { destinationOf } from '@/checkout/shipping/destinations'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RemoveDestinationMutation, RemoveDestinationsMutation } from './documents'
 import { useDestinationNames } from './useDestinationNames'
 import { outside } from './zones'
@@ -38,7 +38,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleDestinations.removeOf', names)"
     :text="`${text} ${$t('consoleDestinations.remove.methods')}`"

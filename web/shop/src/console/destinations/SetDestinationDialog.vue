@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { useCurrencies, useTaxClasses } from '../products/useProducts'
 import { useVatScheme } from '../taxes/useVatScheme'
 import type { VatScheme } from '../taxes/useVatScheme'
@@ -163,7 +163,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="title"
     :text="text"
@@ -258,5 +258,5 @@ async function confirm() {
     <p v-if="wasSubmitted && missing" role="alert" class="text-sm text-error">
       {{ $t('consoleDestinations.missing', { field: $t(missing) }) }}
     </p>
-  </ActionDialog>
+  </FormDialog>
 </template>

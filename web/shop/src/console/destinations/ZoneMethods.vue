@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteShippingMethodMutation } from './documents'
 import MethodDialog from './MethodDialog.vue'
 import { MAX_METHODS } from './methodForm'
@@ -107,7 +107,7 @@ async function remove() {
     {{ $t('consoleDestinations.method.add') }}
   </UButton>
   <MethodDialog v-if="editing !== undefined" :zone :methods :method="editing" @done="finish" @close="close" />
-  <ActionDialog
+  <FormDialog
     v-if="deleting"
     open
     :title="$t('consoleDestinations.method.deleteOf', { name: nameOf(deleting) })"

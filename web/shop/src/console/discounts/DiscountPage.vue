@@ -8,7 +8,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import DiscountEditor from './DiscountEditor.vue'
@@ -79,7 +79,7 @@ async function toggle() {
     {{ $t('consoleDiscounts.missing') }}
   </p>
   <LoadingLines v-else :count="8" />
-  <ActionDialog
+  <FormDialog
     v-if="asked"
     open
     :title="$t(`consoleDiscounts.${asked}.title`)"

@@ -4,7 +4,7 @@ import { splitTotal } from '@/checkout/codes/giftCards'
 import type { GiftCard } from '@/checkout/codes/giftCards'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { shortProducts } from './draftForm'
 import type { Draft } from './draftForm'
 import DraftGiftCards from './DraftGiftCards.vue'
@@ -27,7 +27,7 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleDrafts.complete.title', { total: money(draft.total) })"
     :text="
@@ -77,5 +77,5 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
       </p>
     </fieldset>
     <slot />
-  </ActionDialog>
+  </FormDialog>
 </template>

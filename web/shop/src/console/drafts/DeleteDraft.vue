@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteDraftOrderMutation } from './documents'
 
 const props = defineProps<{ id: string }>()
@@ -18,7 +18,7 @@ async function confirm() {
   <UButton color="error" variant="ghost" size="lg" @click="isOpen = true">
     {{ $t('consoleDrafts.delete.action') }}
   </UButton>
-  <ActionDialog
+  <FormDialog
     v-model:open="isOpen"
     :title="$t('consoleDrafts.delete.title')"
     :text="$t('consoleDrafts.delete.text')"

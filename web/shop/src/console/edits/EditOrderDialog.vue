@@ -17,7 +17,7 @@ import ProductSummary from '../drafts/ProductSummary.vue'
 import { useProductSearch } from '../drafts/useDrafts'
 import { hasBalance, isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
 import { useReading } from '../parts/data/useReading'
 import { wantedNames } from '../returns/steps'
@@ -108,7 +108,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t(`consoleEdits.${mode}.title`, { number: (request ?? order).number })"
@@ -194,5 +194,5 @@ async function confirm() {
       :label="$t('consoleEdits.notify')"
       :description="$t('consoleEdits.notifyText')"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

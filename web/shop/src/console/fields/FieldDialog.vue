@@ -5,7 +5,7 @@ import FieldControl from '@/fields/FieldControl.vue'
 import { fieldProblem, weekdayName, WEEKDAYS } from '@/fields/fieldValue'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DefineFieldMutation } from './documents'
 import type { FieldDefinition } from './useFieldDefinitions'
 
@@ -125,7 +125,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     v-bind="{ pending, fault, errors }"
     open
     :title="field ? $t('consoleFields.edit', { name: field.label }) : $t('consoleFields.add')"
@@ -180,5 +180,5 @@ async function confirm() {
       </fieldset>
       <p v-if="excludesAll" role="alert" class="text-sm text-error">{{ $t('consoleFields.excludesAll') }}</p>
     </template>
-  </ActionDialog>
+  </FormDialog>
 </template>

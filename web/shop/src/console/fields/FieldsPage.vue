@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
@@ -77,7 +77,7 @@ async function remove({ owner, key }: FieldDefinition) {
     @saved="refresh"
     @close="editing = undefined"
   />
-  <ActionDialog
+  <FormDialog
     v-if="removing"
     v-bind="{ pending, fault, errors: userErrors }"
     open

@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import EmailLanguage from '../parts/forms/EmailLanguage.vue'
 import { readPositiveMoney } from '../parts/forms/numbers'
 import SecretDialog from '../parts/dialogs/SecretDialog.vue'
@@ -47,7 +47,7 @@ async function create() {
     <ActionErrors v-if="fault || userErrors.length > 0" domain="console" :errors="userErrors" :fault="fault" />
     <p v-else-if="email" class="text-sm wrap-anywhere">{{ $t('consoleGiftCards.create.sent', { email }) }}</p>
   </SecretDialog>
-  <ActionDialog
+  <FormDialog
     v-else
     open
     :title="$t('consoleGiftCards.create.action')"
@@ -86,5 +86,5 @@ async function create() {
     />
     <EmailLanguage v-if="email" v-model="language" />
     <p v-if="!shop.live" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleGiftCards.test') }}</p>
-  </ActionDialog>
+  </FormDialog>
 </template>

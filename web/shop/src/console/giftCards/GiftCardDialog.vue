@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
 import { useFinish } from '../afterSale/useFinish'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import EmailLanguage from '../parts/forms/EmailLanguage.vue'
 import { SendGiftCardMutation, UpdateGiftCardMutation } from './documents'
 
@@ -34,7 +34,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleGiftCards.${action}.action`)"
     :text="$t(`consoleGiftCards.${action}.text`)"
@@ -58,5 +58,5 @@ async function confirm() {
       :label="$t('consoleGiftCards.note.label')"
       maxlength="500"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useMutation } from '@urql/vue'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { SendImportedGiftCardsMutation, UnsentGiftCardsQuery } from './documents'
 
@@ -30,7 +30,7 @@ async function send() {
       {{ $t('consoleGiftCards.unsent.action') }}
     </UButton>
   </div>
-  <ActionDialog
+  <FormDialog
     v-model:open="isAsking"
     :title="$t('consoleGiftCards.unsent.action')"
     :text="$t('consoleGiftCards.unsent.text')"

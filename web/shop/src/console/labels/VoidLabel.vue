@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { VoidLabelMutation } from './documents'
 
 const props = defineProps<{ id: string }>()
@@ -19,7 +19,7 @@ async function confirm() {
   <UButton color="neutral" variant="outline" size="sm" @click="isAsking = true">
     {{ $t('consoleLabels.void.action') }}
   </UButton>
-  <ActionDialog
+  <FormDialog
     v-model:open="isAsking"
     :title="$t('consoleLabels.void.title')"
     :text="$t('consoleLabels.void.text')"

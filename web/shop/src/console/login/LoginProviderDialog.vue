@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import ConnectionField from '../connections/ConnectionField.vue'
 import { given, isLoopback } from '../connections/connectionForm'
-import ConnectionFormFrame from '../connections/ConnectionFormFrame.vue'
+import ConnectionDialog from '../connections/ConnectionDialog.vue'
 import OwnPasswordField from '../connections/OwnPasswordField.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import { ConnectLoginMutation } from './documents'
@@ -65,7 +65,7 @@ async function submit() {
     @update:open="emit('close')"
   >
     <template #body>
-      <ConnectionFormFrame
+      <ConnectionDialog
         :state="form"
         :confirm="$t('consoleConnections.save')"
         v-bind="{ validity, pending, fault, errors: userErrors }"
@@ -98,7 +98,7 @@ async function submit() {
           :placeholder="keepsSecret ? $t('consoleConnections.keep') : undefined"
         />
         <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
-      </ConnectionFormFrame>
+      </ConnectionDialog>
     </template>
   </UModal>
 </template>

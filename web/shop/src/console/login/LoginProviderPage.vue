@@ -7,7 +7,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import ConnectionTag from '../connections/ConnectionTag.vue'
 import OwnPasswordField from '../connections/OwnPasswordField.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -80,7 +80,7 @@ async function disconnect() {
       <li v-for="rule in ['customers', 'staff', 'password']" :key="rule">{{ $t(`consoleLogin.rules.${rule}`) }}</li>
     </ul>
     <LoginProviderDialog v-if="dialog === 'connect'" :current="data" @done="finish('connected')" @close="close" />
-    <ActionDialog
+    <FormDialog
       v-else-if="dialog"
       open
       :title="$t('consoleLogin.disconnect')"
@@ -92,6 +92,6 @@ async function disconnect() {
       @confirm="disconnect"
     >
       <OwnPasswordField v-model="password" />
-    </ActionDialog>
+    </FormDialog>
   </div>
 </template>

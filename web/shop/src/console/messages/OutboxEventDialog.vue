@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DiscardOutboxMutation, RetryOutboxMutation } from './documents'
 
 /** Resends a failed event, or discards it with a reason. */
@@ -32,7 +32,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleMessages.outbox.${act}.title`, { event: event.eventType })"
     :text="$t(`consoleMessages.outbox.${act}.text`)"
@@ -48,5 +48,5 @@ async function confirm() {
     <UFormField v-if="act === 'discard'" :label="$t('consoleMessages.discard.reason')" required>
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -6,7 +6,7 @@ import type { MetadataItem } from '@/ui/metadata'
 import { useFormat } from '@/ui/useFormat'
 import FieldValueControl from '../fields/FieldValueControl.vue'
 import type { FieldDefinition } from '../fields/useFieldDefinitions'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { LIMITS, LISTS, changesOf, formOf, problemOf, rowsOf } from './metadataForm'
 import type { ListName } from './metadataForm'
 import MetadataRows from './MetadataRows.vue'
@@ -46,7 +46,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleMetadata.edit')"
     :text="$t('consoleMetadata.limits', limits)"
@@ -77,5 +77,5 @@ async function confirm() {
       :title="$t('consoleMetadata.lists.privateMetadata')"
       :help="$t('consoleMetadata.privateHelp')"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -5,7 +5,7 @@ import { useAction } from '@/graphql/useAction'
 import { isZero, remaining } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import { useFinish } from '../afterSale/useFinish'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { readPositiveMoney, typedIn } from '../parts/forms/numbers'
 import { MarkOrderPaidMutation } from '../payments/documents'
 import type { Receivable } from './outcomes'
@@ -59,7 +59,7 @@ async function record() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleOrders.markPaid.title')"
     :text="$t(`consoleOrders.markPaid.${expected.kind}`, { amount: money(due), reference: order.number })"
@@ -93,5 +93,5 @@ async function record() {
     <UFormField :label="$t('consoleOrders.markPaid.note')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="note" maxlength="500" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

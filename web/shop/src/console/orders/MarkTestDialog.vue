@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { useFinish } from '../afterSale/useFinish'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { MarkOrderAsTestMutation } from '../payments/documents'
 
 /** Marks a trial order as a test. */
@@ -16,7 +16,7 @@ const mark = async () => finish(await run({ orderId: props.orderId }), 'consoleO
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     destructive
     :title="$t('consoleOrders.markTest.title')"
@@ -30,5 +30,5 @@ const mark = async () => finish(await run({ orderId: props.orderId }), 'consoleO
     @confirm="mark"
   >
     <UCheckbox v-model="isTrial" :label="$t('consoleOrders.markTest.consent')" />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -12,7 +12,7 @@ vi.mock('@urql/vue', async (original) => ({
 }))
 
 const stubs = {
-  ActionDialog: { props: ['disabled'], emits: ['confirm'], template: '<form :data-disabled="disabled" @submit="$emit(\'confirm\')"><slot /></form>' },
+  FormDialog: { props: ['disabled'], emits: ['confirm'], template: '<form :data-disabled="disabled" @submit="$emit(\'confirm\')"><slot /></form>' },
   Button: { template: '<button><slot /></button>' },
   Checkbox: { emits: ['update:modelValue'], template: '<i id="anyway" @click="$emit(\'update:modelValue\', true)" />' },
   QuantityPicker: { emits: ['update:modelValue'], template: '<i id="two" @click="$emit(\'update:modelValue\', { tea: \'2\' })" />' },

@@ -11,7 +11,7 @@ import { chosenItems, isEverything, linesOf, unitCount } from '../afterSale/quan
 import type { Line, Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import { isInProgress, readWeightGrams } from '../labels/labels'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
 import { isPaidDirectly, isShippable, isToCollect, shippingFlagsOf } from './outcomes'
@@ -141,7 +141,7 @@ async function confirm(act: Act) {
   >
     {{ $t(`${keyOf(act)}.action`) }}
   </UButton>
-  <ActionDialog
+  <FormDialog
     v-if="asked"
     open
     :title="$t(`${keyOf(asked)}.title`)"
@@ -187,5 +187,5 @@ async function confirm(act: Act) {
       <p v-if="isPartial" class="text-sm text-muted">{{ $t('consoleAfterSale.parcels.rest') }}</p>
       <OriginSelect :order-ids="[order.id]" :items="chosen" @change="locationId = $event" />
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -7,7 +7,7 @@ import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { AddOrderNoteMutation, DeleteOrderNoteMutation } from '../afterSale/documents'
 import EditLines from '../edits/EditLines.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { ResendOrderEmailMutation } from './documents'
 import { useHistoryTexts } from './useHistoryTexts'
@@ -115,7 +115,7 @@ async function remove(id: string) {
         </div>
       </li>
     </ol>
-    <ActionDialog
+    <FormDialog
       v-if="resending"
       open
       :title="$t('consoleOrders.history.resend.title')"
@@ -127,7 +127,7 @@ async function remove(id: string) {
       @update:open="resending = null"
       @confirm="sendAgain(resending)"
     />
-    <ActionDialog
+    <FormDialog
       v-if="deleting"
       open
       destructive

@@ -12,7 +12,7 @@ const executeMutation = vi.fn()
 vi.mock('@urql/vue', async (original) => ({ ...(await original<object>()), useMutation: () => ({ executeMutation }) }))
 
 const stubs = {
-  ActionDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
+  FormDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
   ActionErrors: true,
   Button: { template: '<button><slot /></button>' },
   Checkbox: true,

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import TagList from '../parts/values/TagList.vue'
 import TagsField from '../parts/forms/TagsField.vue'
@@ -41,7 +41,7 @@ async function save(before: string[], after: string[]) {
       </UButton>
     </SectionHead>
     <TagList :tags="tags" />
-    <ActionDialog
+    <FormDialog
       v-if="edit"
       open
       :title="$t('consoleOrders.tags.edit')"
@@ -54,6 +54,6 @@ async function save(before: string[], after: string[]) {
       @confirm="save(edit.before, edit.after)"
     >
       <TagsField v-model="edit.after" />
-    </ActionDialog>
+    </FormDialog>
   </section>
 </template>

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ResolveRefundMutation } from '../payments/documents'
 import type { ConsoleRefund, Resolution } from './useOrders'
 
@@ -30,7 +30,7 @@ async function resolve() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleOrders.refund.resolve.${resolution}.title`)"
     :text="$t(`consoleOrders.refund.resolve.${resolution}.text`, { amount: money(refund.amount) })"
@@ -46,5 +46,5 @@ async function resolve() {
     <UFormField :label="$t('consoleOrders.reason')" required>
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

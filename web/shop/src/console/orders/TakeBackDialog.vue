@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { TakeBackRefundMutation } from '../payments/documents'
 import type { ConsoleRefund } from './useOrders'
 
@@ -28,7 +28,7 @@ async function takeBack() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleOrders.refund.takeBack.title')"
     :text="$t('consoleOrders.refund.takeBack.text', { amount: money(refund.amount) })"
@@ -44,5 +44,5 @@ async function takeBack() {
     <UFormField :label="$t('consoleOrders.reason')" required>
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -4,7 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
 import type { Money } from '@/ui/useFormat'
 import { useFinish } from '../afterSale/useFinish'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { WaiveOrderBalanceMutation } from '../payments/documents'
 
 /** Waives the balance that was due when the dialog opened. */
@@ -28,7 +28,7 @@ async function waive() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleOrders.waive.title', { amount: money(due) })"
     :text="$t('consoleOrders.waive.text')"
@@ -42,5 +42,5 @@ async function waive() {
     <UFormField :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -11,7 +11,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { KINDS, usePageEditor } from './usePageEditor'
@@ -118,7 +118,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
     </p>
     <FaultNotice v-else-if="readFault" :fault="readFault" @retry="load" />
     <USkeleton v-else class="h-64 max-w-3xl" aria-hidden="true" />
-    <ActionDialog
+    <FormDialog
       v-if="isDeleting"
       v-model:open="isDeleting"
       :title="$t('consolePages.delete')"

@@ -15,7 +15,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { slugOf } from '../pages/usePageEditor'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -140,7 +140,7 @@ const save = ({ status, ...texts }: typeof form) =>
   </ReadOnlyUnless>
   <FaultNotice v-else-if="error" :fault="error" @retry="executeQuery()" />
   <p v-else-if="data" class="text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
-  <ActionDialog
+  <FormDialog
     v-if="isDeleting && post"
     v-model:open="isDeleting"
     :title="$t('consolePosts.delete')"

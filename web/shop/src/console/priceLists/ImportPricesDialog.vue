@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import TableFileField from '../parts/files/TableFileField.vue'
 import MessageList from '../taxes/MessageList.vue'
 import { usePriceImport } from './usePriceFiles'
@@ -20,7 +20,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consolePriceLists.import.title')"
     :text="$t('consolePriceLists.import.text')"
@@ -41,5 +41,5 @@ async function confirm() {
         :label="$t('consoleTaxes.import.errors')"
       />
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -10,7 +10,7 @@ import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import DiscountStatus from '../discounts/DiscountStatus.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
@@ -104,7 +104,7 @@ async function remove() {
   </p>
   <LoadingLines v-else :count="8" />
   <ImportPricesDialog v-if="dialog === 'import'" :list-id="id" @done="finishImport" @close="finishImport()" />
-  <ActionDialog
+  <FormDialog
     v-if="dialog === 'delete'"
     open
     :title="$t('consolePriceLists.delete.title')"

@@ -3,7 +3,7 @@ import { h } from 'vue'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import type { CategoryNode } from './categoryTree'
 import { DeleteCategoryMutation } from './documents'
 
@@ -22,7 +22,7 @@ async function remove() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleProducts.delete.title', { name: category.name })"
     :text="
@@ -49,5 +49,5 @@ async function remove() {
     >
       {{ $t('consoleProducts.categories.toProducts') }}
     </UButton>
-  </ActionDialog>
+  </FormDialog>
 </template>

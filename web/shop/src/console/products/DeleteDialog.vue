@@ -3,7 +3,7 @@ import { h } from 'vue'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteProductGroupMutation, DeleteProductMutation } from './documents'
 
 /** Deletes a product with all its variants, or one variant. */
@@ -22,7 +22,7 @@ async function remove() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleProducts.delete.title', { name })"
     :text="text"
@@ -35,5 +35,5 @@ async function remove() {
     @confirm="remove"
   >
     <template #title><NamedText message="consoleProducts.delete.title" :name="name" /></template>
-  </ActionDialog>
+  </FormDialog>
 </template>

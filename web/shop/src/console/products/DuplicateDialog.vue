@@ -5,7 +5,7 @@ import { useRouter } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DuplicateProductGroupMutation } from './documents'
 import { MAX_NAME_LENGTH } from './productForm'
 
@@ -31,7 +31,7 @@ async function duplicate() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleProducts.duplicate.title')"
     :text="$t('consoleProducts.duplicate.text')"
@@ -46,5 +46,5 @@ async function duplicate() {
     <UFormField :label="$t('consoleProducts.fields.name')">
       <UInput v-model="title" :maxlength="MAX_NAME_LENGTH" class="w-full" autocomplete="off" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { UpdateProductGroupMutation } from './documents'
 import type { Group } from './productForm'
 import { useProductRules } from './useProductRules'
@@ -43,7 +43,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleProducts.options.edit')"
     :text="$t('consoleProducts.options.text')"
@@ -107,5 +107,5 @@ async function save() {
       {{ $t('consoleProducts.options.addAnother') }}
     </UButton>
     <p v-if="!areDistinct" role="alert" class="text-sm text-error">{{ $t('consoleProducts.options.duplicates') }}</p>
-  </ActionDialog>
+  </FormDialog>
 </template>

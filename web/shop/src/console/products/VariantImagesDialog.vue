@@ -2,7 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { UpdateProductMutation } from './documents'
 import type { Group } from './productForm'
 import type { VariantRow } from './useProducts'
@@ -40,7 +40,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleProducts.variants.assignImages')"
@@ -66,5 +66,5 @@ async function save() {
       :gallery="group.images"
       @update:model-value="row.choose"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteRedirectMutation } from './documents'
 
 const props = defineProps<{ redirect: { id: string; from: string } }>()
@@ -13,7 +13,7 @@ async function remove() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleRedirects.delete')"
     :text="$t('consoleRedirects.deleteText', { path: redirect.from })"

@@ -13,7 +13,7 @@ import { useFinish } from '../afterSale/useFinish'
 import EditOrderDialog from '../edits/EditOrderDialog.vue'
 import { lacksEmail } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import RefundReturnDialog from './RefundReturnDialog.vue'
 import { useNewReturn } from './useNewReturn'
 
@@ -74,7 +74,7 @@ async function confirm() {
     <RefundReturnDialog v-if="outcome === 'refund'" :order="order" :request="opened" v-on="listeners" />
     <EditOrderDialog v-else :order="order" :request="opened" v-on="listeners" />
   </template>
-  <ActionDialog
+  <FormDialog
     v-else
     open
     :title="$t('consoleAfterSale.actions.return')"
@@ -107,5 +107,5 @@ async function confirm() {
     <LocationSelect v-if="!isExpected && restock" v-model="locationId" :label="$t('consoleAfterSale.restockAt')" />
     <UncollectedNotice v-if="items" :order="order" :items="items" />
     <p role="status" class="rounded bg-muted p-3 text-sm">{{ $t(effect) }}</p>
-  </ActionDialog>
+  </FormDialog>
 </template>

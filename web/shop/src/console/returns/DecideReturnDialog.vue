@@ -5,7 +5,7 @@ import UnitList from '@/orders/UnitList.vue'
 import { useFinish } from '../afterSale/useFinish'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ApproveReturnMutation, CloseReturnMutation, DeclineReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 
@@ -44,7 +44,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleReturns.${step}.title`, { number: request.number })"
     :text="$t(`consoleReturns.${step}.${cancelled.length > 0 ? 'withdrawal' : 'text'}`)"
@@ -71,5 +71,5 @@ async function confirm() {
     >
       <UTextarea v-model="message" :rows="3" maxlength="1000" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

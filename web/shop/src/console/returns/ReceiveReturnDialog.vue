@@ -8,7 +8,7 @@ import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import { useFinish } from '../afterSale/useFinish'
 import type { ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ReceiveReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 
@@ -53,7 +53,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleReturns.receive.title', { number: request.number })"
     :text="$t('consoleReturns.receive.text')"
@@ -74,5 +74,5 @@ async function confirm() {
       :lines="receivedLines"
       :legend="$t('consoleReturns.restocked')"
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

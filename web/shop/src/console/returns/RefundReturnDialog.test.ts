@@ -13,7 +13,7 @@ vi.mock('../afterSale/useRefundPreview', async () => {
 })
 
 const stubs = {
-  ActionDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
+  FormDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
   Checkbox: true,
   DestinationSelect: true,
   RefundSummary: true,

@@ -10,7 +10,7 @@ import { useFinish } from '../afterSale/useFinish'
 import { useRefundPreview } from '../afterSale/useRefundPreview'
 import { isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RefundReturnMutation } from './documents'
 import { wantedNames } from './steps'
 import type { ConsoleReturn } from './steps'
@@ -48,7 +48,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     destructive
     :title="$t('consoleReturns.refund.title', { number: request.number })"
@@ -75,5 +75,5 @@ async function confirm() {
       :destination="destination"
     />
     <UCheckbox v-if="!lacksEmail(order)" v-model="notifyCustomer" :label="$t('consoleEdits.notify')" />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RejectReviewMutation, ReplyToReviewMutation } from './documents'
 
 /** Asks for the reason of a rejection, or for a reply. */
@@ -19,7 +19,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleReviews.${action}.title`)"
     :text="$t(`consoleReviews.${action}.text`)"
@@ -31,5 +31,5 @@ async function save() {
     <UFormField :label="$t(`consoleReviews.${action}.label`)">
       <UTextarea v-model="text" :rows="4" :maxlength="rejects ? 500 : 2000" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

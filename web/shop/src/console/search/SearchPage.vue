@@ -5,7 +5,7 @@ import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import TextField from '@/ui/TextField.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -99,7 +99,7 @@ async function save() {
       </ol>
     </section>
   </div>
-  <ActionDialog
+  <FormDialog
     v-if="change"
     open
     :title="$t(`consoleSearch.actions.${change.action}`)"
@@ -120,5 +120,5 @@ async function save() {
       autocapitalize="off"
       autofocus
     />
-  </ActionDialog>
+  </FormDialog>
 </template>

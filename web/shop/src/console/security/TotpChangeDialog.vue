@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DisableTotpMutation, RegenerateRecoveryCodesMutation } from './documents'
 
 /** Replaces the recovery codes, or turns the second factor off. Both need the password and a code. */
@@ -25,7 +25,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleSecurity.${change}.title`)"
     :text="$t(`consoleSecurity.${change}.text`)"
@@ -44,5 +44,5 @@ async function confirm() {
     <UFormField :label="$t('consoleSecurity.code')" :help="$t('consoleSecurity.codeHelp')">
       <UInput v-model="code" autocomplete="one-time-code" autocapitalize="off" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

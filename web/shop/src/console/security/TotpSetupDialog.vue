@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { tellTabs } from '@/account/sessionTabs'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import { BeginTotpSetupMutation, ConfirmTotpSetupMutation } from './documents'
 
@@ -33,7 +33,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleSecurity.setup.action')"
     :text="$t(secret ? 'consoleSecurity.setup.scan' : 'consoleSecurity.setup.text')"
@@ -58,5 +58,5 @@ async function confirm() {
     <UFormField v-else :label="$t('consoleSecurity.password')">
       <UInput v-model="password" type="password" autocomplete="current-password" class="w-full" />
     </UFormField>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { SetLiveMutation } from './documents'
 import OwnAdminNotice from './OwnAdminNotice.vue'
 import type { Setup } from './useSetup'
@@ -43,7 +43,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(`consoleSetup.${mode}.title`)"
     :text="$t(`consoleSetup.${mode}.text`)"
@@ -68,5 +68,5 @@ async function confirm() {
       :description="$t('consoleSetup.live.cancelTestsText')"
     />
     <OwnAdminNotice v-if="isLockingOut" :needs-own-admin="setup.needsOwnAdmin" />
-  </ActionDialog>
+  </FormDialog>
 </template>

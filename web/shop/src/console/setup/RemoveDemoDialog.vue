@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RemoveDemoDataMutation } from './documents'
 import OwnAdminNotice from './OwnAdminNotice.vue'
 import type { Setup } from './useSetup'
@@ -15,7 +15,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleSetup.demo.question')"
     :text="$t('consoleSetup.demo.effect')"
@@ -29,5 +29,5 @@ async function confirm() {
     @confirm="confirm"
   >
     <OwnAdminNotice v-if="setup.callerIsDemo" :needs-own-admin="setup.needsOwnAdmin" />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SecretDialog from '../parts/dialogs/SecretDialog.vue'
 import { InviteStaffMutation } from './documents'
 import RoleSelect from './RoleSelect.vue'
@@ -39,7 +39,7 @@ async function invite() {
     lost=""
     @close="emit('close')"
   />
-  <ActionDialog
+  <FormDialog
     v-else
     open
     :title="$t('consoleStaff.invite.action')"
@@ -56,5 +56,5 @@ async function invite() {
       <UInput v-model="email" inputmode="email" maxlength="254" autocomplete="off" class="w-full" />
     </UFormField>
     <RoleSelect v-model="roleId" :roles="roles" />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { SetStaffRoleMutation } from './documents'
 import RoleSelect from './RoleSelect.vue'
 import type { Member, Role } from './useStaff'
@@ -23,7 +23,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleStaff.setRole.action')"
     :text="$t('consoleStaff.setRole.text', { name: member.email })"
@@ -36,5 +36,5 @@ async function save() {
     @confirm="save"
   >
     <RoleSelect v-model="roleId" :roles="roles" />
-  </ActionDialog>
+  </FormDialog>
 </template>

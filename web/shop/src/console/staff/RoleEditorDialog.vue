@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import type { Permission } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import PermissionPicker from '../parts/access/PermissionPicker.vue'
 import { CreateStaffRoleMutation, UpdateStaffRoleMutation } from './documents'
 import type { Role } from './useStaff'
@@ -31,7 +31,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(edited ? 'consoleStaff.editor.edit' : 'consoleStaff.editor.new')"
     :text="$t('consoleStaff.editor.text')"
@@ -47,5 +47,5 @@ async function save() {
       <UInput v-model="name" maxlength="64" autocomplete="off" class="w-full" />
     </UFormField>
     <PermissionPicker v-model="permissions" />
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -2,7 +2,7 @@
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { EncryptSecretsMutation } from './documents'
 
 const emit = defineEmits<{ close: [] }>()
@@ -18,7 +18,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleStatus.encrypt.title')"
     :text="$t('consoleStatus.encrypt.text')"

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useErrorText } from '@/ui/useErrorText'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import { availableAfter, countedOf, signed } from './count'
 import UnitsInput from './UnitsInput.vue'
@@ -34,7 +34,7 @@ watch(
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleStock.count.review')"
@@ -89,5 +89,5 @@ watch(
     </ul>
     <TextField v-model="reason" name="reason" :label="$t('consoleStock.reason')" optional maxlength="500" />
     <p v-if="hasFailed" role="alert" class="text-sm text-error">{{ $t('consoleStock.count.partly') }}</p>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -2,7 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { readInteger } from '../parts/forms/numbers'
 import { DATE_FIELD, MAX_UNITS } from './count'
 import { ReceiveStockMutation, UpdateIncomingStockMutation } from './documents'
@@ -45,7 +45,7 @@ async function submit() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t(`consoleStock.${kind}.title`)"
@@ -77,5 +77,5 @@ async function submit() {
         />
       </li>
     </ul>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -4,7 +4,7 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import IconButton from '../parts/lists/IconButton.vue'
@@ -74,7 +74,7 @@ async function remove() {
     </li>
   </ul>
   <LocationDialog v-if="editing" v-bind="editing" @close="editing = null" />
-  <ActionDialog
+  <FormDialog
     v-if="deleting"
     open
     destructive

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DATE_FIELD, itemsOf } from './count'
 import type { Line } from './count'
 import { CreateIncomingStockMutation } from './documents'
@@ -26,7 +26,7 @@ async function create() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleStock.deliveries.add')"
@@ -50,5 +50,5 @@ async function create() {
       />
     </div>
     <VariantLines v-model="lines" :location-id="locationId" />
-  </ActionDialog>
+  </FormDialog>
 </template>

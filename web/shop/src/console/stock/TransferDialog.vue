@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { itemsOf, levelAt, unitsOf } from './count'
 import type { Line } from './count'
 import { TransferStockMutation } from './documents'
@@ -37,7 +37,7 @@ async function transfer() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleStock.transfer.title')"
@@ -62,5 +62,5 @@ async function transfer() {
           : ''
       }}
     </p>
-  </ActionDialog>
+  </FormDialog>
 </template>

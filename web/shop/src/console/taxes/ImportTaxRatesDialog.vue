@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import TableFileField from '../parts/files/TableFileField.vue'
 import MessageList from './MessageList.vue'
 import { useTaxImport } from './useTaxImport'
@@ -36,7 +36,7 @@ function close() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleTaxes.import.title')"
     :text="$t('consoleTaxes.import.text')"
@@ -62,5 +62,5 @@ function close() {
         :label="$t('consoleTaxes.import.errors')"
       />
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>

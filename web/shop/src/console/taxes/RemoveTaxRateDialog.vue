@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RemoveTaxRateMutation } from './documents'
 import type { TaxRate } from './taxRateForm'
 import { useTaxNames } from './useTaxNames'
@@ -19,7 +19,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleTaxes.removeOf', { rate: nameOf(rate) })"
     :text="$t('consoleTaxes.remove.text')"

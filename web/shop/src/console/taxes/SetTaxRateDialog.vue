@@ -6,7 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import { useShop } from '@/shop/useShop'
 import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { readTaxRate, typedIn } from '../parts/forms/numbers'
 import { usePercentText } from '../parts/values/usePercentText'
 import { useTaxClasses } from '../products/useProducts'
@@ -57,7 +57,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="rate ? $t('consoleTaxes.editOf', { rate: nameOf(rate) }) : $t('consoleTaxes.new')"
     :text="rate ? $t('consoleTaxes.set.editText') : $t('consoleTaxes.set.newText')"
@@ -127,5 +127,5 @@ async function confirm() {
         <UCheckbox v-model="form.taxesShipping" :label="$t('consoleTaxes.taxesShipping')" />
       </div>
     </details>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { useVatScheme } from './useVatScheme'
 import type { VatScheme } from './useVatScheme'
 import VatSchemeChoice from './VatSchemeChoice.vue'
@@ -33,7 +33,7 @@ async function confirm() {
     >
       {{ $t('consoleTaxes.scheme.change') }}
     </UButton>
-    <ActionDialog
+    <FormDialog
       v-if="chosen"
       open
       :title="$t('consoleTaxes.scheme.changeTitle')"
@@ -46,6 +46,6 @@ async function confirm() {
       @confirm="confirm"
     >
       <VatSchemeChoice v-model="chosen" :country="country" />
-    </ActionDialog>
+    </FormDialog>
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MessageList from '../taxes/MessageList.vue'
 import { ImportTranslationsMutation } from './documents'
 import { decode, split } from './file'
@@ -38,7 +38,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleTranslations.import.title', { language: languageName })"
     :text="$t('consoleTranslations.import.text')"
@@ -66,5 +66,5 @@ async function confirm() {
       <p role="alert" class="text-error">{{ $t('consoleTranslations.import.failed') }}</p>
       <MessageList :messages="userErrors.map(({ message }) => message)" :label="$t('consoleTaxes.import.errors')" />
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -2,7 +2,7 @@
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ReplayFailedWebhookDeliveriesMutation } from './documents'
 
 const props = defineProps<{ webhookId: string }>()
@@ -21,7 +21,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleWebhooks.replayFailed.action')"
     :text="$t('consoleWebhooks.replayFailed.text')"

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteWebhookMutation, RotateWebhookSecretMutation, UpdateWebhookMutation } from './documents'
 import WebhookForm from './WebhookForm.vue'
 import type { Webhook } from './webhooks'
@@ -66,7 +66,7 @@ function confirm() {
     {{ $t(`consoleWebhooks.${name}.action`) }}
   </UButton>
   <WebhookForm v-if="step === 'edit'" :webhook="webhook" v-bind="progress" @save="save" @close="step = null" />
-  <ActionDialog
+  <FormDialog
     v-else-if="step"
     open
     :title="$t(`consoleWebhooks.${step}.title`)"

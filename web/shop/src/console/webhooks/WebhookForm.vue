@@ -6,7 +6,7 @@ import { useSession } from '@/account/useSession'
 import type { UserError } from '@/graphql/errors'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import TextField from '@/ui/TextField.vue'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import { splitErrors } from '../parts/forms/problems'
 import { useEventTypes } from './useWebhooks'
@@ -44,7 +44,7 @@ function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t(webhook ? 'consoleWebhooks.edit.title' : 'consoleWebhooks.create')"
     :text="$t(webhook ? 'consoleWebhooks.edit.text' : 'consoleWebhooks.form.text')"
@@ -90,5 +90,5 @@ function confirm() {
         </span>
       </label>
     </fieldset>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -8,7 +8,7 @@ import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -106,7 +106,7 @@ async function complete() {
     </template>
   </DataTable>
   <PageTurner :paging="paging" :next="next" />
-  <ActionDialog
+  <FormDialog
     v-if="completing"
     open
     :title="$t('consoleWithdrawals.completeOf', { number: completing.orderNumber })"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import OrderReport from './OrderReport.vue'
 import type { ReportRow } from './OrderReport.vue'
 import { whyNotDelivered } from './packing'
@@ -32,7 +32,7 @@ function close() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleOrders.acts.deliver.title')"
@@ -48,5 +48,5 @@ function close() {
       {{ results.size > 0 ? $t('consoleOrders.deliveries.report', { n: deliveredCount, total: orders.length }) : '' }}
     </p>
     <OrderReport :rows="rows" />
-  </ActionDialog>
+  </FormDialog>
 </template>

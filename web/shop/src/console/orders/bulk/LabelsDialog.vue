@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import { writeCarrierCsv } from '../../parts/files/csv'
 import { save } from '../../parts/files/download'
 import { noteLabelled } from '../printedAddresses'
@@ -62,7 +62,7 @@ function download() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleOrders.labels.action')"
     :text="$t('consoleOrders.labels.text')"
@@ -78,5 +78,5 @@ function download() {
     <a href="/manual/merchants/labels.html" target="_blank" class="block text-sm text-primary underline">
       {{ $t('consoleLabels.manual') }}
     </a>
-  </ActionDialog>
+  </FormDialog>
 </template>

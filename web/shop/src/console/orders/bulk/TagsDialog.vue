@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import TagsField from '../../parts/forms/TagsField.vue'
 import { batchesOf } from './batches'
 import { TagOrdersMutation } from './documents'
@@ -28,7 +28,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleOrders.tags.title', ids.length)"
     :text="$t('consoleOrders.tags.text')"
@@ -44,5 +44,5 @@ async function save() {
     <p role="status" class="text-sm">
       {{ doneCount > 0 ? $t('consoleOrders.tags.progress', { n: doneCount, total: ids.length }) : '' }}
     </p>
-  </ActionDialog>
+  </FormDialog>
 </template>

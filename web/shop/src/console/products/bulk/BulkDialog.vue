@@ -6,7 +6,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import TagsField from '../../parts/forms/TagsField.vue'
 import CategorySelect from '../CategorySelect.vue'
 import { DeleteProductGroupMutation, UpdateProductsMutation } from '../documents'
@@ -81,7 +81,7 @@ function close() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="
       isReady ? $t(`consoleProducts.bulk.${action}.title`, targets.length) : $t(`consoleProducts.bulk.${action}.action`)
@@ -123,5 +123,5 @@ function close() {
         {{ $t('consoleProducts.bulk.affects', { n: number(variantCount) }, variantCount) }}
       </template>
     </p>
-  </ActionDialog>
+  </FormDialog>
 </template>

@@ -7,7 +7,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { digitsOfCurrency } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import { useProductRules } from '../useProductRules'
 import PricePreview from './PricePreview.vue'
 import { PRICE_MODES, priceChanges, repricingProblem, ROUNDINGS } from './repricing'
@@ -41,7 +41,7 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     :title="$t('consoleProducts.bulk.price.action')"
     :text="$t('consoleProducts.bulk.price.text')"
@@ -88,5 +88,5 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
     </p>
     <FaultNotice v-if="fault && !isReady && !isLoading" :fault="fault" @retry="execute()" />
     <PricePreview v-if="changes.length > 0" :changes="changes" />
-  </ActionDialog>
+  </FormDialog>
 </template>

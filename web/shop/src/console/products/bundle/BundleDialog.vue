@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ProductSummary from '../../drafts/ProductSummary.vue'
-import ActionDialog from '../../parts/dialogs/ActionDialog.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import SearchPicker from '../../parts/forms/SearchPicker.vue'
 import type { Product } from '../productForm'
 import BundleNotes from './BundleNotes.vue'
@@ -25,7 +25,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActionDialog
+  <FormDialog
     open
     wide
     :title="$t('consoleProducts.bundle.contents')"
@@ -86,5 +86,5 @@ async function confirm() {
         {{ $t('consoleProducts.bundle.ends') }}
       </p>
     </div>
-  </ActionDialog>
+  </FormDialog>
 </template>
