@@ -1,6 +1,7 @@
 import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { OrderBreakdownFields } from '@/orders/currentFields'
+import { mutation } from '../parts/data/mutation'
 
 export const ParcelFields = graphql(`
   fragment ConsoleParcelFields on Fulfillment @_unmask {
@@ -204,66 +205,18 @@ export const InvoicingQuery = graphql(`
   }
 `)
 
-export const CreateFulfillmentMutation = graphql(`
-  mutation CreateFulfillment($input: CreateFulfillmentInput!) {
-    createFulfillment(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateFulfillmentMutation = mutation('createFulfillment')
 
-export const CancelFulfillmentMutation = graphql(`
-  mutation CancelFulfillment($input: CancelFulfillmentInput!) {
-    cancelFulfillment(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CancelFulfillmentMutation = mutation('cancelFulfillment')
 
-export const UpdateFulfillmentTrackingMutation = graphql(`
-  mutation UpdateFulfillmentTracking($input: UpdateFulfillmentTrackingInput!) {
-    updateFulfillmentTracking(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateFulfillmentTrackingMutation = mutation('updateFulfillmentTracking')
 
-export const RefundOrderItemsMutation = graphql(`
-  mutation RefundOrderItems($input: RefundOrderItemsInput!) {
-    refundOrderItems(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RefundOrderItemsMutation = mutation('refundOrderItems')
 
-export const CancelOrderItemsMutation = graphql(`
-  mutation CancelOrderItems($input: CancelOrderItemsInput!) {
-    cancelOrderItems(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CancelOrderItemsMutation = mutation('cancelOrderItems')
 
-export const IssueInvoiceMutation = graphql(`
-  mutation IssueInvoice($input: IssueInvoiceInput!) {
-    issueInvoice(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const IssueInvoiceMutation = mutation('issueInvoice')
 
-export const AddOrderNoteMutation = graphql(`
-  mutation AddOrderNote($input: AddOrderNoteInput!) {
-    addOrderNote(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const AddOrderNoteMutation = mutation('addOrderNote')
 
-export const DeleteOrderNoteMutation = graphql(`
-  mutation DeleteOrderNote($input: DeleteOrderNoteInput!) {
-    deleteOrderNote(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteOrderNoteMutation = mutation('deleteOrderNote')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const ApiKeyFields = graphql(`
   fragment ApiKeyFields on ApiKey @_unmask {
@@ -42,25 +43,6 @@ export const ApiKeyNamesQuery = graphql(`
   }
 `)
 
-export const CreateApiKeyMutation = graphql(`
-  mutation CreateApiKey($input: CreateApiKeyInput!) {
-    createApiKey(input: $input) {
-      secret
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateApiKeyMutation = mutation('createApiKey', 'secret')
 
-export const RevokeApiKeyMutation = graphql(
-  `
-    mutation RevokeApiKey($input: RevokeApiKeyInput!) {
-      revokeApiKey(input: $input) {
-        apiKey {
-          ...ApiKeyFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ApiKeyFields],
-)
+export const RevokeApiKeyMutation = mutation('revokeApiKey', 'apiKey { ...ApiKeyFields }', [ApiKeyFields])

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const AppFields = graphql(`
   fragment AppFields on App @_unmask {
@@ -45,45 +46,10 @@ export const AppQuery = graphql(
   [AppFields],
 )
 
-export const CreateAppMutation = graphql(`
-  mutation CreateApp($input: CreateAppInput!) {
-    createApp(input: $input) {
-      app {
-        id
-      }
-      secret
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateAppMutation = mutation('createApp', 'app { id } secret')
 
-export const UpdateAppMutation = graphql(
-  `
-    mutation UpdateApp($input: UpdateAppInput!) {
-      updateApp(input: $input) {
-        app {
-          ...AppFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [AppFields],
-)
+export const UpdateAppMutation = mutation('updateApp', 'app { ...AppFields }', [AppFields])
 
-export const RotateAppSecretMutation = graphql(`
-  mutation RotateAppSecret($input: RotateAppSecretInput!) {
-    rotateAppSecret(input: $input) {
-      secret
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RotateAppSecretMutation = mutation('rotateAppSecret', 'secret')
 
-export const DeleteAppMutation = graphql(`
-  mutation DeleteApp($input: DeleteAppInput!) {
-    deleteApp(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteAppMutation = mutation('deleteApp')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const AppPanelQuery = graphql(`
   query AppPanel($appId: ID!, $place: AppPlace!, $objectId: ID!, $language: String!) {
@@ -12,11 +13,4 @@ export const AppPanelQuery = graphql(`
   }
 `)
 
-export const RunAppActionMutation = graphql(`
-  mutation RunAppAction($input: RunAppActionInput!) {
-    runAppAction(input: $input) {
-      result { message url }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RunAppActionMutation = mutation('runAppAction', 'result { message url }')

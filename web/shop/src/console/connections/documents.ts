@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 const ConnectionFields = graphql(`
   fragment ConnectionFields on ConnectionStatus @_unmask {
@@ -42,48 +43,15 @@ export const ConnectionsQuery = graphql(
   [ConnectionFields],
 )
 
-export const ConnectStripeMutation = graphql(`
-  mutation ConnectStripe($input: ConnectStripeInput!) {
-    connectStripe(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConnectStripeMutation = mutation('connectStripe')
 
-export const ConnectPayPalMutation = graphql(`
-  mutation ConnectPayPal($input: ConnectPayPalInput!) {
-    connectPayPal(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConnectPayPalMutation = mutation('connectPayPal')
 
-export const ConnectEmailMutation = graphql(`
-  mutation ConnectEmail($input: ConnectEmailInput!) {
-    connectEmail(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConnectEmailMutation = mutation('connectEmail')
 
-export const DisconnectMutation = graphql(`
-  mutation Disconnect($input: DisconnectInput!) {
-    disconnect(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DisconnectMutation = mutation('disconnect')
 
-export const TestConnectionMutation = graphql(`
-  mutation TestConnection($input: TestConnectionInput!) {
-    testConnection(input: $input) {
-      test {
-        failure
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const TestConnectionMutation = mutation('testConnection', 'test { failure }')
 
 export const TestPayPalConnectionMutation = graphql(`
   mutation TestPayPalConnection {
@@ -96,34 +64,11 @@ export const TestPayPalConnectionMutation = graphql(`
   }
 `)
 
-export const CreateRecoveryKeyMutation = graphql(`
-  mutation CreateRecoveryKey($input: CreateRecoveryKeyInput!) {
-    createRecoveryKey(input: $input) {
-      recoveryKey {
-        fileName
-        file
-        publicKey
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateRecoveryKeyMutation = mutation('createRecoveryKey', 'recoveryKey { fileName file publicKey }')
 
-export const ConnectBackupsMutation = graphql(`
-  mutation ConnectBackups($input: ConnectBackupsInput!) {
-    connectBackups(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConnectBackupsMutation = mutation('connectBackups')
 
-export const DisconnectBackupsMutation = graphql(`
-  mutation DisconnectBackups($input: DisconnectBackupsInput!) {
-    disconnectBackups(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DisconnectBackupsMutation = mutation('disconnectBackups')
 
 export const TestBackupConnectionMutation = graphql(`
   mutation TestBackupConnection {

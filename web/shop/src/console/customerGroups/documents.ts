@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const CustomerGroupsQuery = graphql(`
   query CustomerGroups {
@@ -33,40 +34,10 @@ export const AccountGroupQuery = graphql(`
   }
 `)
 
-export const CreateCustomerGroupMutation = graphql(`
-  mutation CreateCustomerGroup($input: CreateCustomerGroupInput!) {
-    createCustomerGroup(input: $input) {
-      customerGroup {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateCustomerGroupMutation = mutation('createCustomerGroup', 'customerGroup { id }')
 
-export const UpdateCustomerGroupMutation = graphql(`
-  mutation UpdateCustomerGroup($input: UpdateCustomerGroupInput!) {
-    updateCustomerGroup(input: $input) {
-      customerGroup {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateCustomerGroupMutation = mutation('updateCustomerGroup', 'customerGroup { id }')
 
-export const DeleteCustomerGroupMutation = graphql(`
-  mutation DeleteCustomerGroup($input: DeleteCustomerGroupInput!) {
-    deleteCustomerGroup(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteCustomerGroupMutation = mutation('deleteCustomerGroup')
 
-export const SetCustomerGroupMutation = graphql(`
-  mutation SetCustomerGroup($input: SetCustomerGroupInput!) {
-    setCustomerGroup(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SetCustomerGroupMutation = mutation('setCustomerGroup')

@@ -2,6 +2,7 @@ import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { CurrentGoodsFields } from '@/orders/currentFields'
 import { OrderRowFields } from '../orders/documents'
+import { mutation } from '../parts/data/mutation'
 
 export const CustomerFields = graphql(
   `
@@ -129,38 +130,11 @@ export const CustomerDataQuery = graphql(`
   }
 `)
 
-export const CreateCustomerMutation = graphql(`
-  mutation CreateCustomer($input: CreateCustomerInput!) {
-    createCustomer(input: $input) {
-      customer {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateCustomerMutation = mutation('createCustomer', 'customer { id }')
 
-export const UpdateCustomerMutation = graphql(
-  `
-    mutation UpdateCustomer($input: UpdateCustomerInput!) {
-      updateCustomer(input: $input) {
-        customer {
-          ...CustomerPageFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [CustomerPageFields],
-)
+export const UpdateCustomerMutation = mutation('updateCustomer', 'customer { ...CustomerPageFields }', [CustomerPageFields])
 
-export const EraseCustomerMutation = graphql(`
-  mutation EraseCustomer($input: EraseCustomerInput!) {
-    eraseCustomer(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const EraseCustomerMutation = mutation('eraseCustomer')
 
 export const CorrectEmailMutation = graphql(
   `
@@ -176,16 +150,4 @@ export const CorrectEmailMutation = graphql(
   [CustomerAccountFields],
 )
 
-export const SetRoleMutation = graphql(
-  `
-    mutation SetUserRole($input: SetUserRoleInput!) {
-      setUserRole(input: $input) {
-        user {
-          ...CustomerAccountFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [CustomerAccountFields],
-)
+export const SetRoleMutation = mutation('setUserRole', 'user { ...CustomerAccountFields }', [CustomerAccountFields])

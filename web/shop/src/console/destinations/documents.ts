@@ -1,5 +1,6 @@
 import { DestinationFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const DestinationTableQuery = graphql(
   `
@@ -52,67 +53,16 @@ export const DestinationTableQuery = graphql(
   [DestinationFields],
 )
 
-export const SetDestinationMutation = graphql(`
-  mutation SetDestination($input: SetDestinationInput!) {
-    setDestination(input: $input) {
-      warnings {
-        code
-        message
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SetDestinationMutation = mutation('setDestination', 'warnings { code message }')
 
-export const RemoveDestinationMutation = graphql(`
-  mutation RemoveDestination($input: RemoveDestinationInput!) {
-    removeDestination(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RemoveDestinationMutation = mutation('removeDestination')
 
-export const SetDestinationsMutation = graphql(`
-  mutation SetDestinations($input: SetDestinationsInput!) {
-    setDestinations(input: $input) {
-      warnings {
-        code
-        message
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SetDestinationsMutation = mutation('setDestinations', 'warnings { code message }')
 
-export const RemoveDestinationsMutation = graphql(`
-  mutation RemoveDestinations($input: RemoveDestinationsInput!) {
-    removeDestinations(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RemoveDestinationsMutation = mutation('removeDestinations')
 
-export const CreateShippingMethodMutation = graphql(`
-  mutation CreateShippingMethod($input: CreateShippingMethodInput!) {
-    createShippingMethod(input: $input) {
-      shippingMethod { id }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateShippingMethodMutation = mutation('createShippingMethod', 'shippingMethod { id }')
 
-export const UpdateShippingMethodMutation = graphql(`
-  mutation UpdateShippingMethod($input: UpdateShippingMethodInput!) {
-    updateShippingMethod(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateShippingMethodMutation = mutation('updateShippingMethod')
 
-export const DeleteShippingMethodMutation = graphql(`
-  mutation DeleteShippingMethod($input: DeleteShippingMethodInput!) {
-    deleteShippingMethod(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteShippingMethodMutation = mutation('deleteShippingMethod')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const DiscountFields = graphql(`
   fragment DiscountFields on Discount @_unmask {
@@ -82,39 +83,8 @@ export const GeneratedCodesQuery = graphql(`
   }
 `)
 
-export const CreateDiscountMutation = graphql(
-  `
-    mutation CreateDiscount($input: CreateDiscountInput!) {
-      createDiscount(input: $input) {
-        discount {
-          ...DiscountFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [DiscountFields],
-)
+export const CreateDiscountMutation = mutation('createDiscount', 'discount { ...DiscountFields }', [DiscountFields])
 
-export const UpdateDiscountMutation = graphql(
-  `
-    mutation UpdateDiscount($input: UpdateDiscountInput!) {
-      updateDiscount(input: $input) {
-        discount {
-          ...DiscountFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [DiscountFields],
-)
+export const UpdateDiscountMutation = mutation('updateDiscount', 'discount { ...DiscountFields }', [DiscountFields])
 
-export const GenerateCodesMutation = graphql(`
-  mutation GenerateDiscountCodes($input: GenerateDiscountCodesInput!) {
-    generateDiscountCodes(input: $input) {
-      codes
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const GenerateCodesMutation = mutation('generateDiscountCodes', 'codes')

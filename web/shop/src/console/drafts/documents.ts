@@ -1,6 +1,7 @@
 import { AppliedDiscountFields } from '@/cart/documents'
 import { AddressFields, ChosenShippingFields, TaxLineFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const DraftProductFields = graphql(`
   fragment DraftProductFields on Product @_unmask {
@@ -172,49 +173,10 @@ export const DraftPreviewQuery = graphql(
   [AppliedDiscountFields, ChosenShippingFields, TaxLineFields],
 )
 
-export const CreateDraftOrderMutation = graphql(
-  `
-    mutation CreateDraftOrder($input: CreateDraftOrderInput!) {
-      createDraftOrder(input: $input) {
-        draftOrder {
-          ...DraftFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [DraftFields],
-)
+export const CreateDraftOrderMutation = mutation('createDraftOrder', 'draftOrder { ...DraftFields }', [DraftFields])
 
-export const UpdateDraftOrderMutation = graphql(
-  `
-    mutation UpdateDraftOrder($input: UpdateDraftOrderInput!) {
-      updateDraftOrder(input: $input) {
-        draftOrder {
-          ...DraftFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [DraftFields],
-)
+export const UpdateDraftOrderMutation = mutation('updateDraftOrder', 'draftOrder { ...DraftFields }', [DraftFields])
 
-export const DeleteDraftOrderMutation = graphql(`
-  mutation DeleteDraftOrder($input: DeleteDraftOrderInput!) {
-    deleteDraftOrder(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteDraftOrderMutation = mutation('deleteDraftOrder')
 
-export const CompleteDraftOrderMutation = graphql(`
-  mutation CompleteDraftOrder($input: CompleteDraftOrderInput!) {
-    completeDraftOrder(input: $input) {
-      order {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CompleteDraftOrderMutation = mutation('completeDraftOrder', 'order { id }')

@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import { DraftProductFields } from '../drafts/documents'
+import { mutation } from '../parts/data/mutation'
 
 export const SwapVariantsQuery = graphql(
   `
@@ -48,10 +49,4 @@ export const OrderEditPreviewQuery = graphql(`
   }
 `)
 
-export const EditOrderMutation = graphql(`
-  mutation EditOrder($input: EditOrderInput!) {
-    editOrder(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const EditOrderMutation = mutation('editOrder')

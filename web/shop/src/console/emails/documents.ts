@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const EmailTextsQuery = graphql(`
   query EmailTexts {
@@ -12,8 +13,4 @@ export const SaveEmailTextsMutation = graphql(`
   }
 `)
 
-export const RenderEmailMutation = graphql(`
-  mutation RenderEmail($input: RenderEmailInput!) {
-    renderEmail(input: $input) { preview { subject html } userErrors { ...UserErrorFields } }
-  }
-`)
+export const RenderEmailMutation = mutation('renderEmail', 'preview { subject html }')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const FieldDefinitionsQuery = graphql(`
   query FieldDefinitions {
@@ -22,18 +23,6 @@ export const FieldDefinitionsQuery = graphql(`
   }
 `)
 
-export const DefineFieldMutation = graphql(`
-  mutation DefineField($input: DefineFieldInput!) {
-    defineField(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DefineFieldMutation = mutation('defineField')
 
-export const RemoveFieldMutation = graphql(`
-  mutation RemoveField($input: RemoveFieldInput!) {
-    removeField(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RemoveFieldMutation = mutation('removeField')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const GiftCardFields = graphql(`
   fragment ConsoleGiftCardFields on GiftCard @_unmask {
@@ -63,38 +64,11 @@ export const OrderGiftCardsQuery = graphql(
   [GiftCardFields],
 )
 
-export const CreateGiftCardMutation = graphql(`
-  mutation CreateGiftCard($input: CreateGiftCardInput!) {
-    createGiftCard(input: $input) {
-      giftCard {
-        id
-      }
-      code
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateGiftCardMutation = mutation('createGiftCard', 'giftCard { id } code')
 
-export const UpdateGiftCardMutation = graphql(`
-  mutation UpdateGiftCard($input: UpdateGiftCardInput!) {
-    updateGiftCard(input: $input) {
-      giftCard {
-        id
-        disabled
-        note
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateGiftCardMutation = mutation('updateGiftCard', 'giftCard { id disabled note }')
 
-export const SendGiftCardMutation = graphql(`
-  mutation SendGiftCard($input: SendGiftCardInput!) {
-    sendGiftCard(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SendGiftCardMutation = mutation('sendGiftCard')
 
 export const UnsentGiftCardsQuery = graphql(`
   query ConsoleUnsentGiftCards {

@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const ImportRowFields = graphql(`
   fragment ImportRowFields on ProductImport @_unmask {
@@ -134,59 +135,13 @@ export const ExportQuery = graphql(`
   }
 `)
 
-export const CreateImportMutation = graphql(`
-  mutation CreateProductImport($input: CreateProductImportInput!) {
-    createProductImport(input: $input) {
-      productImport {
-        id
-        chunkBytes
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateImportMutation = mutation('createProductImport', 'productImport { id chunkBytes }')
 
-export const PreviewImportMutation = graphql(
-  `
-    mutation PreviewProductImport($input: PreviewProductImportInput!) {
-      previewProductImport(input: $input) {
-        productImport {
-          ...ImportFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ImportFields],
-)
+export const PreviewImportMutation = mutation('previewProductImport', 'productImport { ...ImportFields }', [ImportFields])
 
-export const StartImportMutation = graphql(
-  `
-    mutation StartProductImport($input: StartProductImportInput!) {
-      startProductImport(input: $input) {
-        productImport {
-          ...ImportFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ImportFields],
-)
+export const StartImportMutation = mutation('startProductImport', 'productImport { ...ImportFields }', [ImportFields])
 
-export const CancelImportMutation = graphql(
-  `
-    mutation CancelProductImport($input: CancelProductImportInput!) {
-      cancelProductImport(input: $input) {
-        productImport {
-          ...ImportFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ImportFields],
-)
+export const CancelImportMutation = mutation('cancelProductImport', 'productImport { ...ImportFields }', [ImportFields])
 
 export type Import = NonNullable<ResultOf<typeof ImportQuery>['productImport']>
 export type ImportRow = ResultOf<typeof ImportRowFields>

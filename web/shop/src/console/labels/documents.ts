@@ -1,5 +1,6 @@
 import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const LabelFields = graphql(`
   fragment LabelFields on ShippingLabel @_unmask {
@@ -27,22 +28,14 @@ export const OrderAddressesQuery = graphql(
   [AddressFields],
 )
 
-export const BuyLabelsMutation = graphql(
+export const BuyLabelsMutation = mutation(
+  'buyLabels',
   `
-    mutation BuyLabels($input: BuyLabelsInput!) {
-      buyLabels(input: $input) {
-        results { orderId label { ...LabelFields } userErrors { ...UserErrorFields } }
-        userErrors { ...UserErrorFields }
-      }
-    }
+    results { orderId label { ...LabelFields } userErrors { ...UserErrorFields } }
   `,
   [LabelFields],
 )
 
-export const VoidLabelMutation = graphql(`
-  mutation VoidLabel($input: VoidLabelInput!) { voidLabel(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const VoidLabelMutation = mutation('voidLabel')
 
-export const DismissLabelProblemMutation = graphql(`
-  mutation DismissLabelProblem($input: DismissLabelProblemInput!) { dismissLabelProblem(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const DismissLabelProblemMutation = mutation('dismissLabelProblem')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const LoginConnectionQuery = graphql(`
   query LoginConnection {
@@ -21,18 +22,6 @@ export const LoginConnectionQuery = graphql(`
   }
 `)
 
-export const ConnectLoginMutation = graphql(`
-  mutation ConnectLogin($input: ConnectLoginInput!) {
-    connectLogin(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConnectLoginMutation = mutation('connectLogin')
 
-export const DisconnectLoginMutation = graphql(`
-  mutation DisconnectLogin($input: DisconnectLoginInput!) {
-    disconnectLogin(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DisconnectLoginMutation = mutation('disconnectLogin')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const DeadLettersQuery = graphql(`
   query DeadLetters($first: Int!, $after: String, $queue: String, $about: String) {
@@ -48,41 +49,37 @@ export const DeadLetterQuery = graphql(`
   }
 `)
 
-export const ReplayMutation = graphql(`
-  mutation ReplayDeadLetters($input: ReplayDeadLettersInput!) {
-    replayDeadLetters(input: $input) {
-      handled {
-        items {
-          id
-          service
-          queue
-        }
-        missing
-        more
-        until
+export const ReplayMutation = mutation(
+  'replayDeadLetters',
+  `
+    handled {
+      items {
+        id
+        service
+        queue
       }
-      userErrors { ...UserErrorFields }
+      missing
+      more
+      until
     }
-  }
-`)
+  `,
+)
 
-export const DiscardMutation = graphql(`
-  mutation DiscardDeadLetters($input: DiscardDeadLettersInput!) {
-    discardDeadLetters(input: $input) {
-      handled {
-        items {
-          id
-          service
-          queue
-        }
-        missing
-        more
-        until
+export const DiscardMutation = mutation(
+  'discardDeadLetters',
+  `
+    handled {
+      items {
+        id
+        service
+        queue
       }
-      userErrors { ...UserErrorFields }
+      missing
+      more
+      until
     }
-  }
-`)
+  `,
+)
 
 export const OutboxQuery = graphql(`
   query Outbox($first: Int!, $after: String, $service: String, $status: UnsentStatus) {
@@ -136,28 +133,9 @@ export const OutboxEventQuery = graphql(`
   }
 `)
 
-export const RetryOutboxMutation = graphql(`
-  mutation RetryOutboxEvent($input: RetryOutboxEventInput!) {
-    retryOutboxEvent(input: $input) {
-      event {
-        eventId
-        failed
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RetryOutboxMutation = mutation('retryOutboxEvent', 'event { eventId failed }')
 
-export const DiscardOutboxMutation = graphql(`
-  mutation DiscardOutboxEvent($input: DiscardOutboxEventInput!) {
-    discardOutboxEvent(input: $input) {
-      event {
-        eventId
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DiscardOutboxMutation = mutation('discardOutboxEvent', 'event { eventId }')
 
 export const ActsQuery = graphql(`
   query OperatorActs($first: Int!, $after: ID) {

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 const ProductMetadataFields = graphql(`
   fragment ProductMetadataFields on Product @_unmask {
@@ -70,43 +71,23 @@ export const MetadataQuery = graphql(
   [ProductMetadataFields, OrderMetadataFields, CustomerMetadataFields],
 )
 
-export const UpdateProductMetadataMutation = graphql(
+export const UpdateProductMetadataMutation = mutation(
+  'updateProductMetadata',
   `
-    mutation UpdateProductMetadata($input: UpdateProductMetadataInput!) {
-      updateProductMetadata(input: $input) {
-        product {
-          ...ProductMetadataFields
-        }
-        userErrors { ...UserErrorFields }
-      }
+    product {
+      ...ProductMetadataFields
     }
   `,
   [ProductMetadataFields],
 )
 
-export const UpdateOrderMetadataMutation = graphql(
-  `
-    mutation UpdateOrderMetadata($input: UpdateOrderMetadataInput!) {
-      updateOrderMetadata(input: $input) {
-        order {
-          ...OrderMetadataFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [OrderMetadataFields],
-)
+export const UpdateOrderMetadataMutation = mutation('updateOrderMetadata', 'order { ...OrderMetadataFields }', [OrderMetadataFields])
 
-export const UpdateCustomerMetadataMutation = graphql(
+export const UpdateCustomerMetadataMutation = mutation(
+  'updateCustomerMetadata',
   `
-    mutation UpdateCustomerMetadata($input: UpdateCustomerMetadataInput!) {
-      updateCustomerMetadata(input: $input) {
-        user {
-          ...CustomerMetadataFields
-        }
-        userErrors { ...UserErrorFields }
-      }
+    user {
+      ...CustomerMetadataFields
     }
   `,
   [CustomerMetadataFields],

@@ -1,6 +1,7 @@
 import { graphql } from '@/graphql/tada'
 import type { ResultOf } from '@/graphql/tada'
 import { ImportRowFields } from '../imports/documents'
+import { mutation } from '../parts/data/mutation'
 
 export const MoveImportsQuery = graphql(
   `
@@ -63,35 +64,24 @@ export const MoveProofQuery = graphql(`
   }
 `)
 
-export const ProposeZonesMutation = graphql(`
-  mutation ProposeZones($input: ProposeZonesInput!) {
-    proposeZones(input: $input) {
+export const ProposeZonesMutation = mutation('proposeZones', 'productImport { id }')
+
+export const FetchShopMutation = mutation(
+  'fetchShop',
+  `
+    fetch {
       productImport {
         id
+        fileName
       }
-      userErrors { ...UserErrorFields }
+      fetched
+      total
+      complete
+      retryAfterSeconds
+      retryReason
     }
-  }
-`)
-
-export const FetchShopMutation = graphql(`
-  mutation FetchShop($input: FetchShopInput!) {
-    fetchShop(input: $input) {
-      fetch {
-        productImport {
-          id
-          fileName
-        }
-        fetched
-        total
-        complete
-        retryAfterSeconds
-        retryReason
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+  `,
+)
 
 export const SetCurrencyMutation = graphql(`
   mutation SetCurrency($input: UpdateShopInput!) {

@@ -3,6 +3,7 @@ import { graphql } from '@/graphql/tada'
 import { OrderBreakdownFields } from '@/orders/currentFields'
 import { AfterSaleFields } from '../afterSale/documents'
 import { LabelFields } from '../labels/documents'
+import { mutation } from '../parts/data/mutation'
 import { ReturnFields } from '../returns/documents'
 
 export const OrderRowFields = graphql(`
@@ -357,52 +358,20 @@ export const CancelOrderMutation = graphql(
   [OrderRowFields],
 )
 
-export const RetrySagaMutation = graphql(`
-  mutation RetrySaga($input: RetrySagaInput!) {
-    retrySaga(input: $input) {
-      saga {
-        id
-        status
-        owed
-        asked
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
-
-export const ShipOrderMutation = graphql(
+export const RetrySagaMutation = mutation(
+  'retrySaga',
   `
-    mutation ShipOrder($input: ShipOrderInput!) {
-      shipOrder(input: $input) {
-        order {
-          ...OrderRowFields
-        }
-        userErrors { ...UserErrorFields }
-      }
+    saga {
+      id
+      status
+      owed
+      asked
     }
   `,
-  [OrderRowFields],
 )
 
-export const ResendOrderEmailMutation = graphql(`
-  mutation ResendOrderEmail($input: ResendOrderEmailInput!) {
-    resendOrderEmail(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ShipOrderMutation = mutation('shipOrder', 'order { ...OrderRowFields }', [OrderRowFields])
 
-export const DeliverOrderMutation = graphql(
-  `
-    mutation DeliverOrder($input: DeliverOrderInput!) {
-      deliverOrder(input: $input) {
-        order {
-          ...OrderRowFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [OrderRowFields],
-)
+export const ResendOrderEmailMutation = mutation('resendOrderEmail')
+
+export const DeliverOrderMutation = mutation('deliverOrder', 'order { ...OrderRowFields }', [OrderRowFields])

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const PageTableQuery = graphql(`
   query PageTable {
@@ -31,18 +32,6 @@ export const PagePreviewQuery = graphql(`
   }
 `)
 
-export const SavePageMutation = graphql(`
-  mutation SavePage($input: SavePageInput!) {
-    savePage(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SavePageMutation = mutation('savePage')
 
-export const DeletePageMutation = graphql(`
-  mutation DeletePage($input: DeletePageInput!) {
-    deletePage(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeletePageMutation = mutation('deletePage')

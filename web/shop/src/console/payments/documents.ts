@@ -1,71 +1,18 @@
 import { graphql } from '@/graphql/tada'
 import { PaymentFields } from '../orders/documents'
+import { mutation } from '../parts/data/mutation'
 
-export const RefundPaymentMutation = graphql(
-  `
-    mutation RefundPayment($input: RefundPaymentInput!) {
-      refundPayment(input: $input) {
-        payment {
-          ...PaymentFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [PaymentFields],
-)
+export const RefundPaymentMutation = mutation('refundPayment', 'payment { ...PaymentFields }', [PaymentFields])
 
-export const ResolveRefundMutation = graphql(
-  `
-    mutation ResolveRefund($input: ResolveRefundInput!) {
-      resolveRefund(input: $input) {
-        payment {
-          ...PaymentFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [PaymentFields],
-)
+export const ResolveRefundMutation = mutation('resolveRefund', 'payment { ...PaymentFields }', [PaymentFields])
 
-export const TakeBackRefundMutation = graphql(
-  `
-    mutation TakeBackRefund($input: TakeBackRefundInput!) {
-      takeBackRefund(input: $input) {
-        payment {
-          ...PaymentFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [PaymentFields],
-)
+export const TakeBackRefundMutation = mutation('takeBackRefund', 'payment { ...PaymentFields }', [PaymentFields])
 
-export const MarkOrderPaidMutation = graphql(`
-  mutation MarkOrderPaid($input: MarkOrderPaidInput!) {
-    markOrderPaid(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const MarkOrderPaidMutation = mutation('markOrderPaid')
 
-export const MarkOrderAsTestMutation = graphql(`
-  mutation MarkOrderAsTest($input: MarkOrderAsTestInput!) {
-    markOrderAsTest(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const MarkOrderAsTestMutation = mutation('markOrderAsTest')
 
-export const WaiveOrderBalanceMutation = graphql(`
-  mutation WaiveOrderBalance($input: WaiveOrderBalanceInput!) {
-    waiveOrderBalance(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const WaiveOrderBalanceMutation = mutation('waiveOrderBalance')
 
 export const PayOrderBalanceMutation = graphql(`
   mutation ConsolePayOrderBalance($input: PayOrderBalanceInput!) {

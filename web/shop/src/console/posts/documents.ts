@@ -1,13 +1,5 @@
-import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
-export const SavePostMutation = graphql(`
-  mutation SavePost($input: SavePostInput!) {
-    savePost(input: $input) { userErrors { ...UserErrorFields } }
-  }
-`)
+export const SavePostMutation = mutation('savePost')
 
-export const DeletePostMutation = graphql(`
-  mutation DeletePost($input: DeletePostInput!) {
-    deletePost(input: $input) { userErrors { ...UserErrorFields } }
-  }
-`)
+export const DeletePostMutation = mutation('deletePost')

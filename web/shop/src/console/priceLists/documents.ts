@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const PriceListFields = graphql(`
   fragment PriceListFields on PriceList @_unmask {
@@ -85,55 +86,23 @@ export const PriceListExportQuery = graphql(`
   }
 `)
 
-export const CreatePriceListMutation = graphql(
+export const CreatePriceListMutation = mutation('createPriceList', 'priceList { ...PriceListFields }', [PriceListFields])
+
+export const UpdatePriceListMutation = mutation('updatePriceList', 'priceList { ...PriceListFields }', [PriceListFields])
+
+export const DeletePriceListMutation = mutation('deletePriceList')
+
+export const ImportPricesMutation = mutation(
+  'importPrices',
   `
-    mutation CreatePriceList($input: CreatePriceListInput!) {
-      createPriceList(input: $input) {
-        priceList {
-          ...PriceListFields
-        }
-        userErrors { ...UserErrorFields }
-      }
+    summary {
+      changed
+      removed
+      unchanged
+      warnings
     }
   `,
-  [PriceListFields],
 )
-
-export const UpdatePriceListMutation = graphql(
-  `
-    mutation UpdatePriceList($input: UpdatePriceListInput!) {
-      updatePriceList(input: $input) {
-        priceList {
-          ...PriceListFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [PriceListFields],
-)
-
-export const DeletePriceListMutation = graphql(`
-  mutation DeletePriceList($input: DeletePriceListInput!) {
-    deletePriceList(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
-
-export const ImportPricesMutation = graphql(`
-  mutation ImportPrices($input: ImportPricesInput!) {
-    importPrices(input: $input) {
-      summary {
-        changed
-        removed
-        unchanged
-        warnings
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
 
 export const CurrenciesWithoutRateQuery = graphql(`
   query CurrenciesWithoutRate {

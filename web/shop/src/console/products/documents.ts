@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 /** A row of the product list: a product, represented by one of its variants. */
 export const ProductRowFields = graphql(`
@@ -164,50 +165,13 @@ export const VariantTableQuery = graphql(
   [VariantRowFields],
 )
 
-export const CreateProductMutation = graphql(`
-  mutation CreateProduct($input: CreateProductInput!) {
-    createProduct(input: $input) {
-      product {
-        id
-        groupId
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateProductMutation = mutation('createProduct', 'product { id groupId }')
 
-export const UpdateProductMutation = graphql(`
-  mutation UpdateProduct($input: UpdateProductInput!) {
-    updateProduct(input: $input) {
-      product {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateProductMutation = mutation('updateProduct', 'product { id }')
 
-export const DeleteProductMutation = graphql(`
-  mutation DeleteProduct($input: DeleteProductInput!) {
-    deleteProduct(input: $input) {
-      product {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteProductMutation = mutation('deleteProduct', 'product { id }')
 
-export const UpdateProductGroupMutation = graphql(`
-  mutation UpdateProductGroup($input: UpdateProductGroupInput!) {
-    updateProductGroup(input: $input) {
-      group {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateProductGroupMutation = mutation('updateProductGroup', 'group { id }')
 
 export const VariantMetadataQuery = graphql(`
   query VariantMetadata($id: ID!) {
@@ -224,34 +188,11 @@ export const VariantMetadataQuery = graphql(`
   }
 `)
 
-export const UpdateProductsMutation = graphql(`
-  mutation UpdateProducts($input: UpdateProductsInput!) {
-    updateProducts(input: $input) {
-      changedCount
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateProductsMutation = mutation('updateProducts', 'changedCount')
 
-export const DuplicateProductGroupMutation = graphql(`
-  mutation DuplicateProductGroup($input: DuplicateProductGroupInput!) {
-    duplicateProductGroup(input: $input) {
-      product {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DuplicateProductGroupMutation = mutation('duplicateProductGroup', 'product { id }')
 
-export const DeleteProductGroupMutation = graphql(`
-  mutation DeleteProductGroup($input: DeleteProductGroupInput!) {
-    deleteProductGroup(input: $input) {
-      deletedCount
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteProductGroupMutation = mutation('deleteProductGroup', 'deletedCount')
 
 export const CategoryTreeQuery = graphql(`
   query ConsoleCategoryTree {
@@ -295,27 +236,16 @@ export const CurrenciesQuery = graphql(`
   }
 `)
 
-export const CreateCategoryMutation = graphql(`
-  mutation CreateCategory($input: CreateCategoryInput!) {
-    createCategory(input: $input) {
-      category {
-        id
-        name
-        description
-        parentId
-      }
-      userErrors { ...UserErrorFields }
+export const CreateCategoryMutation = mutation(
+  'createCategory',
+  `
+    category {
+      id
+      name
+      description
+      parentId
     }
-  }
-`)
+  `,
+)
 
-export const DeleteCategoryMutation = graphql(`
-  mutation DeleteCategory($input: DeleteCategoryInput!) {
-    deleteCategory(input: $input) {
-      category {
-        id
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteCategoryMutation = mutation('deleteCategory', 'category { id }')

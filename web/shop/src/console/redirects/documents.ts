@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const RedirectsQuery = graphql(`
   query Redirects($after: String, $q: String) {
@@ -25,18 +26,6 @@ export const MissingPathsQuery = graphql(`
   }
 `)
 
-export const CreateRedirectMutation = graphql(`
-  mutation CreateRedirect($input: CreateRedirectInput!) {
-    createRedirect(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateRedirectMutation = mutation('createRedirect')
 
-export const DeleteRedirectMutation = graphql(`
-  mutation DeleteRedirect($input: DeleteRedirectInput!) {
-    deleteRedirect(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteRedirectMutation = mutation('deleteRedirect')

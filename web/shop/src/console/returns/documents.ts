@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const ReturnFields = graphql(`
   fragment ConsoleReturnFields on Return @_unmask {
@@ -59,54 +60,12 @@ export const RequestReturnMutation = graphql(
   [ReturnFields],
 )
 
-export const ApproveReturnMutation = graphql(
-  `
-    mutation ApproveReturn($input: ApproveReturnInput!) {
-      approveReturn(input: $input) {
-        return {
-          ...ConsoleReturnFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ReturnFields],
-)
+export const ApproveReturnMutation = mutation('approveReturn', 'return { ...ConsoleReturnFields }', [ReturnFields])
 
-export const DeclineReturnMutation = graphql(`
-  mutation DeclineReturn($input: DeclineReturnInput!) {
-    declineReturn(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeclineReturnMutation = mutation('declineReturn')
 
-export const ReceiveReturnMutation = graphql(
-  `
-    mutation ReceiveReturn($input: ReceiveReturnInput!) {
-      receiveReturn(input: $input) {
-        return {
-          ...ConsoleReturnFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [ReturnFields],
-)
+export const ReceiveReturnMutation = mutation('receiveReturn', 'return { ...ConsoleReturnFields }', [ReturnFields])
 
-export const RefundReturnMutation = graphql(`
-  mutation RefundReturn($input: RefundReturnInput!) {
-    refundReturn(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RefundReturnMutation = mutation('refundReturn')
 
-export const CloseReturnMutation = graphql(`
-  mutation CloseReturn($input: CloseReturnInput!) {
-    closeReturn(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CloseReturnMutation = mutation('closeReturn')

@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import { ReviewFields } from '@/reviews/documents'
+import { mutation } from '../parts/data/mutation'
 
 export const ReviewsQuery = graphql(
   `
@@ -13,26 +14,8 @@ export const ReviewsQuery = graphql(
   [ReviewFields],
 )
 
-export const PublishReviewMutation = graphql(`
-  mutation PublishReview($input: PublishReviewInput!) {
-    publishReview(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const PublishReviewMutation = mutation('publishReview')
 
-export const RejectReviewMutation = graphql(`
-  mutation RejectReview($input: RejectReviewInput!) {
-    rejectReview(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RejectReviewMutation = mutation('rejectReview')
 
-export const ReplyToReviewMutation = graphql(`
-  mutation ReplyToReview($input: ReplyToReviewInput!) {
-    replyToReview(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ReplyToReviewMutation = mutation('replyToReview')

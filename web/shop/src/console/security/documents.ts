@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const TwoFactorQuery = graphql(`
   query TwoFactor {
@@ -12,39 +13,10 @@ export const TwoFactorQuery = graphql(`
   }
 `)
 
-export const BeginTotpSetupMutation = graphql(`
-  mutation BeginTotpSetup($input: BeginTotpSetupInput!) {
-    beginTotpSetup(input: $input) {
-      secret
-      otpauthUrl
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const BeginTotpSetupMutation = mutation('beginTotpSetup', 'secret otpauthUrl')
 
-export const ConfirmTotpSetupMutation = graphql(`
-  mutation ConfirmTotpSetup($input: ConfirmTotpSetupInput!) {
-    confirmTotpSetup(input: $input) {
-      recoveryCodes
-      token
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ConfirmTotpSetupMutation = mutation('confirmTotpSetup', 'recoveryCodes token')
 
-export const RegenerateRecoveryCodesMutation = graphql(`
-  mutation RegenerateRecoveryCodes($input: RegenerateRecoveryCodesInput!) {
-    regenerateRecoveryCodes(input: $input) {
-      recoveryCodes
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RegenerateRecoveryCodesMutation = mutation('regenerateRecoveryCodes', 'recoveryCodes')
 
-export const DisableTotpMutation = graphql(`
-  mutation DisableTotp($input: DisableTotpInput!) {
-    disableTotp(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DisableTotpMutation = mutation('disableTotp')

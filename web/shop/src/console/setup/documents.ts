@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const SetupQuery = graphql(`
   query Setup {
@@ -66,11 +67,4 @@ export const SetLiveMutation = graphql(`
   }
 `)
 
-export const RemoveDemoDataMutation = graphql(`
-  mutation RemoveDemoData($input: RemoveDemoDataInput!) {
-    removeDemoData(input: $input) {
-      deletedVariants
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RemoveDemoDataMutation = mutation('removeDemoData', 'deletedVariants')

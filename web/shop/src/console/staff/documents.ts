@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const StaffQuery = graphql(`
   query Staff {
@@ -33,67 +34,18 @@ export const StaffQuery = graphql(`
   }
 `)
 
-export const InviteStaffMutation = graphql(`
-  mutation InviteStaff($input: InviteStaffInput!) {
-    inviteStaff(input: $input) {
-      url
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const InviteStaffMutation = mutation('inviteStaff', 'url')
 
-export const RevokeStaffInvitationMutation = graphql(`
-  mutation RevokeStaffInvitation($input: RevokeStaffInvitationInput!) {
-    revokeStaffInvitation(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RevokeStaffInvitationMutation = mutation('revokeStaffInvitation')
 
-export const SetStaffRoleMutation = graphql(`
-  mutation SetStaffRole($input: SetStaffRoleInput!) {
-    setStaffRole(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SetStaffRoleMutation = mutation('setStaffRole')
 
-export const RemoveStaffMemberMutation = graphql(`
-  mutation RemoveStaffMember($input: RemoveStaffMemberInput!) {
-    removeStaffMember(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const RemoveStaffMemberMutation = mutation('removeStaffMember')
 
-export const ResetStaffTotpMutation = graphql(`
-  mutation ResetStaffTotp($input: ResetStaffTotpInput!) {
-    resetStaffTotp(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ResetStaffTotpMutation = mutation('resetStaffTotp')
 
-export const CreateStaffRoleMutation = graphql(`
-  mutation CreateStaffRole($input: CreateStaffRoleInput!) {
-    createStaffRole(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateStaffRoleMutation = mutation('createStaffRole')
 
-export const UpdateStaffRoleMutation = graphql(`
-  mutation UpdateStaffRole($input: UpdateStaffRoleInput!) {
-    updateStaffRole(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const UpdateStaffRoleMutation = mutation('updateStaffRole')
 
-export const DeleteStaffRoleMutation = graphql(`
-  mutation DeleteStaffRole($input: DeleteStaffRoleInput!) {
-    deleteStaffRole(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteStaffRoleMutation = mutation('deleteStaffRole')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const ProblemsQuery = graphql(`
   query Problems($language: String) {
@@ -32,10 +33,4 @@ export const BackupStatusQuery = graphql(`
   }
 `)
 
-export const EncryptSecretsMutation = graphql(`
-  mutation EncryptSecrets($input: EncryptSecretsInput!) {
-    encryptSecrets(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const EncryptSecretsMutation = mutation('encryptSecrets')

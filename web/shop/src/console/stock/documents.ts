@@ -1,5 +1,6 @@
 import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const LocationsQuery = graphql(`
   query Locations {
@@ -96,37 +97,21 @@ export const CountStockMutation = graphql(`
   }
 `, [StockFields, ShortOrderFields])
 
-export const AdjustOnHandMutation = graphql(`
-  mutation AdjustOnHand($input: AdjustOnHandInput!) { adjustOnHand(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const AdjustOnHandMutation = mutation('adjustOnHand')
 
-export const TransferStockMutation = graphql(`
-  mutation TransferStock($input: TransferStockInput!) { transferStock(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const TransferStockMutation = mutation('transferStock')
 
-export const CreateIncomingStockMutation = graphql(`
-  mutation CreateIncomingStock($input: CreateIncomingStockInput!) { createIncomingStock(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const CreateIncomingStockMutation = mutation('createIncomingStock')
 
-export const UpdateIncomingStockMutation = graphql(`
-  mutation UpdateIncomingStock($input: UpdateIncomingStockInput!) { updateIncomingStock(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const UpdateIncomingStockMutation = mutation('updateIncomingStock')
 
-export const ReceiveStockMutation = graphql(`
-  mutation ReceiveStock($input: ReceiveStockInput!) { receiveStock(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const ReceiveStockMutation = mutation('receiveStock')
 
-export const CreateLocationMutation = graphql(`
-  mutation CreateLocation($input: CreateLocationInput!) { createLocation(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const CreateLocationMutation = mutation('createLocation')
 
-export const UpdateLocationMutation = graphql(`
-  mutation UpdateLocation($input: UpdateLocationInput!) { updateLocation(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const UpdateLocationMutation = mutation('updateLocation')
 
-export const DeleteLocationMutation = graphql(`
-  mutation DeleteLocation($input: DeleteLocationInput!) { deleteLocation(input: $input) { userErrors { ...UserErrorFields } } }
-`)
+export const DeleteLocationMutation = mutation('deleteLocation')
 
 export const LowStockQuery = graphql(`
   query LowStock {

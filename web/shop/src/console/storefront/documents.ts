@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import { SectionFields } from '@/sections/documents'
+import { mutation } from '../parts/data/mutation'
 
 export const LayoutFields = graphql(`
   fragment LayoutFields on Layout @_unmask {
@@ -41,17 +42,7 @@ export const LayoutQuery = graphql(
   [LayoutFields],
 )
 
-export const SaveSectionsMutation = graphql(`
-  mutation SaveSections($input: SaveSectionsInput!) {
-    saveSections(input: $input) {
-      layout {
-        revision
-        hasUnpublishedChanges
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SaveSectionsMutation = mutation('saveSections', 'layout { revision hasUnpublishedChanges }')
 
 export const SectionsPreviewQuery = graphql(
   `
@@ -99,17 +90,7 @@ export const EditableMenuQuery = graphql(`
   }
 `)
 
-export const SaveMenuMutation = graphql(`
-  mutation SaveMenu($input: SaveMenuInput!) {
-    saveMenu(input: $input) {
-      menu {
-        automatic
-        revision
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SaveMenuMutation = mutation('saveMenu', 'menu { automatic revision }')
 
 export const ProductMatchesQuery = graphql(`
   query ProductMatches($q: String!) {

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 const ThemeFields = graphql(`
   fragment ThemeFields on Shop @_unmask {
@@ -20,6 +21,4 @@ export const PublishThemeMutation = graphql(
   [ThemeFields],
 )
 
-export const UploadFontMutation = graphql(`
-  mutation UploadFont($input: UploadFontInput!) { uploadFont(input: $input) { url userErrors { ...UserErrorFields } } }
-`)
+export const UploadFontMutation = mutation('uploadFont', 'url')

@@ -1,5 +1,6 @@
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const TranslationsQuery = graphql(`
   query Translations($filter: TranslationFilter!, $after: String) {
@@ -38,29 +39,20 @@ export const TranslationExportQuery = graphql(`
   }
 `)
 
-export const SetTranslationMutation = graphql(`
-  mutation SetTranslation($input: SetTranslationInput!) {
-    setTranslation(input: $input) {
-      translation {
-        fields {
-          key
-          format
-          maxLength
-          original
-          text
-          status
-        }
+export const SetTranslationMutation = mutation(
+  'setTranslation',
+  `
+    translation {
+      fields {
+        key
+        format
+        maxLength
+        original
+        text
+        status
       }
-      userErrors { ...UserErrorFields }
     }
-  }
-`)
+  `,
+)
 
-export const ImportTranslationsMutation = graphql(`
-  mutation ImportTranslations($input: ImportTranslationsInput!) {
-    importTranslations(input: $input) {
-      imported
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ImportTranslationsMutation = mutation('importTranslations', 'imported')

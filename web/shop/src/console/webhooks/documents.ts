@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const WebhookFields = graphql(`
   fragment WebhookFields on Webhook @_unmask {
@@ -95,82 +96,16 @@ export const DeliveryQuery = graphql(
   [DeliveryFields],
 )
 
-export const CreateWebhookMutation = graphql(`
-  mutation CreateWebhook($input: CreateWebhookInput!) {
-    createWebhook(input: $input) {
-      webhook {
-        id
-      }
-      secret
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateWebhookMutation = mutation('createWebhook', 'webhook { id } secret')
 
-export const UpdateWebhookMutation = graphql(
-  `
-    mutation UpdateWebhook($input: UpdateWebhookInput!) {
-      updateWebhook(input: $input) {
-        webhook {
-          ...WebhookFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [WebhookFields],
-)
+export const UpdateWebhookMutation = mutation('updateWebhook', 'webhook { ...WebhookFields }', [WebhookFields])
 
-export const DeleteWebhookMutation = graphql(`
-  mutation DeleteWebhook($input: DeleteWebhookInput!) {
-    deleteWebhook(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteWebhookMutation = mutation('deleteWebhook')
 
-export const RotateWebhookSecretMutation = graphql(
-  `
-    mutation RotateWebhookSecret($input: RotateWebhookSecretInput!) {
-      rotateWebhookSecret(input: $input) {
-        webhook {
-          ...WebhookFields
-        }
-        secret
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [WebhookFields],
-)
+export const RotateWebhookSecretMutation = mutation('rotateWebhookSecret', 'webhook { ...WebhookFields } secret', [WebhookFields])
 
-export const TestWebhookMutation = graphql(
-  `
-    mutation TestWebhook($input: TestWebhookInput!) {
-      testWebhook(input: $input) {
-        delivery {
-          ...WebhookDeliveryFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [DeliveryFields],
-)
+export const TestWebhookMutation = mutation('testWebhook', 'delivery { ...WebhookDeliveryFields }', [DeliveryFields])
 
-export const ReplayWebhookDeliveryMutation = graphql(`
-  mutation ReplayWebhookDelivery($input: ReplayWebhookDeliveryInput!) {
-    replayWebhookDelivery(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ReplayWebhookDeliveryMutation = mutation('replayWebhookDelivery')
 
-export const ReplayFailedWebhookDeliveriesMutation = graphql(`
-  mutation ReplayFailedWebhookDeliveries($input: ReplayFailedWebhookDeliveriesInput!) {
-    replayFailedWebhookDeliveries(input: $input) {
-      count
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const ReplayFailedWebhookDeliveriesMutation = mutation('replayFailedWebhookDeliveries', 'count')

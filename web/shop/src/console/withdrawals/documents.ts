@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../parts/data/mutation'
 
 export const WithdrawalsQuery = graphql(`
   query Withdrawals($status: WithdrawalStatus, $after: String) {
@@ -21,10 +22,4 @@ export const WithdrawalsQuery = graphql(`
   }
 `)
 
-export const CompleteWithdrawalMutation = graphql(`
-  mutation CompleteWithdrawal($input: CompleteWithdrawalInput!) {
-    completeWithdrawal(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CompleteWithdrawalMutation = mutation('completeWithdrawal')

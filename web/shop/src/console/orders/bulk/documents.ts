@@ -2,6 +2,7 @@ import { AddressFields } from '@/checkout/documents'
 import { graphql } from '@/graphql/tada'
 import { PackingSlipFields } from '../../afterSale/documents'
 import { LabelFields } from '../../labels/documents'
+import { mutation } from '../../parts/data/mutation'
 
 export const MatchingOrdersQuery = graphql(`
   query MatchingOrders(
@@ -225,17 +226,15 @@ export const TrackingFileQuery = graphql(`
   }
 `)
 
-export const ShipOrdersMutation = graphql(`
-  mutation ShipOrders($input: ShipOrdersInput!) {
-    shipOrders(input: $input) {
-      results {
-        orderId
-        userErrors { ...UserErrorFields }
-      }
+export const ShipOrdersMutation = mutation(
+  'shipOrders',
+  `
+    results {
+      orderId
       userErrors { ...UserErrorFields }
     }
-  }
-`)
+  `,
+)
 
 export const MarkDeliveredMutation = graphql(`
   mutation MarkDelivered($input: DeliverOrderInput!) {
@@ -245,10 +244,4 @@ export const MarkDeliveredMutation = graphql(`
   }
 `)
 
-export const TagOrdersMutation = graphql(`
-  mutation TagOrders($input: TagOrdersInput!) {
-    tagOrders(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const TagOrdersMutation = mutation('tagOrders')

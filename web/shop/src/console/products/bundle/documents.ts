@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import { DraftProductFields } from '../../drafts/documents'
+import { mutation } from '../../parts/data/mutation'
 
 export const ComponentFields = graphql(
   `
@@ -48,10 +49,4 @@ export const ComponentSearchQuery = graphql(
   [ComponentFields],
 )
 
-export const SetBundleMutation = graphql(`
-  mutation SetBundle($input: SetBundleInput!) {
-    setBundle(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const SetBundleMutation = mutation('setBundle')

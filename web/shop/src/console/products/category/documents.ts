@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../../parts/data/mutation'
 
 export const CategoryFormFields = graphql(`
   fragment CategoryFormFields on Category @_unmask {
@@ -30,16 +31,4 @@ export const CategoryFormQuery = graphql(
   [CategoryFormFields],
 )
 
-export const UpdateCategoryMutation = graphql(
-  `
-    mutation UpdateCategory($input: UpdateCategoryInput!) {
-      updateCategory(input: $input) {
-        category {
-          ...CategoryFormFields
-        }
-        userErrors { ...UserErrorFields }
-      }
-    }
-  `,
-  [CategoryFormFields],
-)
+export const UpdateCategoryMutation = mutation('updateCategory', 'category { ...CategoryFormFields }', [CategoryFormFields])

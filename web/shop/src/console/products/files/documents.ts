@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../../parts/data/mutation'
 
 export const ProductFilesQuery = graphql(`
   query ProductFiles($id: ID!) {
@@ -12,23 +13,6 @@ export const ProductFilesQuery = graphql(`
   }
 `)
 
-export const CreateFileUploadMutation = graphql(`
-  mutation CreateFileUpload($input: CreateFileUploadInput!) {
-    createFileUpload(input: $input) {
-      upload {
-        id
-        url
-        partBytes
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const CreateFileUploadMutation = mutation('createFileUpload', 'upload { id url partBytes }')
 
-export const DeleteProductFileMutation = graphql(`
-  mutation DeleteProductFile($input: DeleteProductFileInput!) {
-    deleteProductFile(input: $input) {
-      userErrors { ...UserErrorFields }
-    }
-  }
-`)
+export const DeleteProductFileMutation = mutation('deleteProductFile')

@@ -1,4 +1,5 @@
 import { graphql } from '@/graphql/tada'
+import { mutation } from '../../parts/data/mutation'
 
 const GroupInputFields = graphql(`
   fragment GroupInputFields on ProductGroup @_unmask {
@@ -29,13 +30,4 @@ export const InputsQuery = graphql(`
   }
 `, [GroupInputFields])
 
-export const SetInputsMutation = graphql(`
-  mutation SetProductInputs($input: SetProductInputsInput!) {
-    setProductInputs(input: $input) {
-      group {
-        ...GroupInputFields
-      }
-      userErrors { ...UserErrorFields }
-    }
-  }
-`, [GroupInputFields])
+export const SetInputsMutation = mutation('setProductInputs', 'group { ...GroupInputFields }', [GroupInputFields])
