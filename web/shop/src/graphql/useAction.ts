@@ -31,6 +31,12 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
   /** The last payload, even one with user errors, because part of the mutation may have succeeded. */
   const lastPayload = shallowRef<NonNullable<Data[keyof Data]>>()
 
+  /** Clears the errors. The idempotency key stays. */
+  function reset() {
+    userErrors.value = []
+    fault.value = undefined
+  }
+
   /** Returns the payload on success. Otherwise returns null, and `userErrors` or `fault` say why. */
   async function run(input: Omit<Input, 'idempotencyKey'>): Promise<NonNullable<Data[keyof Data]> | null> {
     if (pending.value) return null
@@ -38,8 +44,7 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
     if (attempt.value?.input !== asText) attempt.value = { key: newKey(), input: asText, at: Date.now() }
 
     pending.value = true
-    userErrors.value = []
-    fault.value = undefined
+    reset()
     lastPayload.value = undefined
     const variables = { input: { ...input, idempotencyKey: attempt.value.key } } as { input: Input }
     const result = await executeMutation(variables).finally(() => (pending.value = false))
@@ -53,7 +58,7 @@ export function useAction<Data extends Record<string, Payload>, Input extends ob
     return payload && userErrors.value.length === 0 ? payload : null
   }
 
-  return { run, pending, userErrors, fault, payload: lastPayload }
+  return { run, reset, pending, userErrors, fault, payload: lastPayload }
 }
 
 /** A random UUID; `crypto.randomUUID` is missing where a shop is tried over plain http from another machine. */

@@ -12,13 +12,10 @@ import DestinationSelect from './DestinationSelect.vue'
 import type { Destination } from './payout'
 import PayoutNote from './PayoutNote.vue'
 import { reducibleItems } from './refundKinds'
-import { useFinish } from './useFinish'
 
 /** Refunds part of one line's price, while the customer keeps its units. */
 const props = defineProps<{ order: ConsoleOrder }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
-const { run, pending, userErrors, fault } = useAction(RefundOrderItemsMutation)
+const action = useAction(RefundOrderItemsMutation)
 
 const items = reducibleItems(props.order)
 const options = items.map((item) => ({ value: item.id, text: lineName(item, props.order.items, items) }))
@@ -30,9 +27,9 @@ const destination = ref<Destination>('')
 const reason = ref('')
 const amount = computed(() => readPositiveMoney(typed.value, currencyCode))
 
-async function confirm() {
+function confirm() {
   if (!amount.value) return
-  const payload = await run({
+  return action.run({
     orderId: props.order.id,
     items: [],
     amounts: [{ itemId: itemId.value, amount: amount.value }],
@@ -40,7 +37,6 @@ async function confirm() {
     destination: destination.value || null,
     recordLater: isPaidDirectly(props.order),
   })
-  finish(payload, 'consoleAfterSale.refund.done')
 }
 </script>
 
@@ -48,12 +44,10 @@ async function confirm() {
   <ActionForm
     destructive
     :confirm="$t('consoleOrders.refund.action')"
+    :success="$t('consoleAfterSale.refund.done')"
     :disabled="!amount"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @cancel="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <p class="text-sm text-toned">{{ $t('consoleAfterSale.amount.text') }}</p>
     <SelectField v-model="itemId" :label="$t('consoleAfterSale.amount.item')" :options="options" />

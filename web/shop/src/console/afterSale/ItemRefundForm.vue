@@ -4,6 +4,7 @@ import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
+import { combined } from '../parts/data/progress'
 import ActionForm from '../parts/dialogs/ActionForm.vue'
 import { CancelOrderItemsMutation, RefundOrderItemsMutation } from './documents'
 import DestinationSelect from './DestinationSelect.vue'
@@ -16,13 +17,10 @@ import QuantityPicker from './QuantityPicker.vue'
 import { cancellableScope, hasShippingCost, takesAllGoods } from './refundKinds'
 import RefundSummary from './RefundSummary.vue'
 import UncollectedNotice from './UncollectedNotice.vue'
-import { useFinish } from './useFinish'
 import { useRefundPreview } from './useRefundPreview'
 
 /** Refunds units and shipping at the amount that its preview shows. Unshipped units are cancelled. */
 const props = defineProps<{ order: ConsoleOrder }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
 
 // Fixed while the dialog is open, so that a retry after a lost response is the same request.
 const items: readonly ConsoleItem[] = props.order.items
@@ -77,6 +75,7 @@ const { preview, errors, fault, loading, reload } = useRefundPreview(
 const refund = useAction(RefundOrderItemsMutation)
 const cancel = useAction(CancelOrderItemsMutation)
 const action = computed(() => (isCancelling.value ? cancel : refund))
+const { pending } = combined(refund, cancel)
 
 async function confirm() {
   if (!selection.value || !preview.value) return
@@ -96,7 +95,7 @@ async function confirm() {
         locationId: (comesBack.value && locationId.value) || null,
       }))
   if (action.value.userErrors.value.length > 0) void reload()
-  finish(payload, `consoleAfterSale.refund.${isCancelling.value ? 'cancelled' : 'done'}`)
+  return payload
 }
 </script>
 
@@ -104,12 +103,11 @@ async function confirm() {
   <ActionForm
     destructive
     :confirm="$t('consoleOrders.refund.action')"
+    :success="$t(`consoleAfterSale.refund.${isCancelling ? 'cancelled' : 'done'}`)"
     :disabled="!preview"
-    :pending="refund.pending.value || cancel.pending.value"
-    :errors="errors.length > 0 ? errors : action.userErrors.value"
-    :fault="action.fault.value"
-    @cancel="emit('close')"
-    @confirm="confirm"
+    :errors="errors.length > 0 ? errors : undefined"
+    :action="{ ...action, pending }"
+    :submit="confirm"
   >
     <QuantityPicker v-if="lines.length > 0" v-model="typed" :lines="lines" :legend="$t('consoleOrders.items')" />
     <div class="space-y-3">

@@ -36,7 +36,7 @@ const filesOf = ({ pdfUrl, xmlUrl }: Invoice) => [
 
 const isAsking = ref(false)
 const isRequested = ref(false)
-const { run, pending, userErrors, fault } = useAction(IssueInvoiceMutation)
+const action = useAction(IssueInvoiceMutation)
 
 /** The name of the text about a document that does not exist yet. */
 const missing = computed(() => {
@@ -47,9 +47,9 @@ const missing = computed(() => {
 })
 
 async function issue() {
-  isRequested.value = (await run({ orderId: props.order.id })) !== null
+  isRequested.value = (await action.run({ orderId: props.order.id })) !== null
   emit('tried')
-  if (isRequested.value) isAsking.value = false
+  return isRequested.value
 }
 </script>
 
@@ -109,14 +109,12 @@ async function issue() {
     </div>
     <FormDialog
       v-if="isAsking"
-      v-model:open="isAsking"
       :title="$t('consoleAfterSale.invoices.issue.title')"
       :text="$t('consoleAfterSale.invoices.issue.text')"
       :confirm="$t('consoleAfterSale.invoices.issue.action')"
-      :pending="pending"
-      :errors="userErrors"
-      :fault="fault"
-      @confirm="issue"
+      :action="action"
+      :submit="issue"
+      @close="isAsking = false"
     />
   </section>
 </template>

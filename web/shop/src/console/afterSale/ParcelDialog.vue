@@ -6,12 +6,9 @@ import TrackingInputs from '../orders/TrackingInputs.vue'
 import type { ConsoleParcel } from '../orders/useOrders'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { CancelFulfillmentMutation, UpdateFulfillmentTrackingMutation } from './documents'
-import { useFinish } from './useFinish'
 
 /** Changes a parcel's tracking, or cancels the parcel. */
 const props = defineProps<{ parcel: ConsoleParcel; mode: 'track' | 'cancel'; hasLabel?: boolean }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
 
 const isTracking = props.mode === 'track'
 const texts = isTracking ? 'consoleOrders.acts.track' : 'consoleAfterSale.parcels.cancel'
@@ -25,28 +22,23 @@ watch([() => typed.value.carrier, () => typed.value.number], () => {
 
 const track = useAction(UpdateFulfillmentTrackingMutation)
 const cancel = useAction(CancelFulfillmentMutation)
-const { pending, userErrors, fault } = isTracking ? track : cancel
 
-async function confirm() {
+function confirm() {
   const { id } = props.parcel
-  if (!isTracking) finish(await cancel.run({ id }), `${texts}.done`)
-  else if (tracking.value) finish(await track.run({ id, tracking: tracking.value }), `${texts}.done`)
+  return isTracking ? tracking.value && track.run({ id, tracking: tracking.value }) : cancel.run({ id })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(`${texts}.title`, { n: parcel.number })"
     :text="$t(`${texts}.text`)"
     :confirm="$t(`${texts}.action`)"
+    :success="$t(`${texts}.done`)"
     :destructive="!isTracking"
     :disabled="isTracking && !tracking"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="isTracking ? track : cancel"
+    :submit="confirm"
   >
     <TrackingInputs v-if="isTracking" v-model="typed" required />
     <p v-else-if="hasLabel" class="border-l-2 border-warning pl-3 text-sm">{{ $t('consoleLabels.void.withParcel') }}</p>

@@ -5,20 +5,14 @@ import { useFormat } from '@/ui/useFormat'
 import ActionForm from '../parts/dialogs/ActionForm.vue'
 import { parseAmount, remaining, sumOf } from '@/ui/money'
 import type { ConsolePayment, RefundInput } from '../orders/useOrders'
-import { useFinish } from './useFinish'
 import type { PaymentRefund } from './usePaymentRefund'
 
 /** Refunds a plain amount of a payment, or records such a refund. */
 const props = defineProps<{ payment: ConsolePayment; action: PaymentRefund }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
 const { t, locale } = useI18n()
 const { money } = useFormat()
 
-const { attempt, run, pending, userErrors, fault } = props.action
-// Clears the errors from the last time that the form was open.
-userErrors.value = []
-fault.value = undefined
+const { attempt, run } = props.action
 
 const last = attempt.value && (JSON.parse(attempt.value.input) as RefundInput)
 /** Prefills the dialog, so that confirming it unchanged retries the same refund. */
@@ -53,12 +47,12 @@ const mistake = computed(() =>
   amount.value === null ? t('consoleOrders.refund.limit', { limit: inCurrency(left.value) }) : undefined,
 )
 
-async function confirm() {
+function confirm() {
   if (amount.value === null) return
   // A full refund sends no amount, so that it also covers pending refunds. A retry repeats its amount, even if that is
   // the whole remainder by now. Without an amount, a bank transfer would record only what is due.
   const isRest = !props.payment.manual && amount.value === left.value && amount.value !== sent?.amount?.amount
-  const payload = await run({
+  return run({
     paymentId: props.payment.id,
     amount: isRest ? null : { amount: amount.value, currencyCode: currencyCode.value },
     reason: reason.value.trim(),
@@ -67,20 +61,17 @@ async function confirm() {
     expectedRefunded,
     expectedRefundDue,
   })
-  finish(payload, `consoleOrders.refund.${isElsewhere.value ? 'isBooked' : recordLater.value ? 'isDue' : 'done'}`)
 }
 </script>
 
 <template>
   <ActionForm
     :confirm="$t(`consoleOrders.refund.${payment.manual && isElsewhere ? 'record' : 'action'}`)"
+    :success="$t(`consoleOrders.refund.${isElsewhere ? 'isBooked' : recordLater ? 'isDue' : 'done'}`)"
     :disabled="amount === null || reason.trim() === ''"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @cancel="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <UFormField :label="$t('consoleOrders.refund.amount', { currency: currencyCode })" required :error="mistake">
       <UInput v-model="typed" inputmode="decimal" class="w-40" />

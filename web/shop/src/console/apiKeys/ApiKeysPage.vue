@@ -2,8 +2,10 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
+import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
@@ -15,7 +17,7 @@ import { useFilters } from '../parts/lists/useFilters'
 import { statusOf } from './apiKeys'
 import type { ApiKey } from './apiKeys'
 import CreateApiKeyDialog from './CreateApiKeyDialog.vue'
-import RevokeApiKeyDialog from './RevokeApiKeyDialog.vue'
+import { RevokeApiKeyMutation } from './documents'
 import { useApiKeys } from './useApiKeys'
 
 const LOOKS = {
@@ -33,6 +35,7 @@ const { keys, next, error, fetching, refresh } = useApiKeys(() => paging.after)
 const mcpUrl = `${location.origin}/mcp`
 const isCreating = ref(false)
 const revoking = shallowRef<ApiKey | null>(null)
+const revocation = useAction(RevokeApiKeyMutation)
 
 const keyOf = ({ id }: ApiKey) => id
 const columns = computed(() => [
@@ -98,5 +101,15 @@ const columns = computed(() => [
     <CopyId :id="mcpUrl" :label="$t('consoleApiKeys.assistant.url')" whole />
   </p>
   <CreateApiKeyDialog v-if="isCreating" @created="refresh" @close="isCreating = false" />
-  <RevokeApiKeyDialog v-if="revoking" :api-key="revoking" @close="revoking = null" />
+  <FormDialog
+    v-if="revoking"
+    destructive
+    :title="$t('consoleApiKeys.revoke.title', { name: revoking.name })"
+    :text="$t('consoleApiKeys.revoke.text')"
+    :confirm="$t('consoleApiKeys.revoke.confirm')"
+    :success="$t('consoleApiKeys.revoke.done')"
+    :action="revocation"
+    :submit="() => revoking && revocation.run({ id: revoking.id })"
+    @close="revoking = null"
+  />
 </template>

@@ -15,7 +15,7 @@ import { CreateApiKeyMutation } from './documents'
 /** Creates a key, and then shows its secret. */
 const emit = defineEmits<{ created: []; close: [] }>()
 const { t } = useI18n()
-const { run, pending, userErrors, fault } = useAction(CreateApiKeyMutation)
+const action = useAction(CreateApiKeyMutation)
 
 const LIFETIMES_DAYS = [30, 90, 365]
 const DAY_MS = 86_400_000
@@ -37,7 +37,7 @@ const expiries = computed(() => [
 const exampleWith = (secret: string) => curlExample(location.origin, secret, permissions.value)
 
 async function confirm() {
-  created.value = await run({
+  created.value = await action.run({
     name: name.value.trim(),
     permissions: permissions.value,
     expiresAt: expiresAt.value || null,
@@ -63,16 +63,13 @@ async function confirm() {
   </SecretDialog>
   <FormDialog
     v-else
-    open
     :title="$t('consoleApiKeys.create.action')"
     :text="$t('consoleApiKeys.create.text')"
     :confirm="$t('consoleApiKeys.create.confirm')"
     :disabled="!name.trim() || permissions.length === 0"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
+    @close="emit('close')"
   >
     <TextField
       v-model="name"

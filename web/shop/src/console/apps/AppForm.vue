@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import type { CombinedError } from '@urql/core'
-import { computed, reactive, ref, watch } from 'vue'
-import type { UserError } from '@/graphql/errors'
+import { computed, reactive, ref, toValue, watch } from 'vue'
 import { useShop } from '@/shop/useShop'
 import TextField from '@/ui/TextField.vue'
+import type { Progress } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors } from '../parts/forms/problems'
 import CheckField from '../settings/CheckField.vue'
@@ -12,8 +11,7 @@ import { hasTestMode, mayHide } from './useApps'
 import type { App, AppSettings } from './useApps'
 
 /** The dialog that edits `app`, or describes a new one. */
-const props = defineProps<{ app?: App; pending: boolean; errors: readonly UserError[]; fault?: CombinedError }>()
-const emit = defineEmits<{ save: [settings: AppSettings]; close: [] }>()
+const props = defineProps<{ app?: App; action: Progress; save: (settings: AppSettings) => unknown }>()
 
 const CAPABILITIES = ['CHECKOUT_RULES', 'SHIPPING_RATES', 'TAX', 'DISCOUNTS', 'PAYMENT', 'LABELS', 'PANELS'] as const
 
@@ -29,7 +27,7 @@ const form = reactive({
 // An app refuses every request until it has its secret, which would stop a live shop's checkout.
 const startsEnabled = ref(!live)
 
-const placed = computed(() => splitErrors(props.errors, ['url']))
+const placed = computed(() => splitErrors(toValue(props.action.userErrors) ?? [], ['url']))
 const isUrlInvalid = ref(false)
 watch(
   () => form.url,
@@ -42,23 +40,20 @@ const isFixed = (name: string) => name === 'PAYMENT' && props.app?.capabilities.
 function confirm() {
   const url = form.url.trim()
   isUrlInvalid.value = !isEndpointUrl(url)
-  if (!isUrlInvalid.value)
-    emit('save', { ...form, name: form.name.trim(), url, enabled: props.app?.enabled ?? startsEnabled.value })
+  if (isUrlInvalid.value) return
+  return props.save({ ...form, name: form.name.trim(), url, enabled: props.app?.enabled ?? startsEnabled.value })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(app ? 'consoleApps.edit.title' : 'consoleApps.create')"
     :text="$t('consoleApps.form.text')"
     :confirm="$t(app ? 'console.save' : 'consoleApps.create')"
     :disabled="!form.name.trim() || !form.url.trim() || form.capabilities.length === 0"
-    :pending="pending"
     :errors="placed.general"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <TextField v-model="form.name" name="name" :label="$t('consoleApps.name')" maxlength="60" autocomplete="off" />
     <UFormField :label="$t('consoleApps.url')" :error="isUrlInvalid ? $t('consoleWebhooks.form.wrongUrl') : undefined">

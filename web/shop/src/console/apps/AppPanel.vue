@@ -96,14 +96,12 @@ async function run({ actionId }: PanelAction) {
     </div>
     <FormDialog
       v-if="isConfirming && chosen"
-      v-model:open="isConfirming"
       :title="chosen.label"
       :text="chosen.confirm ?? ''"
       :confirm="chosen.label"
-      :pending="pending"
-      :errors="userErrors"
-      :fault="fault"
-      @confirm="run(chosen)"
+      :action="{ pending, userErrors, fault }"
+      :submit="() => chosen && run(chosen)"
+      @close="isConfirming = false"
     />
   </section>
 </template>

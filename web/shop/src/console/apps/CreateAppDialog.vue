@@ -2,22 +2,26 @@
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '@/graphql/useAction'
+import EndpointSecret from '../webhooks/EndpointSecret.vue'
 import { CreateAppMutation } from './documents'
 import AppForm from './AppForm.vue'
-import AppSecret from './AppSecret.vue'
+import type { AppSettings } from './useApps'
 
 /** Creates an app, shows its secret, and then opens its page. */
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
-const { run, pending, userErrors, fault, payload } = useAction(CreateAppMutation)
-const id = computed(() => payload.value?.app?.id)
+const action = useAction(CreateAppMutation)
+/** Reports no success, which would close the dialog before it shows the secret. */
+const create = (settings: AppSettings) => void action.run(settings)
+const id = computed(() => action.payload.value?.app?.id)
 </script>
 
 <template>
-  <AppSecret
+  <EndpointSecret
     v-if="id"
-    :secret="payload?.secret ?? null"
+    texts="consoleApps"
+    :secret="action.payload.value?.secret ?? null"
     @close="router.push({ name: 'console-app', params: { id } })"
   />
-  <AppForm v-else :pending="pending" :errors="userErrors" :fault="fault" @save="run" @close="emit('close')" />
+  <AppForm v-else :action="action" :save="create" @close="emit('close')" />
 </template>

@@ -11,7 +11,6 @@ import type { Connections } from './useConnections'
 
 /** Saves the bucket for backups, or with `keyOnly` replaces the recovery key. No key is used before it is downloaded. */
 const props = defineProps<{ title: string; saved: Connections['bucket']; keyOnly: boolean }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const create = useAction(CreateRecoveryKeyMutation)
 const connect = useAction(ConnectBackupsMutation)
 
@@ -25,10 +24,7 @@ const step = computed(() => {
   return isMoved(form.value, props.saved) || !props.saved.url ? 'bucket' : 'credentials'
 })
 const needsKey = computed(() => step.value === 'replace' || step.value === 'bucket')
-const outcome = computed(() => {
-  const { pending, userErrors, fault } = needsKey.value ? create : connect
-  return { pending: pending.value, errors: userErrors.value, fault: fault.value }
-})
+const action = computed(() => (needsKey.value ? create : connect))
 const validity = computed((): Record<string, boolean> => {
   if (key.value) return {}
   const own = { password: form.value.password !== '' }
@@ -40,11 +36,11 @@ const inputOf = () => ({ password: form.value.password, bucket: props.keyOnly ? 
 let input = inputOf()
 
 async function submit() {
-  if (outcome.value.pending) return
+  if (action.value.pending.value) return
   if (!key.value) input = inputOf()
   connect.userErrors.value = []
-  if (needsKey.value) await create.run(input)
-  else if (await connect.run({ ...input, publicKey: key.value?.publicKey })) emit('done')
+  if (!needsKey.value) return connect.run({ ...input, publicKey: key.value?.publicKey })
+  await create.run(input)
 }
 
 function download({ fileName, file }: { fileName: string; file: string }) {
@@ -54,59 +50,50 @@ function download({ fileName, file }: { fileName: string; file: string }) {
 </script>
 
 <template>
-  <UModal
-    open
+  <ConnectionDialog
     :title="key ? $t('consoleConnections.BACKUPS.keyTitle') : title"
-    :description="$t(`consoleConnections.BACKUPS.steps.${step}.text`)"
-    :dismissible="!outcome.pending && !key"
-    :ui="{ header: 'shrink-0', description: 'mt-2 text-toned', content: 'max-w-xl' }"
-    @update:open="emit('close')"
+    :text="$t(`consoleConnections.BACKUPS.steps.${step}.text`)"
+    :confirm="$t(`consoleConnections.BACKUPS.steps.${step}.confirm`)"
+    :step="key?.publicKey"
+    :persistent="Boolean(key)"
+    :state="form"
+    :validity="validity"
+    :disabled="step === 'download' && !isDownloaded"
+    :action="action"
+    :submit="submit"
   >
-    <template #body>
-      <ConnectionDialog
-        :key="key?.publicKey"
-        v-bind="outcome"
-        :state="form"
-        :validity="validity"
-        :confirm="$t(`consoleConnections.BACKUPS.steps.${step}.confirm`)"
-        :disabled="step === 'download' && !isDownloaded"
-        @submit="submit"
-        @cancel="emit('close')"
+    <template v-if="key">
+      <p class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.keepKey') }}</p>
+      <p v-if="saved.url" class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.earlierKey') }}</p>
+      <UButton
+        color="neutral"
+        variant="outline"
+        size="lg"
+        :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'"
+        @click="download(key)"
       >
-        <template v-if="key">
-          <p class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.keepKey') }}</p>
-          <p v-if="saved.url" class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.earlierKey') }}</p>
-          <UButton
-            color="neutral"
-            variant="outline"
-            size="lg"
-            :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'"
-            @click="download(key)"
-          >
-            {{ $t('consoleConnections.BACKUPS.download') }}
-          </UButton>
-        </template>
-        <OwnPasswordField v-else-if="keyOnly" v-model="form.password" />
-        <template v-else>
-          <ConnectionField v-model="form.url" name="url" :help="$t('consoleConnections.help.url')" />
-          <div class="grid gap-4 sm:grid-cols-2">
-            <ConnectionField
-              v-model="form.endpoint"
-              name="endpoint"
-              inputmode="url"
-              :help="$t('consoleConnections.help.endpoint')"
-            />
-            <ConnectionField v-model="form.region" name="region" :help="$t('consoleConnections.help.region')" />
-          </div>
-          <ConnectionField
-            v-model="form.accessKeyId"
-            name="accessKeyId"
-            :help="$t('consoleConnections.help.accessKeyId')"
-          />
-          <ConnectionField v-model="form.secretAccessKey" name="secretAccessKey" secret />
-          <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
-        </template>
-      </ConnectionDialog>
+        {{ $t('consoleConnections.BACKUPS.download') }}
+      </UButton>
     </template>
-  </UModal>
+    <OwnPasswordField v-else-if="keyOnly" v-model="form.password" />
+    <template v-else>
+      <ConnectionField v-model="form.url" name="url" :help="$t('consoleConnections.help.url')" />
+      <div class="grid gap-4 sm:grid-cols-2">
+        <ConnectionField
+          v-model="form.endpoint"
+          name="endpoint"
+          inputmode="url"
+          :help="$t('consoleConnections.help.endpoint')"
+        />
+        <ConnectionField v-model="form.region" name="region" :help="$t('consoleConnections.help.region')" />
+      </div>
+      <ConnectionField
+        v-model="form.accessKeyId"
+        name="accessKeyId"
+        :help="$t('consoleConnections.help.accessKeyId')"
+      />
+      <ConnectionField v-model="form.secretAccessKey" name="secretAccessKey" secret />
+      <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
+    </template>
+  </ConnectionDialog>
 </template>

@@ -12,8 +12,7 @@ import { useConnect } from './useConnections'
 import type { Connections, ServiceKind } from './useConnections'
 
 const props = defineProps<{ kind: ServiceKind; title: string; setup: Setup; connections: Connections }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { save, pending, userErrors, fault } = useConnect(props.kind)
+const action = useConnect(props.kind)
 
 const provider = providerOf(props.kind, props.setup)
 const { source, unreadable, disconnecting } = props.connections[props.kind]
@@ -27,53 +26,35 @@ const form = ref({
 const backendUrl = computed(
   () => props.connections.backendUrl ?? props.connections.shopUrl ?? (form.value.shopUrl || location.origin),
 )
-
-async function submit() {
-  if (await save(form.value)) emit('done')
-}
 </script>
 
 <template>
-  <UModal
-    open
+  <ConnectionDialog
     :title="title"
-    :description="$t('consoleConnections.dialog')"
-    :dismissible="!pending"
-    :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }"
-    @update:open="emit('close')"
+    :text="$t('consoleConnections.dialog')"
+    :confirm="$t('consoleConnections.save')"
+    :state="form"
+    :validity="validityOf(form, context)"
+    :action="action"
+    :submit="() => action.save(form)"
   >
-    <template #body>
-      <ConnectionDialog
-        :state="form"
-        :validity="validityOf(form, context)"
-        :confirm="$t('consoleConnections.save')"
-        :pending="pending"
-        :errors="userErrors"
-        :fault="fault"
-        @submit="submit"
-        @cancel="emit('close')"
-      >
-        <ConnectionField
-          v-if="context.asksForShopUrl"
-          v-model="form.shopUrl"
-          name="shopUrl"
-          inputmode="url"
-          :placeholder="keepsSaved ? $t('consoleConnections.keep') : undefined"
-          :help="
-            $t(isLoopback(form.shopUrl) ? 'consoleConnections.help.loopback' : `consoleConnections.${kind}.shopUrl`)
-          "
-        />
-        <EmailFields v-if="kind === 'EMAIL'" v-model:form="form" />
-        <ProviderFields
-          v-else
-          v-model:form="form"
-          :kind="kind"
-          :backend-url="backendUrl"
-          :keeps-saved="keepsSaved"
-          :has-webhook="provider?.hasWebhook ?? false"
-        />
-        <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
-      </ConnectionDialog>
-    </template>
-  </UModal>
+    <ConnectionField
+      v-if="context.asksForShopUrl"
+      v-model="form.shopUrl"
+      name="shopUrl"
+      inputmode="url"
+      :placeholder="keepsSaved ? $t('consoleConnections.keep') : undefined"
+      :help="$t(isLoopback(form.shopUrl) ? 'consoleConnections.help.loopback' : `consoleConnections.${kind}.shopUrl`)"
+    />
+    <EmailFields v-if="kind === 'EMAIL'" v-model:form="form" />
+    <ProviderFields
+      v-else
+      v-model:form="form"
+      :kind="kind"
+      :backend-url="backendUrl"
+      :keeps-saved="keepsSaved"
+      :has-webhook="provider?.hasWebhook ?? false"
+    />
+    <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
+  </ConnectionDialog>
 </template>

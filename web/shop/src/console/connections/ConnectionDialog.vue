@@ -1,22 +1,20 @@
 <script setup lang="ts">
-import type { CombinedError } from '@urql/core'
-import { computed } from 'vue'
+import { computed, shallowRef, toValue, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { UserError } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
+import type { Progress } from '../parts/data/progress'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 
-/** A connection's form around its fields. `validity` has an entry for each field that it shows. */
+/** The `FormDialog` of a connection. `validity` has an entry for each field that it shows. */
 const props = defineProps<{
+  title: string
+  text: string
   state: Record<string, string>
   validity: Record<string, boolean>
-  confirm: string
-  disabled?: boolean
-  pending: boolean
-  errors: readonly UserError[]
-  fault?: CombinedError
+  action: Progress
+  step?: string
 }>()
-const emit = defineEmits<{ submit: []; cancel: [] }>()
 const { t } = useI18n()
 
 const rules = () =>
@@ -27,30 +25,42 @@ const rules = () =>
       message: t(name === 'password' ? 'consoleConnections.noPassword' : `consoleConnections.errors.${name}`),
     }))
 
-// Read once, so that typing does not bring back the server's errors.
-const names = Object.keys(props.validity)
-const isAtField = ({ field }: UserError) => names.includes(field?.at(-1) ?? '')
-const atFields = computed(() =>
-  props.errors.filter(isAtField).map((error) => ({ ...error, field: error.field?.slice(-1) ?? null })),
+// Read once per step, so that typing does not bring back the server's errors.
+const names = shallowRef(Object.keys(props.validity))
+watch(
+  () => props.step,
+  () => (names.value = Object.keys(props.validity)),
 )
-const general = computed(() => props.errors.filter((error) => !isAtField(error)))
+
+const errors = computed(() => toValue(props.action.userErrors) ?? [])
+const fault = computed(() => toValue(props.action.fault))
+const isAtField = ({ field }: UserError) => names.value.includes(field?.at(-1) ?? '')
+const atFields = computed(() =>
+  errors.value.filter(isAtField).map((error) => ({ ...error, field: error.field?.slice(-1) ?? null })),
+)
+const general = computed(() => errors.value.filter((error) => !isAtField(error)))
 const reason = computed(() => general.value.find(({ code }) => code.endsWith('_CONNECTION_FAILED'))?.message)
 </script>
 
 <template>
-  <FieldForm :state="state" domain="consoleConnections" :errors="atFields" :rules="rules" @submit="emit('submit')">
+  <FormDialog
+    :title
+    :text
+    :action
+    :step
+    width="xl"
+    :fields="{ state, domain: 'consoleConnections', errors: atFields, rules }"
+    :errors="general"
+    uninterruptible
+  >
     <slot />
-    <div v-if="general.length > 0 || fault">
-      <ActionErrors domain="console" :errors="general" :fault="fault" />
-      <p v-if="reason" lang="en" class="border-l-2 border-error pb-1 pl-4 text-sm wrap-anywhere text-toned">
-        {{ reason }}
-      </p>
-    </div>
-    <div class="flex justify-end gap-2">
-      <UButton color="neutral" variant="ghost" :disabled="pending" @click="emit('cancel')">
-        {{ $t('console.cancel') }}
-      </UButton>
-      <UButton type="submit" :loading="pending" :disabled="disabled">{{ confirm }}</UButton>
-    </div>
-  </FieldForm>
+    <template #errors>
+      <div v-if="general.length > 0 || fault">
+        <ActionErrors domain="console" :errors="general" :fault="fault" />
+        <p v-if="reason" lang="en" class="border-l-2 border-error pb-1 pl-4 text-sm wrap-anywhere text-toned">
+          {{ reason }}
+        </p>
+      </div>
+    </template>
+  </FormDialog>
 </template>

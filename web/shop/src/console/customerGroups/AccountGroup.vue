@@ -14,16 +14,11 @@ const props = defineProps<{ accountId?: string }>()
 const { can } = useSession()
 const { options, nameOf } = useCustomerGroups()
 const { groupId, error, refresh } = useAccountGroup(() => props.accountId)
-const { run, pending, userErrors, fault } = useAction(SetCustomerGroupMutation)
+const action = useAction(SetCustomerGroupMutation)
 
 /** The choice in the open dialog. */
 const chosen = ref<string>()
-
-async function confirm(accountId: string) {
-  if (!(await run({ accountId, groupId: chosen.value || null }))) return
-  chosen.value = undefined
-  void refresh()
-}
+const save = () => props.accountId && action.run({ accountId: props.accountId, groupId: chosen.value || null })
 </script>
 
 <template>
@@ -45,15 +40,13 @@ async function confirm(accountId: string) {
       </UButton>
       <FormDialog
         v-if="chosen !== undefined"
-        open
         :title="$t('consoleCustomerGroups.change')"
         :text="$t('consoleCustomerGroups.changeText')"
         :confirm="$t('console.save')"
-        :pending="pending"
-        :errors="userErrors"
-        :fault="fault"
-        @update:open="chosen = undefined"
-        @confirm="confirm(accountId)"
+        :action="action"
+        :submit="save"
+        @done="refresh"
+        @close="chosen = undefined"
       >
         <SelectField
           v-model="chosen"

@@ -2,7 +2,6 @@
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -20,10 +19,9 @@ import type { CustomerGroup } from './useCustomerGroups'
 
 const { can } = useSession()
 const { t } = useI18n()
-const toast = useToast()
 const { number } = useFormat()
 const { groups, error, fetching, refresh } = useCustomerGroups()
-const { run, pending, userErrors, fault } = useAction(DeleteCustomerGroupMutation)
+const deletion = useAction(DeleteCustomerGroupMutation)
 
 const { filters, withChanges } = useFilters('group')
 const opened = computed(() => groups.value.find(({ id }) => id === filters.value.group))
@@ -37,19 +35,6 @@ const columns = computed(() => [
 /** Null for a new group. */
 const editing = shallowRef<CustomerGroup | null>()
 const deleting = shallowRef<CustomerGroup>()
-
-function askToDelete(group: CustomerGroup) {
-  userErrors.value = []
-  fault.value = undefined
-  deleting.value = group
-}
-
-async function remove({ id }: CustomerGroup) {
-  if (!(await run({ id }))) return
-  toast.add({ title: t('consoleCustomerGroups.deleted'), icon: 'i-lucide-check' })
-  deleting.value = undefined
-  void refresh()
-}
 </script>
 
 <template>
@@ -92,7 +77,7 @@ async function remove({ id }: CustomerGroup) {
         <IconButton
           icon="i-lucide-trash-2"
           :label="$t('consoleCustomerGroups.deleteOf', { name: row.name })"
-          @click="askToDelete(row)"
+          @click="deleting = row"
         />
       </div>
     </template>
@@ -101,15 +86,14 @@ async function remove({ id }: CustomerGroup) {
   <GroupDialog v-if="editing !== undefined" :group="editing" @saved="refresh" @close="editing = undefined" />
   <FormDialog
     v-if="deleting"
-    open
     :title="$t('consoleCustomerGroups.deleteOf', { name: deleting.name })"
     :text="$t('consoleCustomerGroups.deleteText')"
     :confirm="$t('consolePriceLists.delete.action')"
+    :success="$t('consoleCustomerGroups.deleted')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="deleting = undefined"
-    @confirm="remove(deleting)"
+    :action="deletion"
+    :submit="() => deleting && deletion.run({ id: deleting.id })"
+    @done="refresh"
+    @close="deleting = undefined"
   />
 </template>

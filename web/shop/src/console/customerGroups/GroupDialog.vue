@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import TextField from '@/ui/TextField.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
@@ -10,37 +8,29 @@ import type { CustomerGroup } from './useCustomerGroups'
 
 /** Edits a customer group, or creates one. */
 const props = defineProps<{ group: CustomerGroup | null }>()
-const emit = defineEmits<{ saved: [id: string]; close: [] }>()
-const { t } = useI18n()
-const toast = useToast()
+const emit = defineEmits<{ saved: [id: string] }>()
 const creation = useAction(CreateCustomerGroupMutation)
 const update = useAction(UpdateCustomerGroupMutation)
-const { pending, userErrors, fault } = props.group ? update : creation
 
 const form = reactive({ name: props.group?.name ?? '', showNetPrices: props.group?.showNetPrices ?? false })
 
 async function confirm() {
   const input = { ...form, name: form.name.trim() }
   const payload = props.group ? await update.run({ id: props.group.id, ...input }) : await creation.run(input)
-  if (!payload?.customerGroup) return
-  toast.add({ title: t('consoleCustomerGroups.saved'), icon: 'i-lucide-check' })
-  emit('saved', payload.customerGroup.id)
-  emit('close')
+  if (payload?.customerGroup) emit('saved', payload.customerGroup.id)
+  return payload?.customerGroup
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="group ? $t('consoleCustomerGroups.editOf', { name: group.name }) : $t('consoleCustomerGroups.new')"
     :text="$t('consoleCustomerGroups.lead')"
     :confirm="$t('console.save')"
+    :success="$t('consoleCustomerGroups.saved')"
     :disabled="!form.name.trim()"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="group ? update : creation"
+    :submit="confirm"
   >
     <TextField
       v-model="form.name"

@@ -7,8 +7,7 @@ import AddressInputs from '@/checkout/address/AddressInputs.vue'
 import { reachOf } from '@/checkout/shipping/destinations'
 import { useAddressForm } from '@/checkout/address/useAddressForm'
 import { useAction } from '@/graphql/useAction'
-import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { CHANGED_ELSEWHERE, splitErrors } from '../parts/forms/problems'
 import { useReading } from '../parts/data/useReading'
 import { CustomerQuery, UpdateCustomerMutation } from './documents'
@@ -18,7 +17,7 @@ import type { CustomerDetails } from './useCustomers'
 const props = defineProps<{ customer: CustomerDetails; at: number }>()
 const emit = defineEmits<{ close: [] }>()
 const read = useReading()
-const { run, pending, userErrors, fault } = useAction(UpdateCustomerMutation)
+const action = useAction(UpdateCustomerMutation)
 
 const saved = props.customer.savedAddresses.map(toForm)
 const opened = JSON.stringify(saved)
@@ -26,7 +25,7 @@ const others = saved.filter((_, at) => at !== props.at)
 const form = useAddressForm('shipping', saved[props.at] ?? { ...emptyAddress(), fullName: props.customer.name ?? '' })
 const movesFirst = ref(false)
 const everywhere = reachOf([], '')
-const errors = computed(() => splitErrors(userErrors.value, Object.keys(form.values)))
+const errors = computed(() => splitErrors(action.userErrors.value, Object.keys(form.values)))
 
 async function store(addresses: AddressForm[]) {
   const { id } = props.customer
@@ -34,10 +33,10 @@ async function store(addresses: AddressForm[]) {
     // The mutation replaces the whole list.
     const { customer } = await read(CustomerQuery, { id })
     if (customer && JSON.stringify(customer.savedAddresses.map(toForm)) !== opened)
-      userErrors.value = [CHANGED_ELSEWHERE]
-    else if (await run({ id, addresses: addresses.map(toInput) })) emit('close')
+      action.userErrors.value = [CHANGED_ELSEWHERE]
+    else if (await action.run({ id, addresses: addresses.map(toInput) })) emit('close')
   } catch (error) {
-    fault.value = error as CombinedError
+    action.fault.value = error as CombinedError
   }
 }
 
@@ -48,25 +47,23 @@ function save() {
 </script>
 
 <template>
-  <UModal
-    open
+  <FormDialog
     :title="$t(saved[at] ? 'consoleCustomers.address.edit' : 'consoleCustomers.address.add')"
-    :description="$t('consoleCustomers.address.text')"
-    @update:open="emit('close')"
+    :text="$t('consoleCustomers.address.text')"
+    :confirm="$t('console.save')"
+    width="lg"
+    :fields="{ state: form.state, domain: 'checkout', errors: errors.atFields, rules: form.faults }"
+    :errors="errors.general"
+    :action="action"
+    :submit="save"
+    @close="emit('close')"
   >
-    <template #body>
-      <FieldForm :state="form.state" domain="checkout" :errors="errors.atFields" :rules="form.faults" @submit="save">
-        <AddressInputs :address="form" :reach="everywhere" />
-        <UCheckbox v-if="at > 0" v-model="movesFirst" :label="$t('consoleCustomers.address.prefer')" />
-        <ActionErrors :errors="errors.general" :fault="fault" domain="console" />
-        <div class="flex flex-wrap justify-end gap-2">
-          <UButton v-if="saved[at]" color="error" variant="ghost" class="mr-auto" @click="store(others)">
-            {{ $t('consoleCustomers.address.remove') }}
-          </UButton>
-          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
-        </div>
-      </FieldForm>
+    <AddressInputs :address="form" :reach="everywhere" />
+    <UCheckbox v-if="at > 0" v-model="movesFirst" :label="$t('consoleCustomers.address.prefer')" />
+    <template #aside>
+      <UButton v-if="saved[at]" color="error" variant="ghost" class="mr-auto" @click="store(others)">
+        {{ $t('consoleCustomers.address.remove') }}
+      </UButton>
     </template>
-  </UModal>
+  </FormDialog>
 </template>

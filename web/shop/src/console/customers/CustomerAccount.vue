@@ -41,7 +41,7 @@ const dialog = ref<'email' | 'role' | null>(null)
         {{ $t('consoleCustomers.correct.action') }}
       </UButton>
     </div>
-    <EmailDialog v-if="dialog === 'email'" :account="account" @saved="$emit('emailChanged')" @close="dialog = null" />
+    <EmailDialog v-if="dialog === 'email'" :account="account" @done="$emit('emailChanged')" @close="dialog = null" />
     <RoleDialog v-if="dialog === 'role'" :account="account" @close="dialog = null" />
   </section>
   <MetadataSection v-if="recordId && !account.isGuest" :id="recordId" owner="record" :readonly="!canEdit" />

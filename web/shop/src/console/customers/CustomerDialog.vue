@@ -11,10 +11,11 @@ import type { Customer } from './useCustomers'
 
 /** Edits a customer, or creates one. A staff member's email address needs a password, so `EmailDialog` changes it. */
 const props = defineProps<{ customer?: Customer; isStaff?: boolean }>()
-const emit = defineEmits<{ saved: [id: string]; close: [] }>()
+const emit = defineEmits<{ saved: [id: string] }>()
 const creation = useAction(CreateCustomerMutation)
 const update = useAction(UpdateCustomerMutation)
-const { pending, userErrors, fault } = props.customer ? update : creation
+const action = props.customer ? update : creation
+const { userErrors } = action
 
 const before = formOf(props.customer)
 const form = reactive(formOf(props.customer))
@@ -22,27 +23,23 @@ const changes = computed(() => changesOf(before, form))
 
 async function confirm() {
   const { customer } = props
-  if (customer && Object.keys(changes.value).length === 0) return emit('close')
+  if (customer && Object.keys(changes.value).length === 0) return true
   const saved = await (customer
     ? update.run({ id: customer.id, ...changes.value })
     : creation.run({ email: '', ...changes.value }))
-  if (!saved?.customer) return
-  emit('saved', saved.customer.id)
-  emit('close')
+  if (saved?.customer) emit('saved', saved.customer.id)
+  return saved?.customer
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(customer ? 'consoleCustomers.edit' : 'consoleCustomers.add')"
     :text="$t(customer ? 'consoleCustomers.editText' : 'consoleCustomers.addText')"
     :confirm="$t('console.save')"
-    :pending="pending"
     :errors="userErrors.filter(({ code }) => code !== 'VALIDATION_FAILED')"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <TextField v-model="form.name" name="name" :label="$t('consoleCustomers.name')" maxlength="200" />
     <TextField

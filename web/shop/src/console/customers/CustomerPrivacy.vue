@@ -21,7 +21,7 @@ const router = useRouter()
 const toast = useToast()
 const { can } = useSession()
 const read = useReading()
-const { run, pending, userErrors, fault } = useAction(EraseCustomerMutation)
+const erasure = useAction(EraseCustomerMutation)
 const isErasing = ref(false)
 const downloadFault = shallowRef<CombinedError>()
 
@@ -37,7 +37,7 @@ async function download() {
 }
 
 async function erase() {
-  if (!(await run({ id: props.customer.id }))) return
+  if (!(await erasure.run({ id: props.customer.id }))) return
   toast.add({ title: t('consoleCustomers.erase.done'), icon: 'i-lucide-check' })
   await router.replace({ name: 'console-customers' })
 }
@@ -56,15 +56,14 @@ async function erase() {
     </div>
     <ActionErrors :errors="[]" :fault="downloadFault" domain="console" class="mt-3" />
     <FormDialog
-      v-model:open="isErasing"
+      v-if="isErasing"
       :title="$t('consoleCustomers.erase.title', { name: customer.name ?? customer.email })"
       :text="$t('consoleCustomers.erase.text', { email: customer.email || customer.name })"
       :confirm="$t('consoleCustomers.erase.confirm')"
       destructive
-      :pending="pending"
-      :errors="userErrors"
-      :fault="fault"
-      @confirm="erase"
+      :action="erasure"
+      :submit="erase"
+      @close="isErasing = false"
     >
       <p class="text-sm">{{ $t('consoleCustomers.erase.stays') }}</p>
     </FormDialog>

@@ -85,7 +85,6 @@ function close() {
 
 function finish(zoneWarnings: string[] = []) {
   warnings.value = zoneWarnings
-  close()
   return refresh()
 }
 </script>
@@ -163,7 +162,7 @@ function finish(zoneWarnings: string[] = []) {
     :zones="rows"
     :zone="changing"
     :preset="preset"
-    @done="finish"
+    @saved="finish"
     @close="close"
   />
   <RemoveDestinationDialog v-if="removing" :zones="rows" :zone="removing" @done="finish" @close="close" />

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed, reactive, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import LocationSelect from '../afterSale/LocationSelect.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors, useProblemTexts } from '../parts/forms/problems'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
@@ -23,13 +21,11 @@ import type { Zone } from './zones'
 
 /** Edits a shipping method, or adds one to the zone. */
 const props = defineProps<{ zone: Zone; method: Method | null; methods: readonly Method[] }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 
 const LIMITS = ['minWeightGrams', 'maxWeightGrams', 'minSubtotal', 'maxSubtotal'] as const
 const PLACE = { regionCode: 'pickupRegion', postalCode: 'pickupPostalCode', city: 'pickupCity' } as const
 
 const { t, locale } = useI18n()
-const toast = useToast()
 const { labelOf, options: zones } = useDestinationNames()
 const translate = useProblemTexts('consoleDestinations')
 const creation = useAction(CreateShippingMethodMutation)
@@ -41,6 +37,7 @@ const { textOf } = useZonePlaces(() => props.zone)
 
 const form = reactive(methodFormOf(props.method, locale.value))
 const surcharges = ref(surchargeFormOf(props.method?.surcharges, locale.value))
+const state = computed(() => ({ ...form, ...amountsOf(surcharges.value), regions: '', excludedRegions: '' }))
 const currency = computed(() => props.zone.shipping.currencyCode)
 const isDefault = computed(() => props.method?.isDefault ?? false)
 const kinds = computed(() =>
@@ -119,147 +116,135 @@ async function submit() {
   for (const { id, excludedRegions, excludedPostalCodes } of changed) {
     if (!(await update.run({ id, excludedRegions, excludedPostalCodes }))) return
   }
-  toast.add({ title: t('consoleDestinations.method.saved'), icon: 'i-lucide-check' })
-  emit('done')
+  return true
 }
 </script>
 
 <template>
-  <UModal
-    open
+  <FormDialog
     :title="$t(method ? 'consoleDestinations.method.edit' : 'consoleDestinations.method.add')"
-    :description="$t('consoleDestinations.method.text', labelOf(zone))"
-    :ui="{ description: 'mt-2 text-toned' }"
-    @update:open="emit('close')"
+    :text="$t('consoleDestinations.method.text', labelOf(zone))"
+    :confirm="$t('console.save')"
+    :success="$t('consoleDestinations.method.saved')"
+    width="lg"
+    :fields="{ state, domain: 'console', errors: errors.atFields, rules }"
+    :errors="errors.general"
+    :action="action"
+    :submit="submit"
   >
-    <template #body>
-      <FieldForm
-        :state="{ ...form, ...amountsOf(surcharges), regions: '', excludedRegions: '' }"
-        domain="console"
-        :errors="errors.atFields"
-        :rules="rules"
-        @submit="submit"
-      >
-        <URadioGroup
-          v-if="!isDefault"
-          v-model="form.kind"
-          :legend="$t('consoleDestinations.method.kind')"
-          :items="kinds"
-          orientation="horizontal"
-        />
+    <URadioGroup
+      v-if="!isDefault"
+      v-model="form.kind"
+      :legend="$t('consoleDestinations.method.kind')"
+      :items="kinds"
+      orientation="horizontal"
+    />
+    <TextField
+      v-model="form.name"
+      name="name"
+      :label="$t('consoleDestinations.method.name')"
+      :optional="isDefault"
+      autocomplete="off"
+    />
+    <div class="grid items-start gap-3 sm:grid-cols-2">
+      <TextField
+        v-model="form.price"
+        name="price"
+        :label="$t('consoleDestinations.method.priceIn', { currency })"
+        inputmode="decimal"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="form.freeFrom"
+        name="freeFrom"
+        :label="$t('consoleDestinations.freeFrom')"
+        optional
+        inputmode="decimal"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="form.minDays"
+        name="minDays"
+        :label="$t('consoleDestinations.method.minDays')"
+        optional
+        inputmode="numeric"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="form.maxDays"
+        name="maxDays"
+        :label="$t('consoleDestinations.method.maxDays')"
+        optional
+        inputmode="numeric"
+        autocomplete="off"
+      />
+    </div>
+    <UFormField
+      name="description"
+      :label="$t(`consoleDestinations.method.description.${form.kind}`)"
+      :help="$t(`consoleDestinations.method.descriptionHelp.${form.kind}`)"
+      :hint="$t('ui.optional')"
+    >
+      <UTextarea v-model="form.description" :rows="2" class="w-full" />
+    </UFormField>
+    <template v-if="form.kind === 'pickup'">
+      <LocationSelect v-model="form.locationId" :label="$t('consoleDestinations.method.location')" />
+      <SelectField
+        v-model="form.pickupCountry"
+        :label="$t('consoleDestinations.method.pickupCountry')"
+        :options="places"
+      />
+      <div v-if="form.pickupCountry" class="grid items-start gap-3 sm:grid-cols-3">
         <TextField
-          v-model="form.name"
-          name="name"
-          :label="$t('consoleDestinations.method.name')"
-          :optional="isDefault"
+          v-for="name in PLACE"
+          :key="name"
+          v-model="form[name]"
+          :name="name"
+          :label="$t(`consoleDestinations.method.${name}`)"
           autocomplete="off"
         />
-        <div class="grid items-start gap-3 sm:grid-cols-2">
-          <TextField
-            v-model="form.price"
-            name="price"
-            :label="$t('consoleDestinations.method.priceIn', { currency })"
-            inputmode="decimal"
-            autocomplete="off"
-          />
-          <TextField
-            v-model="form.freeFrom"
-            name="freeFrom"
-            :label="$t('consoleDestinations.freeFrom')"
-            optional
-            inputmode="decimal"
-            autocomplete="off"
-          />
-          <TextField
-            v-model="form.minDays"
-            name="minDays"
-            :label="$t('consoleDestinations.method.minDays')"
-            optional
-            inputmode="numeric"
-            autocomplete="off"
-          />
-          <TextField
-            v-model="form.maxDays"
-            name="maxDays"
-            :label="$t('consoleDestinations.method.maxDays')"
-            optional
-            inputmode="numeric"
-            autocomplete="off"
-          />
-        </div>
-        <UFormField
-          name="description"
-          :label="$t(`consoleDestinations.method.description.${form.kind}`)"
-          :help="$t(`consoleDestinations.method.descriptionHelp.${form.kind}`)"
-          :hint="$t('ui.optional')"
-        >
-          <UTextarea v-model="form.description" :rows="2" class="w-full" />
-        </UFormField>
-        <template v-if="form.kind === 'pickup'">
-          <LocationSelect v-model="form.locationId" :label="$t('consoleDestinations.method.location')" />
-          <SelectField
-            v-model="form.pickupCountry"
-            :label="$t('consoleDestinations.method.pickupCountry')"
-            :options="places"
-          />
-          <div v-if="form.pickupCountry" class="grid items-start gap-3 sm:grid-cols-3">
-            <TextField
-              v-for="name in PLACE"
-              :key="name"
-              v-model="form[name]"
-              :name="name"
-              :label="$t(`consoleDestinations.method.${name}`)"
-              autocomplete="off"
-            />
-          </div>
-        </template>
-        <details :open="hadPlaces" class="open:space-y-3">
-          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
-            {{ $t('consoleDestinations.places.title') }}
-          </summary>
-          <p class="text-sm text-muted">
-            {{ $t(`consoleDestinations.places.${zone.countries[1] || !zone.countryCode ? 'shared' : 'help'}`) }}
-          </p>
-          <PlaceFields :model-value="form" :zone list="regions" codes="postalCodes" />
-          <UCheckbox
-            v-for="other in rivals"
-            :key="other.id"
-            :model-value="isClosed(other)"
-            :label="$t('consoleDestinations.places.close', [other.name ?? $t('consoleDestinations.method.standard')])"
-            @update:model-value="ticked[other.id] = $event === true"
-          />
-          <PlaceFields :model-value="form" :zone list="excludedRegions" codes="excludedPostalCodes" />
-          <PlaceGaps :methods="[...planned, input]" :text-of />
-        </details>
-        <details ref="surchargeDetails" :open="Boolean(method?.surcharges)">
-          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
-            {{ $t('consoleDestinations.surcharges.title') }}
-          </summary>
-          <SurchargeFields v-model="surcharges" :currency="currency" />
-        </details>
-        <details ref="limits" :open="hadLimits">
-          <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
-            {{ $t('consoleDestinations.method.limits') }}
-          </summary>
-          <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>
-          <div class="mt-3 grid items-start gap-3 sm:grid-cols-2">
-            <TextField
-              v-for="name in LIMITS"
-              :key="name"
-              v-model="form[name]"
-              :name="name"
-              :label="$t(`consoleDestinations.method.${name}`, { currency })"
-              inputmode="decimal"
-              autocomplete="off"
-            />
-          </div>
-        </details>
-        <ActionErrors domain="console" :errors="errors.general" :fault="action.fault.value" />
-        <div class="flex justify-end gap-2">
-          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton type="submit" :loading="action.pending.value">{{ $t('console.save') }}</UButton>
-        </div>
-      </FieldForm>
+      </div>
     </template>
-  </UModal>
+    <details :open="hadPlaces" class="open:space-y-3">
+      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+        {{ $t('consoleDestinations.places.title') }}
+      </summary>
+      <p class="text-sm text-muted">
+        {{ $t(`consoleDestinations.places.${zone.countries[1] || !zone.countryCode ? 'shared' : 'help'}`) }}
+      </p>
+      <PlaceFields :model-value="form" :zone list="regions" codes="postalCodes" />
+      <UCheckbox
+        v-for="other in rivals"
+        :key="other.id"
+        :model-value="isClosed(other)"
+        :label="$t('consoleDestinations.places.close', [other.name ?? $t('consoleDestinations.method.standard')])"
+        @update:model-value="ticked[other.id] = $event === true"
+      />
+      <PlaceFields :model-value="form" :zone list="excludedRegions" codes="excludedPostalCodes" />
+      <PlaceGaps :methods="[...planned, input]" :text-of />
+    </details>
+    <details ref="surchargeDetails" :open="Boolean(method?.surcharges)">
+      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+        {{ $t('consoleDestinations.surcharges.title') }}
+      </summary>
+      <SurchargeFields v-model="surcharges" :currency="currency" />
+    </details>
+    <details ref="limits" :open="hadLimits">
+      <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
+        {{ $t('consoleDestinations.method.limits') }}
+      </summary>
+      <p class="mt-2 text-sm text-muted">{{ $t('consoleDestinations.method.limitsHelp') }}</p>
+      <div class="mt-3 grid items-start gap-3 sm:grid-cols-2">
+        <TextField
+          v-for="name in LIMITS"
+          :key="name"
+          v-model="form[name]"
+          :name="name"
+          :label="$t(`consoleDestinations.method.${name}`, { currency })"
+          inputmode="decimal"
+          autocomplete="off"
+        />
+      </div>
+    </details>
+  </FormDialog>
 </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { destinationOf } from '@/checkout/shipping/destinations'
 import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
@@ -12,13 +11,10 @@ import type { Zone } from './zones'
 
 /** Confirms removing a zone, and says what then applies to its countries. */
 const props = defineProps<{ zones: readonly Zone[]; zone: Zone }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
-const toast = useToast()
 const { labelOf } = useDestinationNames()
 const single = useAction(RemoveDestinationMutation)
 const several = useAction(RemoveDestinationsMutation)
-const { pending, userErrors, fault } = props.zone.zoneId ? several : single
 
 const names = computed(() => labelOf(props.zone))
 const text = computed(() => {
@@ -28,26 +24,20 @@ const text = computed(() => {
   return t(`consoleDestinations.remove.${isCovered ? 'covered' : 'gone'}`, names.value)
 })
 
-async function confirm() {
+function confirm() {
   const { zoneId, countryCode, shipping } = props.zone
-  if (!(await (zoneId ? several.run({ zoneId }) : single.run({ countryCode, currencyCode: shipping.currencyCode }))))
-    return
-  toast.add({ title: t('consoleDestinations.remove.done'), icon: 'i-lucide-check' })
-  emit('done')
+  return zoneId ? several.run({ zoneId }) : single.run({ countryCode, currencyCode: shipping.currencyCode })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleDestinations.removeOf', names)"
     :text="`${text} ${$t('consoleDestinations.remove.methods')}`"
     :confirm="$t('consoleDestinations.remove.action')"
+    :success="$t('consoleDestinations.remove.done')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="zone.zoneId ? several : single"
+    :submit="confirm"
   />
 </template>

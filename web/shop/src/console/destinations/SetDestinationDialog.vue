@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
@@ -34,9 +33,8 @@ import type { Zone } from './zones'
 
 /** Adds or edits a zone's countries, shipping rate and tax. */
 const props = defineProps<{ zones: readonly Zone[]; zone: Zone | null; preset?: ZonePreset }>()
-const emit = defineEmits<{ done: [warnings: string[]]; close: [] }>()
+const emit = defineEmits<{ saved: [warnings: string[]] }>()
 const { t, te } = useI18n()
-const toast = useToast()
 const { formatDate } = useFormat()
 const { options, labelOf } = useDestinationNames()
 const { form, taken, leftOut, addCountries, hasSuggestedRates } = useZoneForm(props)
@@ -156,24 +154,20 @@ async function confirm() {
     'countryCodes' in input.value
       ? await several.run({ ...input.value, zoneId: props.zone?.zoneId, rejoin })
       : await single.run(input.value)
-  if (!payload) return
-  toast.add({ title: t('consoleDestinations.set.done'), icon: 'i-lucide-check' })
-  emit('done', payload.warnings.map(warningText))
+  if (payload) emit('saved', payload.warnings.map(warningText))
+  return payload
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="title"
     :text="text"
     :confirm="$t('console.save')"
-    :wide="isSeveral"
-    :pending="action.pending.value"
-    :errors="action.userErrors.value"
-    :fault="action.fault.value"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :success="$t('consoleDestinations.set.done')"
+    :width="isSeveral ? '2xl' : 'md'"
+    :action="action"
+    :submit="confirm"
   >
     <div v-if="!zone" class="grid grid-cols-[1fr_6rem] gap-3">
       <SelectField v-model="form.countryCode" :label="$t('consoleDestinations.country')" :options="places" />

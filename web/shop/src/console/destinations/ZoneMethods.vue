@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
@@ -21,9 +20,8 @@ const props = defineProps<{ zone: Zone; methods: readonly Method[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const { can } = useSession()
 const { t } = useI18n()
-const toast = useToast()
 const { money } = useFormat()
-const { run, pending, userErrors, fault } = useAction(DeleteShippingMethodMutation)
+const deletion = useAction(DeleteShippingMethodMutation)
 const hasRegions = () => props.methods.some((it) => it.regions.length + it.excludedRegions.length > 0)
 const { textOf } = useZonePlaces(() => props.zone, hasRegions)
 
@@ -33,24 +31,6 @@ const deleting = shallowRef<Method>()
 const isFull = computed(() => props.methods.length >= MAX_METHODS)
 
 const nameOf = (method: Method) => method.name ?? t('consoleDestinations.method.standard')
-
-function close() {
-  editing.value = undefined
-  deleting.value = undefined
-  userErrors.value = []
-  fault.value = undefined
-}
-
-function finish() {
-  close()
-  emit('changed')
-}
-
-async function remove() {
-  if (!deleting.value || !(await run({ id: deleting.value.id }))) return
-  toast.add({ title: t('consoleDestinations.method.deleted'), icon: 'i-lucide-check' })
-  finish()
-}
 </script>
 
 <template>
@@ -106,18 +86,24 @@ async function remove() {
   >
     {{ $t('consoleDestinations.method.add') }}
   </UButton>
-  <MethodDialog v-if="editing !== undefined" :zone :methods :method="editing" @done="finish" @close="close" />
+  <MethodDialog
+    v-if="editing !== undefined"
+    :zone
+    :methods
+    :method="editing"
+    @done="emit('changed')"
+    @close="editing = undefined"
+  />
   <FormDialog
     v-if="deleting"
-    open
     :title="$t('consoleDestinations.method.deleteOf', { name: nameOf(deleting) })"
     :text="$t('consoleDestinations.method.deleteText')"
     :confirm="$t('consoleDestinations.method.delete')"
+    :success="$t('consoleDestinations.method.deleted')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="close"
-    @confirm="remove"
+    :action="deletion"
+    :submit="() => deleting && deletion.run({ id: deleting.id })"
+    @done="emit('changed')"
+    @close="deleting = undefined"
   />
 </template>

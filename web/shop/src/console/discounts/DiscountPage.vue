@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { usePageTitle } from '@/app/usePageTitle'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -22,11 +21,10 @@ import { useDiscountTexts } from './useDiscountTexts'
 const props = defineProps<{ id: string }>()
 const { can } = useSession()
 const { t } = useI18n()
-const toast = useToast()
 const { number } = useFormat()
 const { titleOf, sumsOf } = useDiscountTexts()
 const { discount, error, refresh } = useDiscount(() => props.id)
-const { run, pending, userErrors, fault } = useAction(UpdateDiscountMutation)
+const update = useAction(UpdateDiscountMutation)
 
 const title = computed(() => (discount.value ? titleOf(discount.value) : t('consoleDiscounts.discount')))
 usePageTitle(() => title.value)
@@ -39,13 +37,6 @@ const figures = computed(() => {
 
 const offered = computed(() => (discount.value?.status === 'DISABLED' ? 'enable' : 'disable'))
 const asked = ref<'enable' | 'disable' | null>(null)
-
-async function toggle() {
-  const action = asked.value
-  if (!(await run({ id: props.id, disabled: action === 'disable' }))) return
-  toast.add({ title: t(`consoleDiscounts.${action}.done`), icon: 'i-lucide-check' })
-  asked.value = null
-}
 </script>
 
 <template>
@@ -81,14 +72,12 @@ async function toggle() {
   <LoadingLines v-else :count="8" />
   <FormDialog
     v-if="asked"
-    open
     :title="$t(`consoleDiscounts.${asked}.title`)"
     :text="$t(`consoleDiscounts.${asked}.text`)"
     :confirm="$t(`consoleDiscounts.${asked}.action`)"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="asked = null"
-    @confirm="toggle"
+    :success="$t(`consoleDiscounts.${asked}.done`)"
+    :action="update"
+    :submit="() => update.run({ id, disabled: asked === 'disable' })"
+    @close="asked = null"
   />
 </template>

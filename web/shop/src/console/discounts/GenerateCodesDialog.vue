@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { writeCsv } from '../parts/files/csv'
 import { save } from '../parts/files/download'
 import { integerProblem, useProblemTexts } from '../parts/forms/problems'
@@ -56,57 +55,51 @@ const download = () =>
 </script>
 
 <template>
-  <UModal
-    open
+  <FormDialog
     :title="$t('consoleDiscounts.codes.generate')"
-    :description="$t('consoleDiscounts.codes.text')"
-    :ui="{ description: 'mt-2 text-toned', content: 'max-w-md' }"
-    @update:open="close"
+    :text="$t('consoleDiscounts.codes.text')"
+    :fields="{ state: form, domain: 'console', rules }"
+    :action="{ userErrors, fault }"
+    :submit="submit"
+    @close="close"
   >
-    <template #body>
-      <FieldForm :state="form" domain="console" :rules="rules" @submit="submit">
-        <fieldset :disabled="isRunning || codes.length > 0" class="grid min-w-0 grid-cols-2 items-start gap-3">
-          <TextField
-            v-model="form.count"
-            name="count"
-            :label="$t('consoleDiscounts.codes.number')"
-            inputmode="numeric"
-            autocomplete="off"
-          />
-          <TextField
-            v-model="form.prefix"
-            name="prefix"
-            :label="$t('consoleDiscounts.codes.prefix')"
-            optional
-            autocomplete="off"
-            spellcheck="false"
-          />
-        </fieldset>
-        <progress
-          v-if="total > 0"
-          :value="codes.length"
-          :max="total"
-          :aria-label="$t('consoleDiscounts.codes.generate')"
-          class="block w-full accent-primary"
-        />
-        <p role="status" class="text-sm text-toned">
-          {{
-            total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : ''
-          }}
-        </p>
-        <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-        <div class="flex flex-wrap justify-end gap-2">
-          <UButton color="neutral" variant="ghost" @click="close">
-            {{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}
-          </UButton>
-          <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">
-            {{ $t('consoleDiscounts.codes.downloadNew') }}
-          </UButton>
-          <UButton v-if="!isDone" type="submit" :loading="isRunning">
-            {{ $t(codes.length > 0 && !isRunning ? 'consoleDiscounts.codes.resume' : 'consoleDiscounts.codes.start') }}
-          </UButton>
-        </div>
-      </FieldForm>
+    <fieldset :disabled="isRunning || codes.length > 0" class="grid min-w-0 grid-cols-2 items-start gap-3">
+      <TextField
+        v-model="form.count"
+        name="count"
+        :label="$t('consoleDiscounts.codes.number')"
+        inputmode="numeric"
+        autocomplete="off"
+      />
+      <TextField
+        v-model="form.prefix"
+        name="prefix"
+        :label="$t('consoleDiscounts.codes.prefix')"
+        optional
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </fieldset>
+    <progress
+      v-if="total > 0"
+      :value="codes.length"
+      :max="total"
+      :aria-label="$t('consoleDiscounts.codes.generate')"
+      class="block w-full accent-primary"
+    />
+    <p role="status" class="text-sm text-toned">
+      {{ total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : '' }}
+    </p>
+    <template #buttons>
+      <UButton color="neutral" variant="ghost" @click="close">
+        {{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}
+      </UButton>
+      <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">
+        {{ $t('consoleDiscounts.codes.downloadNew') }}
+      </UButton>
+      <UButton v-if="!isDone" type="submit" :loading="isRunning">
+        {{ $t(codes.length > 0 && !isRunning ? 'consoleDiscounts.codes.resume' : 'consoleDiscounts.codes.start') }}
+      </UButton>
     </template>
-  </UModal>
+  </FormDialog>
 </template>

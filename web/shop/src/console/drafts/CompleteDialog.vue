@@ -13,7 +13,7 @@ import { usePaymentMethods } from './useDrafts'
 
 /** Asks how a draft is paid. It was just saved, so its total and stock are current. The slot holds the errors. */
 const props = defineProps<{ draft: Draft; pending: boolean; sendsEmail: boolean }>()
-const emit = defineEmits<{ confirm: [payment: Payment]; close: [] }>()
+const emit = defineEmits<{ confirm: [payment: Payment] }>()
 const { money } = useFormat()
 const methods = usePaymentMethods(() => props.draft)
 
@@ -28,7 +28,6 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleDrafts.complete.title', { total: money(draft.total) })"
     :text="
       $t('consoleDrafts.complete.text', {
@@ -37,10 +36,8 @@ const short = computed(() => [...shortProducts(props.draft.items).values()])
     "
     :confirm="$t(isLink && sendsEmail ? 'consoleDrafts.complete.send' : 'consoleDrafts.create')"
     :disabled="!method || typedCode !== '' || short.length > 0"
-    :pending="pending"
-    :errors="[]"
-    @update:open="emit('close')"
-    @confirm="emit('confirm', { paymentMethod: method, giftCardCodes: cards.map(({ code }) => code) })"
+    :action="{ pending }"
+    :submit="() => emit('confirm', { paymentMethod: method, giftCardCodes: cards.map(({ code }) => code) })"
   >
     <DraftGiftCards v-if="short.length === 0" v-model="cards" v-model:typed="typedCode" :split="split" />
     <div v-if="short.length > 0" role="alert" class="space-y-2 text-sm text-error">

@@ -6,11 +6,11 @@ import { DeleteDraftOrderMutation } from './documents'
 
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ deleted: [] }>()
-const { run, pending, userErrors, fault } = useAction(DeleteDraftOrderMutation)
+const action = useAction(DeleteDraftOrderMutation)
 const isOpen = ref(false)
 
 async function confirm() {
-  if (await run({ id: props.id })) emit('deleted')
+  if (await action.run({ id: props.id })) emit('deleted')
 }
 </script>
 
@@ -19,14 +19,13 @@ async function confirm() {
     {{ $t('consoleDrafts.delete.action') }}
   </UButton>
   <FormDialog
-    v-model:open="isOpen"
+    v-if="isOpen"
     :title="$t('consoleDrafts.delete.title')"
     :text="$t('consoleDrafts.delete.text')"
     :confirm="$t('consoleDrafts.delete.action')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
+    @close="isOpen = false"
   />
 </template>

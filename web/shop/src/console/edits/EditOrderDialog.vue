@@ -10,7 +10,6 @@ import { useFormat } from '@/ui/useFormat'
 import DestinationSelect from '../afterSale/DestinationSelect.vue'
 import type { Destination } from '../afterSale/payout'
 import PayoutNote from '../afterSale/PayoutNote.vue'
-import { useFinish } from '../afterSale/useFinish'
 import { usePreview } from '../afterSale/usePreview'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
@@ -30,13 +29,11 @@ import EditRow from './EditRow.vue'
 
 /** Edits an order's unshipped units, or exchanges those of a return (`request`), at the difference that its preview shows. */
 const props = defineProps<{ order: ConsoleOrder; request?: ConsoleReturn }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
 
-const finish = useFinish(emit)
 const read = useReading()
 const { money } = useFormat()
 const { can } = useSession()
-const { run, pending, userErrors, fault: actionFault } = useAction(EditOrderMutation)
+const action = useAction(EditOrderMutation)
 const mode = props.request ? 'exchange' : 'edit'
 const currency = props.order.balanceDue.currencyCode
 
@@ -70,7 +67,7 @@ watch(preview, (loaded) => {
 
 function change(changed: Row[]) {
   rows.value = changed
-  userErrors.value = []
+  action.userErrors.value = []
 }
 
 const update = (row: Row, fields: Partial<Row>) =>
@@ -95,31 +92,29 @@ for (const row of returned) {
 async function confirm() {
   if (!edit.value || !preview.value) return
   const { amount, currencyCode } = preview.value.difference
-  const payload = await run({
+  const payload = await action.run({
     ...edit.value,
     expectedDifference: { amount, currencyCode },
     destination: (refunds.value && destination.value) || null,
     recordLater: isPaidDirectly(props.order),
     notifyCustomer: notifyCustomer.value,
   })
-  if (userErrors.value.length > 0) void reload()
-  finish(payload, `consoleEdits.${mode}.done`)
+  if (action.userErrors.value.length > 0) void reload()
+  return payload
 }
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t(`consoleEdits.${mode}.title`, { number: (request ?? order).number })"
     :text="$t(`consoleEdits.${mode}.text`)"
     :confirm="$t(`consoleEdits.${mode}.confirm`)"
+    :success="$t(`consoleEdits.${mode}.done`)"
     :disabled="!preview"
-    :pending="pending"
-    :errors="errors.length > 0 ? errors : userErrors"
-    :fault="actionFault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :errors="errors.length > 0 ? errors : undefined"
+    :action="action"
+    :submit="confirm"
   >
     <p v-if="request && wantedNames(request)" class="text-sm font-medium">
       {{ $t('consoleReturns.exchange.wanted', { name: wantedNames(request) }) }}
@@ -169,7 +164,7 @@ async function confirm() {
       "
       :error="shippingChangeOf(shipping, currency) === null && $t('consoleEdits.invalidShipping')"
     >
-      <UInput v-model="shipping" autocomplete="off" class="w-32" @update:model-value="userErrors = []" />
+      <UInput v-model="shipping" autocomplete="off" class="w-32" @update:model-value="action.userErrors.value = []" />
     </UFormField>
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
     <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">

@@ -11,9 +11,8 @@ import type { FieldDefinition } from './useFieldDefinitions'
 
 /** Edits the definition of a custom field, or adds one. */
 const props = defineProps<{ field: FieldDefinition | null; all: FieldDefinition[] }>()
-const emit = defineEmits<{ saved: []; close: [] }>()
 const { t } = useI18n()
-const { run, pending, userErrors, fault } = useAction(DefineFieldMutation)
+const action = useAction(DefineFieldMutation)
 
 const LIMITS = {
   TEXT: ['maxLength'],
@@ -88,14 +87,14 @@ const problemOf = (name: Name) =>
   name === 'key' && isTaken.value ? t('consoleFields.taken') : fieldProblem(control(name), texts[name])
 /** Keeps the server's message, because the translation of its code names no rule. */
 const errors = computed(() =>
-  userErrors.value.map((error) =>
+  action.userErrors.value.map((error) =>
     error.field
       ? { ...error, code: 'VERBATIM', message: `${t(`consoleFields.${error.field[0]}`)}: ${error.message}` }
       : error,
   ),
 )
 
-async function confirm() {
+function confirm() {
   const choices = [...new Set(given('choices')?.split(/\s*\n\s*/))]
   const limits = {
     maxLength: Math.trunc(Number(given('maxLength'))) || undefined,
@@ -108,26 +107,13 @@ async function confirm() {
     }),
   }
   const flags = Object.fromEntries(switches.value.map((name) => [name, form[name]]))
-  if (
-    !(await run({
-      ...flags,
-      ...limits,
-      owner: form.owner,
-      type: form.type,
-      key: given('key') ?? texts.key,
-      label: texts.label,
-    }))
-  )
-    return
-  emit('saved')
-  emit('close')
+  const { owner, type } = form
+  return action.run({ ...flags, ...limits, owner, type, key: given('key') ?? texts.key, label: texts.label })
 }
 </script>
 
 <template>
   <FormDialog
-    v-bind="{ pending, fault, errors }"
-    open
     :title="field ? $t('consoleFields.edit', { name: field.label }) : $t('consoleFields.add')"
     :text="$t('consoleFields.keepsValues')"
     :confirm="$t('console.save')"
@@ -137,8 +123,9 @@ async function confirm() {
       names.some(problemOf) ||
       (isAskedDate && (excludesAll || !!problemOf('leadDays')))
     "
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
+    :errors="errors"
   >
     <SelectField
       v-if="!field"

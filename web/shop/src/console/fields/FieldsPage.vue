@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
@@ -16,7 +16,7 @@ import type { FieldDefinition } from './useFieldDefinitions'
 const { can } = useSession()
 const { t } = useI18n()
 const { definitions, error, fetching, refresh } = useFieldDefinitions()
-const { run, pending, userErrors, fault } = useAction(RemoveFieldMutation)
+const removal = useAction(RemoveFieldMutation)
 
 const columns = computed(() => [
   { id: 'label', header: t('consoleFields.label'), class: 'w-full whitespace-normal' },
@@ -26,12 +26,6 @@ const columns = computed(() => [
 /** Null for a new field. */
 const editing = shallowRef<FieldDefinition | null>()
 const removing = shallowRef<FieldDefinition>()
-watch(removing, () => ([userErrors.value, fault.value] = [[], undefined]))
-
-async function remove({ owner, key }: FieldDefinition) {
-  if (await run({ owner, key })) removing.value = undefined
-  refresh()
-}
 </script>
 
 <template>
@@ -74,18 +68,17 @@ async function remove({ owner, key }: FieldDefinition) {
     v-if="editing !== undefined"
     :field="editing"
     :all="definitions"
-    @saved="refresh"
+    @done="refresh"
     @close="editing = undefined"
   />
   <FormDialog
     v-if="removing"
-    v-bind="{ pending, fault, errors: userErrors }"
-    open
     :title="$t('consoleFields.remove', { name: removing.label })"
     :text="$t('consoleFields.removeText')"
     :confirm="$t('consolePriceLists.delete.action')"
     destructive
-    @update:open="removing = undefined"
-    @confirm="remove(removing)"
+    :action="removal"
+    :submit="() => removing && removal.run({ owner: removing.owner, key: removing.key }).finally(() => void refresh())"
+    @close="removing = undefined"
   />
 </template>

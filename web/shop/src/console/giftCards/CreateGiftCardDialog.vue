@@ -19,7 +19,8 @@ const emit = defineEmits<{ tried: []; close: [] }>()
 const router = useRouter()
 const { shop } = useShop()
 const sendsEmail = useSendsEmail()
-const { run, payload, pending, userErrors, fault } = useAction(CreateGiftCardMutation)
+const action = useAction(CreateGiftCardMutation)
+const { payload, userErrors, fault } = action
 
 const typed = ref('')
 const note = ref('')
@@ -30,7 +31,7 @@ const amount = computed(() => readPositiveMoney(typed.value, shop.value.currency
 async function create() {
   if (!amount.value) return
   const recipient = email.value ? { email: email.value, language: language.value || null } : {}
-  await run({ amount: amount.value, note: note.value.trim() || null, ...recipient })
+  await action.run({ amount: amount.value, note: note.value.trim() || null, ...recipient })
   emit('tried')
 }
 </script>
@@ -49,16 +50,13 @@ async function create() {
   </SecretDialog>
   <FormDialog
     v-else
-    open
     :title="$t('consoleGiftCards.create.action')"
     :text="$t('consoleGiftCards.create.text')"
     :confirm="$t('consoleGiftCards.create.action')"
     :disabled="!amount"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="create"
+    :action="action"
+    :submit="create"
+    @close="emit('close')"
   >
     <UFormField
       :label="$t('consoleOrders.refund.amount', { currency: shop.currency })"

@@ -17,8 +17,7 @@ const isAsking = ref(false)
 
 async function send() {
   const { data: sent } = await executeMutation({})
-  isAsking.value = sent?.sendImportedGiftCards.userErrors.length !== 0
-  await refresh()
+  return sent?.sendImportedGiftCards.userErrors.length === 0
 }
 </script>
 
@@ -31,13 +30,14 @@ async function send() {
     </UButton>
   </div>
   <FormDialog
-    v-model:open="isAsking"
+    v-if="isAsking"
     :title="$t('consoleGiftCards.unsent.action')"
     :text="$t('consoleGiftCards.unsent.text')"
     :confirm="$t('consoleGiftCards.unsent.confirm', unsent.withEmail)"
-    :pending="fetching"
     :errors="result?.sendImportedGiftCards.userErrors ?? []"
-    :fault="error"
-    @confirm="send"
+    :action="{ pending: fetching, fault: error }"
+    :submit="send"
+    @tried="refresh"
+    @close="isAsking = false"
   />
 </template>

@@ -1,5 +1,6 @@
 import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import { combined } from '../parts/data/progress'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { CancelImportMutation, ImportQuery, PreviewImportMutation, StartImportMutation } from './documents'
 import { IDLE_MS, RUNNING_MS, isRunning } from './jobs'
@@ -18,13 +19,6 @@ export function useImportActions() {
   const preview = useAction(PreviewImportMutation)
   const start = useAction(StartImportMutation)
   const cancel = useAction(CancelImportMutation)
-  const actions = [preview, start, cancel]
-  return {
-    preview: preview.run,
-    start: start.run,
-    cancel: cancel.run,
-    pending: computed(() => actions.some((action) => action.pending.value)),
-    errors: computed(() => actions.flatMap((action) => action.userErrors.value)),
-    fault: computed(() => actions.map((action) => action.fault.value).find(Boolean)),
-  }
+  const { pending, userErrors: errors, fault } = combined(preview, start, cancel)
+  return { preview: preview.run, start: start.run, cancel: cancel.run, pending, errors, fault }
 }

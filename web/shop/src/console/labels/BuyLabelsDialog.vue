@@ -2,13 +2,13 @@
 import { computed, reactive, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
-import ActionErrors from '@/ui/ActionErrors.vue'
 import { useErrorText } from '@/ui/useErrorText'
 import OriginSelect from '../afterSale/OriginSelect.vue'
 import OrderReport from '../orders/bulk/OrderReport.vue'
 import { weightGrams, whyNoLabel, whyNotShipped } from '../orders/bulk/packing'
 import type { OrderToShip } from '../orders/bulk/packing'
 import { isShippable } from '../orders/outcomes'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import type { Tone } from '../parts/values/tones'
 import CorrectAddress from './CorrectAddress.vue'
 import { hasFailed, isInProgress, isPrintable, readWeightGrams } from './labels'
@@ -80,76 +80,65 @@ function close() {
 </script>
 
 <template>
-  <UModal
-    open
+  <!-- No `submit`: scales end a weight with Enter, which must not buy. -->
+  <FormDialog
     :title="$t(`consoleLabels.${reprint ? 'reprint' : 'buy'}.title`)"
-    :description="$t(`consoleLabels.${reprint ? 'reprint.text' : testMode ? 'buy.test' : 'buy.text'}`)"
-    :dismissible="!pending && labels.size === 0"
-    :close="!pending"
-    :ui="{ description: 'mt-2 text-toned', content: 'max-w-3xl' }"
-    @update:open="close"
+    :text="$t(`consoleLabels.${reprint ? 'reprint.text' : testMode ? 'buy.test' : 'buy.text'}`)"
+    width="3xl"
+    :action="{ pending, userErrors, fault }"
+    :persistent="labels.size > 0"
+    uninterruptible
+    @close="close"
   >
-    <template #body>
-      <!-- Not a form: scales end a weight with Enter, which must not buy. -->
-      <div class="space-y-5">
-        <OrderReport v-slot="{ row }" :rows="rows">
-          <span v-if="row.isOpen" class="ml-auto flex items-center gap-2">
-            <UButton
-              v-if="row.tone === 'bad'"
-              variant="link"
-              size="sm"
-              :disabled="pending"
-              @click="correctingId = row.id"
-            >
-              {{ $t('consoleOrders.correctAddress') }}
-            </UButton>
-            <UInput
-              v-model="weights[row.id]"
-              :aria-label="$t('consoleLabels.weightOf', { number: row.number })"
-              :disabled="pending"
-              inputmode="numeric"
-              size="sm"
-              class="w-20"
-            />
-            {{ $t('consoleLabels.grams') }}
-          </span>
-        </OrderReport>
-        <OriginSelect v-if="eligibleIds.length > 0" :order-ids="eligibleIds" @change="locationId = $event" />
-        <div role="status" class="text-sm">
-          <p class="font-medium text-highlighted">
-            {{ $t('consoleLabels.progress', { n: printable.length, total: orders.length }) }}
-          </p>
-          <p v-if="unweighed.length > 0" class="text-warning">
-            {{ $t('consoleLabels.unweighed', { orders: unweighed.join(', ') }) }}
-          </p>
-        </div>
-        <UProgress v-if="awaited.length > 0" :model-value="labels.size - awaited.length" :max="labels.size" />
-        <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-        <CorrectAddress
-          v-if="correctingId"
-          :id="correctingId"
-          :key="correctingId"
-          @tried="correctingId && forget(correctingId)"
-          @close="correctingId = null"
+    <OrderReport v-slot="{ row }" :rows="rows">
+      <span v-if="row.isOpen" class="ml-auto flex items-center gap-2">
+        <UButton v-if="row.tone === 'bad'" variant="link" size="sm" :disabled="pending" @click="correctingId = row.id">
+          {{ $t('consoleOrders.correctAddress') }}
+        </UButton>
+        <UInput
+          v-model="weights[row.id]"
+          :aria-label="$t('consoleLabels.weightOf', { number: row.number })"
+          :disabled="pending"
+          inputmode="numeric"
+          size="sm"
+          class="w-20"
         />
-        <div class="flex flex-wrap justify-end gap-2">
-          <UButton color="neutral" variant="ghost" :disabled="pending" @click="close">
-            {{ $t(labels.size > 0 ? 'console.done' : 'console.cancel') }}
-          </UButton>
-          <UButton
-            v-if="isDone && printable.length > 0"
-            :to="{ name: 'console-orders-print', query: { list: 'parcels' } }"
-            color="neutral"
-            variant="outline"
-          >
-            {{ $t('consoleOrders.print.slips') }}
-          </UButton>
-          <PrintLabels :labels="printable" :primary="isDone" />
-          <UButton v-if="toBuy.length > 0" :loading="pending" :disabled="locationId === undefined" @click="buyAll">
-            {{ $t('consoleLabels.buy.confirm', toBuy.length) }}
-          </UButton>
-        </div>
-      </div>
+        {{ $t('consoleLabels.grams') }}
+      </span>
+    </OrderReport>
+    <OriginSelect v-if="eligibleIds.length > 0" :order-ids="eligibleIds" @change="locationId = $event" />
+    <div role="status" class="text-sm">
+      <p class="font-medium text-highlighted">
+        {{ $t('consoleLabels.progress', { n: printable.length, total: orders.length }) }}
+      </p>
+      <p v-if="unweighed.length > 0" class="text-warning">
+        {{ $t('consoleLabels.unweighed', { orders: unweighed.join(', ') }) }}
+      </p>
+    </div>
+    <UProgress v-if="awaited.length > 0" :model-value="labels.size - awaited.length" :max="labels.size" />
+    <CorrectAddress
+      v-if="correctingId"
+      :id="correctingId"
+      :key="correctingId"
+      @tried="correctingId && forget(correctingId)"
+      @close="correctingId = null"
+    />
+    <template #buttons>
+      <UButton color="neutral" variant="ghost" :disabled="pending" @click="close">
+        {{ $t(labels.size > 0 ? 'console.done' : 'console.cancel') }}
+      </UButton>
+      <UButton
+        v-if="isDone && printable.length > 0"
+        :to="{ name: 'console-orders-print', query: { list: 'parcels' } }"
+        color="neutral"
+        variant="outline"
+      >
+        {{ $t('consoleOrders.print.slips') }}
+      </UButton>
+      <PrintLabels :labels="printable" :primary="isDone" />
+      <UButton v-if="toBuy.length > 0" :loading="pending" :disabled="locationId === undefined" @click="buyAll">
+        {{ $t('consoleLabels.buy.confirm', toBuy.length) }}
+      </UButton>
     </template>
-  </UModal>
+  </FormDialog>
 </template>

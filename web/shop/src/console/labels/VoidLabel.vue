@@ -4,15 +4,10 @@ import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { VoidLabelMutation } from './documents'
 
-const props = defineProps<{ id: string }>()
+defineProps<{ id: string }>()
 const emit = defineEmits<{ tried: [] }>()
-const { run, pending, userErrors, fault } = useAction(VoidLabelMutation)
+const action = useAction(VoidLabelMutation)
 const isAsking = ref(false)
-
-async function confirm() {
-  if (await run({ id: props.id })) isAsking.value = false
-  emit('tried')
-}
 </script>
 
 <template>
@@ -20,12 +15,13 @@ async function confirm() {
     {{ $t('consoleLabels.void.action') }}
   </UButton>
   <FormDialog
-    v-model:open="isAsking"
+    v-if="isAsking"
     :title="$t('consoleLabels.void.title')"
     :text="$t('consoleLabels.void.text')"
     :confirm="$t('consoleLabels.void.action')"
     destructive
-    v-bind="{ pending, errors: userErrors, fault }"
-    @confirm="confirm"
+    :action="action"
+    :submit="() => action.run({ id }).finally(() => emit('tried'))"
+    @close="isAsking = false"
   />
 </template>

@@ -13,9 +13,8 @@ import { ConnectLoginMutation } from './documents'
 import type { LoginConnectionQuery } from './documents'
 
 const props = defineProps<{ current: ResultOf<typeof LoginConnectionQuery> }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
-const { run, pending, userErrors, fault } = useAction(ConnectLoginMutation)
+const action = useAction(ConnectLoginMutation)
 
 const GOOGLE = { name: 'Google', issuer: 'https://accounts.google.com' }
 const { loginConnection: saved, connections: server } = props.current
@@ -48,57 +47,49 @@ const validity = computed(() => ({
   password: form.password !== '',
 }))
 
-async function submit() {
+function submit() {
   const client = { clientId: form.clientId, clientSecret: given(form.clientSecret) }
   const shopUrl = server.shopUrl ? undefined : form.shopUrl
-  if (await run({ ...provider.value, ...client, shopUrl, password: form.password })) emit('done')
+  return action.run({ ...provider.value, ...client, shopUrl, password: form.password })
 }
 </script>
 
 <template>
-  <UModal
-    open
+  <ConnectionDialog
     :title="$t('consoleLogin.connect')"
-    :description="$t('consoleLogin.dialog')"
-    :dismissible="!pending"
-    :ui="{ description: 'mt-2 text-toned', content: 'max-w-xl' }"
-    @update:open="emit('close')"
+    :text="$t('consoleLogin.dialog')"
+    :confirm="$t('consoleConnections.save')"
+    :success="$t('consoleLogin.connected')"
+    :state="form"
+    :validity="validity"
+    :action="action"
+    :submit="submit"
   >
-    <template #body>
-      <ConnectionDialog
-        :state="form"
-        :confirm="$t('consoleConnections.save')"
-        v-bind="{ validity, pending, fault, errors: userErrors }"
-        @submit="submit"
-        @cancel="emit('close')"
-      >
-        <SelectField v-model="form.preset" :label="$t('consoleLogin.provider')" :options="presets" large />
-        <template v-if="form.preset === 'other'">
-          <ConnectionField v-model="form.name" name="name" maxlength="40" />
-          <ConnectionField v-model="form.issuer" name="issuer" inputmode="url" :help="$t('consoleLogin.issuerHelp')" />
-        </template>
-        <ConnectionField
-          v-if="!server.shopUrl"
-          v-model="form.shopUrl"
-          name="shopUrl"
-          inputmode="url"
-          :help="isLoopback(form.shopUrl) ? $t('consoleConnections.help.loopback') : undefined"
-        />
-        <div class="space-y-2 rounded-md bg-muted p-4 text-sm text-toned">
-          <p>{{ $t(`consoleLogin.steps.${form.preset}`) }}</p>
-          <p v-for="uri in redirectUris" :key="uri">
-            <CopyId :id="uri" :label="$t('consoleLogin.redirectUri')" whole class="text-highlighted" />
-          </p>
-        </div>
-        <ConnectionField v-model="form.clientId" name="clientId" />
-        <ConnectionField
-          v-model="form.clientSecret"
-          name="clientSecret"
-          secret
-          :placeholder="keepsSecret ? $t('consoleConnections.keep') : undefined"
-        />
-        <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
-      </ConnectionDialog>
+    <SelectField v-model="form.preset" :label="$t('consoleLogin.provider')" :options="presets" large />
+    <template v-if="form.preset === 'other'">
+      <ConnectionField v-model="form.name" name="name" maxlength="40" />
+      <ConnectionField v-model="form.issuer" name="issuer" inputmode="url" :help="$t('consoleLogin.issuerHelp')" />
     </template>
-  </UModal>
+    <ConnectionField
+      v-if="!server.shopUrl"
+      v-model="form.shopUrl"
+      name="shopUrl"
+      inputmode="url"
+      :help="isLoopback(form.shopUrl) ? $t('consoleConnections.help.loopback') : undefined"
+    />
+    <div class="space-y-2 rounded-md bg-muted p-4 text-sm text-toned">
+      <p>{{ $t(`consoleLogin.steps.${form.preset}`) }}</p>
+      <p v-for="uri in redirectUris" :key="uri">
+        <CopyId :id="uri" :label="$t('consoleLogin.redirectUri')" whole class="text-highlighted" />
+      </p>
+    </div>
+    <ConnectionField v-model="form.clientId" name="clientId" />
+    <ConnectionField
+      v-model="form.clientSecret"
+      name="clientSecret"
+      secret
+      :placeholder="keepsSecret ? $t('consoleConnections.keep') : undefined"
+    />
+    <OwnPasswordField v-model="form.password" class="border-t border-default pt-5" />
+  </ConnectionDialog>
 </template>

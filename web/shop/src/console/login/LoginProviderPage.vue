@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ConnectionTag from '../connections/ConnectionTag.vue'
@@ -15,10 +13,8 @@ import CopyId from '../parts/values/CopyId.vue'
 import { DisconnectLoginMutation, LoginConnectionQuery } from './documents'
 import LoginProviderDialog from './LoginProviderDialog.vue'
 
-const { t } = useI18n()
-const toast = useToast()
 const { data, error, refresh } = usePolledQuery({ query: LoginConnectionQuery, variables: {} }, 15_000)
-const { run, pending, userErrors, fault } = useAction(DisconnectLoginMutation)
+const disconnection = useAction(DisconnectLoginMutation)
 const saved = computed(() => data.value?.loginConnection)
 const state = computed(() =>
   saved.value?.status.unreadable ? 'unreadable' : saved.value?.issuer ? 'connected' : 'none',
@@ -29,17 +25,6 @@ const password = ref('')
 function close() {
   dialog.value = null
   password.value = ''
-  userErrors.value = []
-}
-
-function finish(text: 'connected' | 'disconnected') {
-  toast.add({ title: t(`consoleLogin.${text}`), icon: 'i-lucide-check' })
-  close()
-  void refresh()
-}
-
-async function disconnect() {
-  if (await run({ password: password.value })) finish('disconnected')
 }
 </script>
 
@@ -79,17 +64,18 @@ async function disconnect() {
     <ul class="list-disc space-y-1.5 pl-5 text-muted">
       <li v-for="rule in ['customers', 'staff', 'password']" :key="rule">{{ $t(`consoleLogin.rules.${rule}`) }}</li>
     </ul>
-    <LoginProviderDialog v-if="dialog === 'connect'" :current="data" @done="finish('connected')" @close="close" />
+    <LoginProviderDialog v-if="dialog === 'connect'" :current="data" @done="refresh" @close="close" />
     <FormDialog
       v-else-if="dialog"
-      open
       :title="$t('consoleLogin.disconnect')"
       :text="$t('consoleLogin.effect')"
       :confirm="$t('consoleConnections.disconnect')"
+      :success="$t('consoleLogin.disconnected')"
       destructive
-      v-bind="{ pending, fault, errors: userErrors }"
-      @update:open="close"
-      @confirm="disconnect"
+      :action="disconnection"
+      :submit="() => disconnection.run({ password })"
+      @done="refresh"
+      @close="close"
     >
       <OwnPasswordField v-model="password" />
     </FormDialog>

@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import type { MetadataItem } from '@/ui/metadata'
 import { useFormat } from '@/ui/useFormat'
 import FieldValueControl from '../fields/FieldValueControl.vue'
@@ -19,11 +17,8 @@ const props = defineProps<{
   lists: Record<ListName, readonly MetadataItem[]>
   definitions: FieldDefinition[]
 }>()
-const emit = defineEmits<{ saved: []; close: [] }>()
-const { t } = useI18n()
 const { number } = useFormat()
-const toast = useToast()
-const { save, pending, userErrors, fault } = useMetadataUpdate(props.owner)
+const action = useMetadataUpdate(props.owner)
 
 // Compared with the lists as they were on opening: a key that arrives later must not count as removed.
 const saved = props.lists
@@ -36,27 +31,17 @@ const canSave = computed(
   () => LISTS.every((list) => !problemOf(form[list])) && LISTS.some((list) => changes.value[list].length > 0),
 )
 const limits = computed(() => Object.fromEntries(Object.entries(LIMITS).map(([name, limit]) => [name, number(limit)])))
-
-async function confirm() {
-  if (!(await save(props.id, changes.value))) return
-  toast.add({ title: t('consoleMetadata.saved'), icon: 'i-lucide-check' })
-  emit('saved')
-  emit('close')
-}
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleMetadata.edit')"
     :text="$t('consoleMetadata.limits', limits)"
     :confirm="$t('console.save')"
+    :success="$t('consoleMetadata.saved')"
     :disabled="!canSave"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="() => action.save(id, changes)"
   >
     <div v-for="row in form.fields" :key="row.field.key" class="space-y-2">
       <FieldValueControl v-model="row.value" :field="row.field" />

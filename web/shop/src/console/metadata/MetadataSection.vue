@@ -84,7 +84,7 @@ function onSaved() {
       :owner="owner"
       :lists="lists"
       :definitions="definitions"
-      @saved="onSaved"
+      @done="onSaved"
       @close="isEditing = false"
     />
   </section>

@@ -31,9 +31,9 @@ export function useMetadata(owner: Owner, id: () => string) {
 
 export function useMetadataUpdate(owner: Owner) {
   if (owner === 'order') {
-    const { run, pending, userErrors, fault } = useAction(UpdateOrderMetadataMutation)
-    return { pending, userErrors, fault, save: async (orderId: string, changes: Changes) => (await run({ orderId, ...changes })) !== null }
+    const { run, ...progress } = useAction(UpdateOrderMetadataMutation)
+    return { ...progress, save: (orderId: string, changes: Changes) => run({ orderId, ...changes }) }
   }
-  const { run, pending, userErrors, fault } = owner === 'product' ? useAction(UpdateProductMetadataMutation) : useAction(UpdateCustomerMetadataMutation)
-  return { pending, userErrors, fault, save: async (id: string, changes: Changes) => (await run({ id, ...changes })) !== null }
+  const { run, ...progress } = owner === 'product' ? useAction(UpdateProductMetadataMutation) : useAction(UpdateCustomerMetadataMutation)
+  return { ...progress, save: (id: string, changes: Changes) => run({ id, ...changes }) }
 }

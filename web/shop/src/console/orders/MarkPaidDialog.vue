@@ -4,7 +4,6 @@ import { useI18n } from 'vue-i18n'
 import { useAction } from '@/graphql/useAction'
 import { isZero, remaining } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
-import { useFinish } from '../afterSale/useFinish'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { readPositiveMoney, typedIn } from '../parts/forms/numbers'
 import { MarkOrderPaidMutation } from '../payments/documents'
@@ -13,12 +12,10 @@ import type { ConsoleOrder } from './useOrders'
 
 /** Records money that staff received, which may be less or more than expected. */
 const props = defineProps<{ order: ConsoleOrder; expected: Receivable }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
 
 const { locale } = useI18n()
 const { money } = useFormat()
-const finish = useFinish(emit)
-const { run, pending, userErrors, fault } = useAction(MarkOrderPaidMutation)
+const action = useAction(MarkOrderPaidMutation)
 
 const { currencyCode } = props.order.total
 const due = { amount: props.expected.amount, currencyCode }
@@ -43,9 +40,9 @@ const mayConfirm = computed(
     !props.order.items.some(({ giftCard }) => giftCard),
 )
 
-async function record() {
+function record() {
   if (!amount.value) return
-  const payload = await run({
+  return action.run({
     orderId: props.order.id,
     note: note.value.trim() || null,
     // An order that has ended has no balance to compare. Without an amount, its transfer is recorded only once.
@@ -54,22 +51,18 @@ async function record() {
     expectedBalanceDue: isLate ? null : due,
     confirm: mayConfirm.value && confirmsAnyway.value,
   })
-  finish(payload, 'consoleOrders.markPaid.done')
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleOrders.markPaid.title')"
     :text="$t(`consoleOrders.markPaid.${expected.kind}`, { amount: money(due), reference: order.number })"
     :confirm="$t(`consoleOrders.markPaid.${gap?.kind === 'short' ? 'record' : 'action'}`)"
+    :success="$t('consoleOrders.markPaid.done')"
     :disabled="!amount"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="record"
+    :action="action"
+    :submit="record"
   >
     <p v-if="order.paymentProcessing" class="border-l-2 border-warning pl-3 text-sm">
       {{ $t('consoleOrders.balance.processing') }}

@@ -12,7 +12,7 @@ vi.mock('@urql/vue', async (original) => ({
 }))
 
 const stubs = {
-  FormDialog: { props: ['disabled'], emits: ['confirm'], template: '<form :data-disabled="disabled" @submit="$emit(\'confirm\')"><slot /></form>' },
+  Modal: { template: '<div><slot name="body" /></div>' },
   Button: { template: '<button><slot /></button>' },
   Checkbox: { emits: ['update:modelValue'], template: '<i id="anyway" @click="$emit(\'update:modelValue\', true)" />' },
   QuantityPicker: { emits: ['update:modelValue'], template: '<i id="two" @click="$emit(\'update:modelValue\', { tea: \'2\' })" />' },
@@ -31,14 +31,16 @@ async function askToShip(flags: string[], due = '0.00', paymentMethod = 'hosted'
   return page.get('form')
 }
 
+const isDisabled = (dialog: Awaited<ReturnType<typeof askToShip>>) => dialog.get<HTMLButtonElement>('[type=submit]').element.disabled
+
 it('ships a flagged order only after an explicit confirmation', async () => {
-  expect((await askToShip([])).attributes('data-disabled')).toBe('false')
+  expect(isDisabled(await askToShip([]))).toBe(false)
 
   const dialog = await askToShip(['DISPUTED'])
   expect(dialog.get('[role=alert]').text()).toContain('consoleOrders.flags.DISPUTED.name')
-  expect(dialog.attributes('data-disabled')).toBe('true')
+  expect(isDisabled(dialog)).toBe(true)
   await dialog.get('#anyway').trigger('click')
-  expect(dialog.attributes('data-disabled')).toBe('false')
+  expect(isDisabled(dialog)).toBe(false)
   executeMutation.mockResolvedValue({})
   await dialog.trigger('submit')
   await flushPromises()
@@ -47,8 +49,8 @@ it('ships a flagged order only after an explicit confirmation', async () => {
 })
 
 it('asks before shipping with a balance, unless it is collected on delivery', async () => {
-  expect((await askToShip([], '5.00')).attributes('data-disabled')).toBe('true')
-  expect((await askToShip([], '5.00', 'cash_on_delivery')).attributes('data-disabled')).toBe('false')
+  expect(isDisabled(await askToShip([], '5.00'))).toBe(true)
+  expect(isDisabled(await askToShip([], '5.00', 'cash_on_delivery'))).toBe(false)
 })
 
 it('ships the whole order unless fewer units are chosen', async () => {

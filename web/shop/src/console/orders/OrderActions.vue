@@ -28,7 +28,7 @@ const { can } = useSession()
 const { t } = useI18n()
 const { money } = useFormat()
 const toast = useToast()
-const { acts, clearErrors, pending, userErrors, fault } = useOrderActions()
+const { acts, ...action } = useOrderActions()
 
 const LOOKS: Record<Act, { icon: string; destructive: boolean }> = {
   retry: { icon: 'i-lucide-rotate-cw', destructive: false },
@@ -99,7 +99,6 @@ function ask(act: Act) {
   lines.value = linesOf<ConsoleItem>(goods.length > 0 ? goods : props.order.items, (item) => item.unshippedQuantity)
   quantities.value = {}
   typedWeight.value = null
-  clearErrors()
   shipsAnyway.value = false
   asked.value = act
   // A dispute or refund may have arrived since the last poll.
@@ -113,7 +112,7 @@ function ignoreEnter(event: KeyboardEvent) {
 
 async function confirm(act: Act) {
   const items = isPartial.value ? chosen.value : null
-  clearErrors()
+  action.reset()
   const details = {
     reason: reason.value.trim(),
     tracking: tracking.value,
@@ -125,8 +124,8 @@ async function confirm(act: Act) {
   // A refusal may be due to a flag that the page does not show yet.
   if (!(await acts[act](props.order, details))) return emit('opened')
   toast.add({ title: t(`${keyOf(act)}.${items && act === 'ship' ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
-  asked.value = null
   emit('done')
+  return true
 }
 </script>
 
@@ -143,17 +142,14 @@ async function confirm(act: Act) {
   </UButton>
   <FormDialog
     v-if="asked"
-    open
     :title="$t(`${keyOf(asked)}.title`)"
     :text="$t(`${keyOf(asked)}.${textOf(asked)}`)"
     :confirm="$t(`${keyOf(asked)}.action`)"
     :destructive="LOOKS[asked].destructive"
     :disabled="isIncomplete || (needsConsent && !shipsAnyway)"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="asked = null"
-    @confirm="confirm(asked)"
+    :action="action"
+    :submit="() => asked && confirm(asked)"
+    @close="asked = null"
   >
     <UFormField v-if="asked === 'cancel'" :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />

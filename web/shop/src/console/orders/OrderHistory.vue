@@ -41,18 +41,8 @@ const rows = computed(() =>
   }),
 )
 
-async function sendAgain(emailId: string) {
-  if (await resend.run({ orderId: props.order.id, emailId })) resending.value = null
-  emit('tried')
-}
-
 async function add() {
   if (await addition.run({ orderId: props.order.id, text: text.value.trim() })) text.value = ''
-  emit('tried')
-}
-
-async function remove(id: string) {
-  if (await deletion.run({ id })) deleting.value = null
   emit('tried')
 }
 </script>
@@ -117,28 +107,24 @@ async function remove(id: string) {
     </ol>
     <FormDialog
       v-if="resending"
-      open
       :title="$t('consoleOrders.history.resend.title')"
       :text="$t('consoleOrders.history.resend.text')"
       :confirm="$t('consoleOrders.history.resend.action')"
-      :pending="resend.pending.value"
-      :errors="resend.userErrors.value"
-      :fault="resend.fault.value"
-      @update:open="resending = null"
-      @confirm="sendAgain(resending)"
+      :action="resend"
+      :submit="() => resending && resend.run({ orderId: order.id, emailId: resending })"
+      @tried="emit('tried')"
+      @close="resending = null"
     />
     <FormDialog
       v-if="deleting"
-      open
       destructive
       :title="$t('consoleAfterSale.notes.delete.title')"
       :text="$t('consoleAfterSale.notes.delete.text')"
       :confirm="$t('consoleAfterSale.notes.delete.action')"
-      :pending="deletion.pending.value"
-      :errors="deletion.userErrors.value"
-      :fault="deletion.fault.value"
-      @update:open="deleting = null"
-      @confirm="remove(deleting)"
+      :action="deletion"
+      :submit="() => deleting && deletion.run({ id: deleting })"
+      @tried="emit('tried')"
+      @close="deleting = null"
     />
   </section>
 </template>

@@ -12,7 +12,6 @@ const executeMutation = vi.fn()
 vi.mock('@urql/vue', async (original) => ({ ...(await original<object>()), useMutation: () => ({ executeMutation }) }))
 
 const stubs = {
-  FormDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
   ActionErrors: true,
   Button: { template: '<button><slot /></button>' },
   Checkbox: true,

@@ -11,7 +11,7 @@ import { TagOrdersMutation } from './bulk/documents'
 const props = defineProps<{ id: string; tags: readonly string[] }>()
 const emit = defineEmits<{ tried: [] }>()
 const { can } = useSession()
-const { run, pending, userErrors, fault } = useAction(TagOrdersMutation)
+const action = useAction(TagOrdersMutation)
 const edit = ref<{ before: string[]; after: string[] } | null>(null)
 
 // The server ignores case and accents, so removing "vip" would also remove a new "VIP".
@@ -20,10 +20,9 @@ const without = (tags: string[], others: string[]) =>
     others.every((other) => other.trim().localeCompare(tag.trim(), 'en', { sensitivity: 'base' }) !== 0),
   )
 
-async function save(before: string[], after: string[]) {
-  if (await run({ orderIds: [props.id], add: without(after, before), remove: without(before, after) }))
-    edit.value = null
-  emit('tried')
+function save() {
+  const { before = [], after = [] } = edit.value ?? {}
+  return action.run({ orderIds: [props.id], add: without(after, before), remove: without(before, after) })
 }
 </script>
 
@@ -43,15 +42,13 @@ async function save(before: string[], after: string[]) {
     <TagList :tags="tags" />
     <FormDialog
       v-if="edit"
-      open
       :title="$t('consoleOrders.tags.edit')"
       :text="$t('consoleOrders.tags.text')"
       :confirm="$t('console.save')"
-      :pending="pending"
-      :errors="userErrors"
-      :fault="fault"
-      @update:open="edit = null"
-      @confirm="save(edit.before, edit.after)"
+      :action="action"
+      :submit="save"
+      @tried="emit('tried')"
+      @close="edit = null"
     >
       <TagsField v-model="edit.after" />
     </FormDialog>

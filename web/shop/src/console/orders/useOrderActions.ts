@@ -1,7 +1,7 @@
-import { computed } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { CreateFulfillmentMutation } from '../afterSale/documents'
 import { BuyLabelsMutation } from '../labels/documents'
+import { combined } from '../parts/data/progress'
 import { CancelOrderMutation, DeliverOrderMutation, RetrySagaMutation, ShipOrderMutation } from './documents'
 import { expectedStamp } from './printedAddresses'
 import type { parseTracking } from './tracking'
@@ -31,7 +31,6 @@ export function useOrderActions() {
     deliver: useAction(DeliverOrderMutation),
     cancel: useAction(CancelOrderMutation),
   }
-  const all = Object.values(actions)
 
   const acts: Record<Act, (order: ConsoleOrder, details: Details) => Promise<boolean>> = {
     retry: async ({ id }) => (await actions.retry.run({ id })) !== null,
@@ -49,18 +48,5 @@ export function useOrderActions() {
     cancel: async ({ id }, { reason }) => (await actions.cancel.run({ id, reason: reason || null })) !== null,
   }
 
-  function clearErrors() {
-    for (const action of all) {
-      action.userErrors.value = []
-      action.fault.value = undefined
-    }
-  }
-
-  return {
-    acts,
-    clearErrors,
-    pending: computed(() => all.some((action) => action.pending.value)),
-    userErrors: computed(() => all.flatMap((action) => action.userErrors.value)),
-    fault: computed(() => all.map((action) => action.fault.value).find((fault) => fault !== undefined)),
-  }
+  return { acts, ...combined(...Object.values(actions)) }
 }

@@ -25,7 +25,6 @@ const toast = useToast()
 const editor = usePageEditor(props.slug)
 const { form, state, readFault, isDirty, isConflict, load } = editor
 const { pending, userErrors, fault } = editor.saving
-const { pending: deletePending, userErrors: deleteErrors, fault: deleteFault } = editor.deletion
 const isDeleting = ref(false)
 
 const kinds = computed(() => KINDS.map((value) => ({ value, text: t(`consolePages.kinds.${value}`) })))
@@ -120,15 +119,13 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
     <USkeleton v-else class="h-64 max-w-3xl" aria-hidden="true" />
     <FormDialog
       v-if="isDeleting"
-      v-model:open="isDeleting"
       :title="$t('consolePages.delete')"
       :text="$t('consolePages.deleteText')"
       :confirm="$t('consolePages.delete')"
       destructive
-      :pending="deletePending"
-      :errors="deleteErrors"
-      :fault="deleteFault"
-      @confirm="finish(editor.remove, 'deleted')"
+      :action="editor.deletion"
+      :submit="() => finish(editor.remove, 'deleted')"
+      @close="isDeleting = false"
     />
   </div>
 </template>

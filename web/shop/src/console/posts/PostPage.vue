@@ -142,14 +142,12 @@ const save = ({ status, ...texts }: typeof form) =>
   <p v-else-if="data" class="text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
   <FormDialog
     v-if="isDeleting && post"
-    v-model:open="isDeleting"
     :title="$t('consolePosts.delete')"
     :text="post.title"
     :confirm="$t('consolePosts.delete')"
     destructive
-    :pending="deletion.pending.value"
-    :errors="deletion.userErrors.value"
-    :fault="deletion.fault.value"
-    @confirm="finish(deletion.run({ id: post.id }), 'deleted')"
+    :action="deletion"
+    :submit="() => post && finish(deletion.run({ id: post.id }), 'deleted')"
+    @close="isDeleting = false"
   />
 </template>

@@ -7,7 +7,7 @@ import { usePriceImport } from './usePriceFiles'
 
 /** Imports a list's fixed prices from a file, or lists its invalid lines. */
 const props = defineProps<{ listId: string }>()
-const emit = defineEmits<{ done: [result: { text: string; warnings: string[] }]; close: [] }>()
+const emit = defineEmits<{ done: [result: { text: string; warnings: string[] }] }>()
 const { importFile, pending, failure, fault } = usePriceImport(props.listId)
 const file = shallowRef<File>()
 
@@ -21,16 +21,13 @@ async function confirm() {
 
 <template>
   <FormDialog
-    open
     :title="$t('consolePriceLists.import.title')"
     :text="$t('consolePriceLists.import.text')"
     :confirm="$t('consoleTaxes.import.action')"
     :disabled="!file"
-    :pending="pending"
-    :errors="[]"
-    :fault="fault"
-    @update:open="pending || emit('close')"
-    @confirm="confirm"
+    uninterruptible
+    :action="{ pending, fault }"
+    :submit="confirm"
   >
     <TableFileField v-model="file" />
     <div v-if="failure" class="border-l-2 border-error py-1 pl-4 text-sm">

@@ -29,7 +29,7 @@ const router = useRouter()
 const toast = useToast()
 const { lists, error, refresh } = usePriceLists()
 const { download, isExporting, exportFault } = usePriceExport()
-const { run, pending, userErrors, fault } = useAction(DeletePriceListMutation)
+const deletion = useAction(DeletePriceListMutation)
 
 const list = computed(() => lists.value?.find(({ id }) => id === props.id))
 usePageTitle(() => list.value?.name)
@@ -46,7 +46,7 @@ function finishImport(result?: typeof imported.value) {
 }
 
 async function remove() {
-  if (!(await run({ id: props.id }))) return
+  if (!(await deletion.run({ id: props.id }))) return
   toast.add({ title: t('consolePriceLists.delete.done'), icon: 'i-lucide-check' })
   void useShop().refresh()
   isDeleted.value = true
@@ -106,15 +106,12 @@ async function remove() {
   <ImportPricesDialog v-if="dialog === 'import'" :list-id="id" @done="finishImport" @close="finishImport()" />
   <FormDialog
     v-if="dialog === 'delete'"
-    open
     :title="$t('consolePriceLists.delete.title')"
     :text="$t('consolePriceLists.delete.text')"
     :confirm="$t('consolePriceLists.delete.action')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="dialog = null"
-    @confirm="remove"
+    :action="deletion"
+    :submit="remove"
+    @close="dialog = null"
   />
 </template>

@@ -1,9 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
-import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import OptionValueFields from './OptionValueFields.vue'
 import { formOf, problemsOf, statusOf, toVariantInput } from './productForm'
 import type { Product, ProductForm } from './productForm'
@@ -17,12 +14,9 @@ import { proposedSku } from './variants'
 
 /** Adds a variant, starting from the price, weight and stock policy of `product`. */
 const props = defineProps<{ product: Product }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { t } = useI18n()
-const toast = useToast()
 const translate = useProductRules()
-const { create, pending, userErrors, fault } = useCreateVariant()
-const errors = computed(() => placeErrors(userErrors.value, 'variant'))
+const action = useCreateVariant()
+const errors = computed(() => placeErrors(action.userErrors.value, 'variant'))
 
 const quantity = ref(0)
 const form = ref<ProductForm>({
@@ -36,42 +30,28 @@ const form = ref<ProductForm>({
 })
 const proposal = computed(() => proposedSku({ name: form.value.name, sku: '' }, form.value.options))
 
-async function add() {
-  const input = toVariantInput(props.product.group.id, form.value, quantity.value)
-  if (!(await create(input, form.value, proposal.value))) return
-  toast.add({ title: t('consoleProducts.variants.added'), icon: 'i-lucide-check' })
-  emit('done')
-}
+const add = () =>
+  action.create(toVariantInput(props.product.group.id, form.value, quantity.value), form.value, proposal.value)
+const rules = () => translate(problemsOf(form.value))
 </script>
 
 <template>
-  <UModal
-    open
+  <FormDialog
     :title="$t('consoleProducts.variants.add')"
-    :description="product.group.name"
-    :ui="{ content: 'max-w-2xl', wrapper: 'pr-8' }"
-    @update:open="emit('close')"
+    :text="product.group.name"
+    :confirm="$t('consoleProducts.variants.add')"
+    :success="$t('consoleProducts.variants.added')"
+    width="2xl"
+    :fields="{ state: stateOf(form), domain: 'console', errors: errors.atFields, rules }"
+    :errors="errors.general"
+    :action="action"
+    :submit="add"
   >
-    <template #body>
-      <FieldForm
-        :state="stateOf(form)"
-        domain="console"
-        :errors="errors.atFields"
-        :rules="() => translate(problemsOf(form))"
-        @submit="add"
-      >
-        <OptionValueFields v-model="form.options" :group="product.group" />
-        <StatusSelect v-model="form.status" />
-        <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-        <VariantFields v-model:form="form" :unstocked="quantity === 0" :proposed-sku="proposal">
-          <template #quantity><QuantityField v-if="form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
-        </VariantFields>
-        <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
-        <div class="flex justify-end gap-2">
-          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton type="submit" :loading="pending">{{ $t('consoleProducts.variants.add') }}</UButton>
-        </div>
-      </FieldForm>
-    </template>
-  </UModal>
+    <OptionValueFields v-model="form.options" :group="product.group" />
+    <StatusSelect v-model="form.status" />
+    <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
+    <VariantFields v-model:form="form" :unstocked="quantity === 0" :proposed-sku="proposal">
+      <template #quantity><QuantityField v-if="form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
+    </VariantFields>
+  </FormDialog>
 </template>

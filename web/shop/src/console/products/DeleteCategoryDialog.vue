@@ -9,21 +9,19 @@ import { DeleteCategoryMutation } from './documents'
 
 /** Deletes an empty category, or explains how to empty it. `count` is the number of its products. */
 const props = defineProps<{ category: CategoryNode; count: number }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const toast = useToast()
-const { run, pending, userErrors, fault } = useAction(DeleteCategoryMutation)
+const action = useAction(DeleteCategoryMutation)
 
 async function remove() {
   const { id, name } = props.category
-  if (!(await run({ id }))) return
+  if (!(await action.run({ id }))) return
   toast.add({ title: () => h(NamedText, { message: 'consoleProducts.delete.done', name }), icon: 'i-lucide-check' })
-  emit('done')
+  return true
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleProducts.delete.title', { name: category.name })"
     :text="
       category.hasChildren
@@ -33,11 +31,8 @@ async function remove() {
     :confirm="$t('consoleProducts.delete.action')"
     :disabled="count > 0 || category.hasChildren"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="remove"
+    :action="action"
+    :submit="remove"
   >
     <template #title><NamedText message="consoleProducts.delete.title" :name="category.name" /></template>
     <UButton

@@ -8,14 +8,13 @@ import { DeleteProductGroupMutation, DeleteProductMutation } from './documents'
 
 /** Deletes a product with all its variants, or one variant. */
 const props = defineProps<{ kind: 'group' | 'variant'; id: string; name: string; text: string }>()
-const emit = defineEmits<{ done: []; close: [] }>()
+const emit = defineEmits<{ done: [] }>()
 const toast = useToast()
-const { run, pending, userErrors, fault } =
-  props.kind === 'group' ? useAction(DeleteProductGroupMutation) : useAction(DeleteProductMutation)
+const action = props.kind === 'group' ? useAction(DeleteProductGroupMutation) : useAction(DeleteProductMutation)
 
 async function remove() {
   const { id, name } = props
-  if (!(await run({ id }))) return
+  if (!(await action.run({ id }))) return
   toast.add({ title: () => h(NamedText, { message: 'consoleProducts.delete.done', name }), icon: 'i-lucide-check' })
   emit('done')
 }
@@ -23,16 +22,12 @@ async function remove() {
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleProducts.delete.title', { name })"
     :text="text"
     :confirm="$t('consoleProducts.delete.action')"
     destructive
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="remove"
+    :action="action"
+    :submit="remove"
   >
     <template #title><NamedText message="consoleProducts.delete.title" :name="name" /></template>
   </FormDialog>

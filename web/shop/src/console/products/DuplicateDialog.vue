@@ -15,14 +15,14 @@ const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const router = useRouter()
 const toast = useToast()
-const { run, pending, userErrors, fault } = useAction(DuplicateProductGroupMutation)
+const action = useAction(DuplicateProductGroupMutation)
 const title = ref(
   [...t('consoleProducts.duplicate.name', { name: props.group.name })].slice(0, MAX_NAME_LENGTH).join(''),
 )
 
 async function duplicate() {
   const name = title.value.trim()
-  const product = (await run({ id: props.group.id, name }))?.product
+  const product = (await action.run({ id: props.group.id, name }))?.product
   if (!product) return
   toast.add({ title: () => h(NamedText, { message: 'consoleProducts.created', name }), icon: 'i-lucide-check' })
   emit('close')
@@ -32,16 +32,13 @@ async function duplicate() {
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleProducts.duplicate.title')"
     :text="$t('consoleProducts.duplicate.text')"
     :confirm="$t('consoleProducts.duplicate.action')"
     :disabled="title.trim() === ''"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="duplicate"
+    :action="action"
+    :submit="duplicate"
+    @close="emit('close')"
   >
     <UFormField :label="$t('consoleProducts.fields.name')">
       <UInput v-model="title" :maxlength="MAX_NAME_LENGTH" class="w-full" autocomplete="off" />

@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { UpdateProductGroupMutation } from './documents'
@@ -13,11 +11,9 @@ import type { EditedOption } from './variants'
 
 /** Adds, renames, reorders and removes the options of all variants. */
 const props = defineProps<{ group: Group; variants: readonly VariantRow[] }>()
-const emit = defineEmits<{ done: []; outdated: []; close: [] }>()
-const { t } = useI18n()
-const toast = useToast()
+const emit = defineEmits<{ outdated: [] }>()
 const translate = useProductRules()
-const { run, pending, userErrors, fault } = useAction(UpdateProductGroupMutation)
+const action = useAction(UpdateProductGroupMutation)
 
 const expectedVersion = props.group.version
 const options = ref<EditedOption[]>(props.group.options.map(({ name }) => ({ name, previousName: name, value: '' })))
@@ -35,25 +31,21 @@ const areDistinct = computed(() => keepsVariantsDistinct(options.value, props.va
 async function save() {
   wasSubmitted.value = true
   if (problems.value.length > 0) return
-  if (await run({ id: props.group.id, expectedVersion, options: toOptionsInput(options.value) })) {
-    toast.add({ title: t('consoleProducts.saved'), icon: 'i-lucide-check' })
-    emit('done')
-  } else if (userErrors.value.some(({ code }) => code === 'PRODUCT_CHANGED')) emit('outdated')
+  const payload = await action.run({ id: props.group.id, expectedVersion, options: toOptionsInput(options.value) })
+  if (action.userErrors.value.some(({ code }) => code === 'PRODUCT_CHANGED')) emit('outdated')
+  return payload
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleProducts.options.edit')"
     :text="$t('consoleProducts.options.text')"
     :confirm="$t('console.save')"
+    :success="$t('consoleProducts.saved')"
     :disabled="!areDistinct"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="save"
+    :action="action"
+    :submit="save"
   >
     <div v-for="(option, index) in options" :key="index" class="flex items-start gap-1">
       <div class="min-w-0 flex-1 space-y-2">

@@ -10,8 +10,7 @@ import VariantImageField from './VariantImageField.vue'
 
 /** Chooses the images of all variants at once: one for each value of an option. */
 const props = defineProps<{ group: Group; variants: readonly VariantRow[] }>()
-const emit = defineEmits<{ done: [] }>()
-const { run, pending, userErrors, fault } = useAction(UpdateProductMutation)
+const action = useAction(UpdateProductMutation)
 
 const options = computed(() => props.group.options.map(({ name }) => ({ value: name, text: name })))
 const option = ref(options.value[0]?.value ?? '')
@@ -34,23 +33,20 @@ const rows = computed(() =>
 )
 
 async function save() {
-  for (const [id, url] of chosen) if (!(await run({ id, imageUrl: url || null }))) return
-  emit('done')
+  for (const [id, url] of chosen) if (!(await action.run({ id, imageUrl: url || null }))) return false
+  return true
 }
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleProducts.variants.assignImages')"
     :text="$t('consoleProducts.variants.assignImagesText')"
     :confirm="$t('console.save')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="pending || emit('done')"
-    @confirm="save"
+    uninterruptible
+    :action="action"
+    :submit="save"
   >
     <SelectField
       v-if="options.length > 1"

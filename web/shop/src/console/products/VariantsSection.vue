@@ -103,7 +103,7 @@ function finish() {
       @close="close"
     />
     <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
-    <VariantImagesDialog v-if="dialog === 'images'" :group="group" :variants="variants" @done="finish" />
+    <VariantImagesDialog v-if="dialog === 'images'" :group="group" :variants="variants" @close="finish" />
     <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
     <EditVariantDialog
       v-if="editing"

@@ -1,5 +1,6 @@
 import { computed, ref, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import { combined } from '../parts/data/progress'
 import { UpdateProductGroupMutation, UpdateProductMutation } from './documents'
 import { changedFields, conflictOf, formOf, mergeOnto, toGroupInput, toUpdateInput, versionOf, withoutGroupChanges } from './productForm'
 import type { Product, ProductForm, Scope } from './productForm'
@@ -9,17 +10,9 @@ import { placeErrors } from './useProductRules'
 function useUpdates(scope: Scope) {
   const variantUpdate = useAction(UpdateProductMutation)
   const groupUpdate = useAction(UpdateProductGroupMutation)
-  const userErrors = computed(() => [...variantUpdate.userErrors.value, ...groupUpdate.userErrors.value])
+  const { userErrors, fault, reset: clearErrors } = combined(variantUpdate, groupUpdate)
   const isConflict = computed(() => userErrors.value.some(({ code }) => code === 'PRODUCT_CHANGED'))
   const errors = computed(() => placeErrors(userErrors.value.filter(({ code }) => code !== 'PRODUCT_CHANGED'), scope))
-  const fault = computed(() => variantUpdate.fault.value ?? groupUpdate.fault.value)
-
-  function clearErrors() {
-    for (const update of [variantUpdate, groupUpdate]) {
-      update.userErrors.value = []
-      update.fault.value = undefined
-    }
-  }
 
   return { variantUpdate, groupUpdate, isConflict, errors, fault, clearErrors }
 }

@@ -2,8 +2,10 @@
 import { computed, shallowRef, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
+import { useAction } from '@/graphql/useAction'
 import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -14,8 +16,7 @@ import SectionHead from '../parts/layout/SectionHead.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import DeleteRedirectDialog from './DeleteRedirectDialog.vue'
-import { MissingPathsQuery, RedirectsQuery } from './documents'
+import { DeleteRedirectMutation, MissingPathsQuery, RedirectsQuery } from './documents'
 import RedirectForm from './RedirectForm.vue'
 
 const EVERY_MS = 15_000
@@ -43,6 +44,7 @@ const columns = computed(() => [
 
 const form = useTemplateRef('form')
 const deleting = shallowRef<Row>()
+const deletion = useAction(DeleteRedirectMutation)
 
 function finish() {
   deleting.value = undefined
@@ -120,5 +122,15 @@ function finish() {
       </ol>
     </section>
   </div>
-  <DeleteRedirectDialog v-if="deleting" :redirect="deleting" @close="finish" />
+  <FormDialog
+    v-if="deleting"
+    :title="$t('consoleRedirects.delete')"
+    :text="$t('consoleRedirects.deleteText', { path: deleting.from })"
+    :confirm="$t('consoleRedirects.delete')"
+    destructive
+    :action="deletion"
+    :submit="() => deleting && deletion.run({ id: deleting.id })"
+    class="wrap-anywhere"
+    @close="finish"
+  />
 </template>

@@ -9,7 +9,6 @@ import { chosenItems, linesOf } from '../afterSale/quantities'
 import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import UncollectedNotice from '../afterSale/UncollectedNotice.vue'
-import { useFinish } from '../afterSale/useFinish'
 import EditOrderDialog from '../edits/EditOrderDialog.vue'
 import { lacksEmail } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
@@ -23,8 +22,7 @@ const emit = defineEmits<{ tried: []; close: [] }>()
 const listeners = { tried: () => emit('tried'), close: () => emit('close') }
 const { t } = useI18n()
 const { can } = useSession()
-const finish = useFinish(emit)
-const { opened, advance, pending, userErrors, fault } = useNewReturn()
+const { opened, advance, ...action } = useNewReturn()
 
 const REASONS = ['CHANGED_MIND', 'WRONG_SIZE', 'DAMAGED', 'WRONG_ITEM', 'NOT_AS_DESCRIBED', 'OTHER'] as const
 const options = computed(() => REASONS.map((value) => ({ value, text: t(`consoleReturns.reasons.${value}`) })))
@@ -55,17 +53,13 @@ async function confirm() {
   const known = REASONS.find((value) => value === reason.value)
   if (!items.value || !known) return
   const input = { orderId: props.order.id, items: items.value, reason: known, comment: comment.value.trim() || null }
-  if (isExpected.value)
-    return finish(
-      await advance(input, { status: 'APPROVED', message: message.value.trim() || null }),
-      'consoleReturns.create.done',
-    )
-  await advance(input, {
-    status: 'RECEIVED',
-    restock: restock.value,
-    locationId: (restock.value && locationId.value) || null,
-  })
+  const goal = isExpected.value
+    ? { status: 'APPROVED' as const, message: message.value.trim() || null }
+    : { status: 'RECEIVED' as const, restock: restock.value, locationId: (restock.value && locationId.value) || null }
+  const reached = await advance(input, goal)
   emit('tried')
+  // A received return leads on to the next dialog.
+  return reached?.status === 'APPROVED'
 }
 </script>
 
@@ -76,16 +70,14 @@ async function confirm() {
   </template>
   <FormDialog
     v-else
-    open
     :title="$t('consoleAfterSale.actions.return')"
     :text="$t('consoleReturns.create.text')"
     :confirm="$t(`consoleReturns.create.${isExpected ? 'action' : 'continue'}`)"
+    :success="$t('consoleReturns.create.done')"
     :disabled="!items?.length"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
+    @close="emit('close')"
   >
     <fieldset :disabled="opened !== null" class="min-w-0 space-y-5">
       <QuantityPicker v-model="typed" :lines="lines" :legend="$t('consoleOrders.items')" />

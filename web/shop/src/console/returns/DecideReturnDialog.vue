@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import UnitList from '@/orders/UnitList.vue'
-import { useFinish } from '../afterSale/useFinish'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
@@ -11,15 +10,12 @@ import type { ConsoleReturn } from './steps'
 
 /** Approves, declines or closes a return, with a message to the customer. */
 const props = defineProps<{ order: ConsoleOrder; request: ConsoleReturn; step: 'approve' | 'decline' | 'close' }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
 
 const actions = {
   approve: useAction(ApproveReturnMutation),
   decline: useAction(DeclineReturnMutation),
   close: useAction(CloseReturnMutation),
 }
-const { pending, userErrors, fault } = actions[props.step]
 const message = ref('')
 
 /** The units that approving a withdrawal cancels and refunds. */
@@ -30,7 +26,7 @@ const cancelled = computed(() => {
     .filter(({ quantity }) => quantity > 0)
 })
 
-async function confirm() {
+function confirm() {
   const { step, request } = props
   const text = message.value.trim()
   const input = { id: request.id, message: text || null }
@@ -39,23 +35,20 @@ async function confirm() {
     decline: () => actions.decline.run({ ...input, message: text }),
     close: () => actions.close.run(input),
   }
-  finish(await run[step](), `consoleReturns.${step}.done`)
+  return run[step]()
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(`consoleReturns.${step}.title`, { number: request.number })"
     :text="$t(`consoleReturns.${step}.${cancelled.length > 0 ? 'withdrawal' : 'text'}`)"
     :confirm="$t(`consoleReturns.${step}.action`)"
+    :success="$t(`consoleReturns.${step}.done`)"
     :destructive="step !== 'approve' || cancelled.length > 0"
     :disabled="step === 'decline' && message.trim() === ''"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="actions[step]"
+    :submit="confirm"
   >
     <UnitList :lines="order.items" :items="cancelled" />
     <p

@@ -6,7 +6,6 @@ import { lastOrigin } from '../afterSale/origins'
 import { chosenItems, linesOf, quantityOf, unitCount } from '../afterSale/quantities'
 import type { Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
-import { useFinish } from '../afterSale/useFinish'
 import type { ConsoleOrder } from '../orders/useOrders'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ReceiveReturnMutation } from './documents'
@@ -14,9 +13,7 @@ import type { ConsoleReturn } from './steps'
 
 /** Records which units of a return arrived, and which of them can be sold again. */
 const props = defineProps<{ order: ConsoleOrder; request: ConsoleReturn }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
-const { run, pending, userErrors, fault } = useAction(ReceiveReturnMutation)
+const action = useAction(ReceiveReturnMutation)
 
 const lines = linesOf(
   props.order.items,
@@ -46,24 +43,17 @@ const input = computed(() => {
     ...(restockItems.length > 0 && { restockItems, locationId: locationId.value || null }),
   }
 })
-
-async function confirm() {
-  if (input.value) finish(await run(input.value), 'consoleReturns.receive.done')
-}
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleReturns.receive.title', { number: request.number })"
     :text="$t('consoleReturns.receive.text')"
     :confirm="$t('consoleReturns.receive.action')"
+    :success="$t('consoleReturns.receive.done')"
     :disabled="!input"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="() => input && action.run(input)"
   >
     <QuantityPicker v-model="received" :lines="lines" :legend="$t('consoleReturns.received')" />
     <UCheckbox v-model="restock" :label="$t('consoleAfterSale.restock')" />

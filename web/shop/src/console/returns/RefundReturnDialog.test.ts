@@ -13,7 +13,8 @@ vi.mock('../afterSale/useRefundPreview', async () => {
 })
 
 const stubs = {
-  FormDialog: { template: '<form @submit.prevent="$emit(\'confirm\')"><slot /></form>', emits: ['confirm'] },
+  Modal: { template: '<div><slot name="body" /></div>' },
+  Button: true,
   Checkbox: true,
   DestinationSelect: true,
   RefundSummary: true,

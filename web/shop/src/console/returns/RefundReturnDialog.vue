@@ -6,7 +6,6 @@ import DestinationSelect from '../afterSale/DestinationSelect.vue'
 import type { Destination } from '../afterSale/payout'
 import { hasShippingCost } from '../afterSale/refundKinds'
 import RefundSummary from '../afterSale/RefundSummary.vue'
-import { useFinish } from '../afterSale/useFinish'
 import { useRefundPreview } from '../afterSale/useRefundPreview'
 import { isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
@@ -17,9 +16,7 @@ import type { ConsoleReturn } from './steps'
 
 /** Refunds the received units of a return, at the amount that its preview shows. */
 const props = defineProps<{ order: ConsoleOrder; request: ConsoleReturn }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const finish = useFinish(emit)
-const { run, pending, userErrors, fault: actionFault } = useAction(RefundReturnMutation)
+const action = useAction(RefundReturnMutation)
 
 const destination = ref<Destination>('')
 const refundShipping = ref(false)
@@ -34,7 +31,7 @@ const { preview, errors, fault, loading, reload } = useRefundPreview(() => ({
 async function confirm() {
   if (!preview.value) return
   const { amount, currencyCode } = preview.value.amount
-  const payload = await run({
+  const payload = await action.run({
     id: props.request.id,
     refundShipping: refundShipping.value,
     expectedAmount: { amount, currencyCode },
@@ -42,24 +39,22 @@ async function confirm() {
     recordLater: isPaidDirectly(props.order),
     notifyCustomer: notifyCustomer.value,
   })
-  if (userErrors.value.length > 0) void reload()
-  finish(payload, 'consoleReturns.refund.done')
+  if (action.userErrors.value.length > 0) void reload()
+  return payload
 }
 </script>
 
 <template>
   <FormDialog
-    open
     destructive
     :title="$t('consoleReturns.refund.title', { number: request.number })"
     :text="$t('consoleReturns.refund.text')"
     :confirm="$t('consoleReturns.refund.action')"
+    :success="$t('consoleReturns.refund.done')"
     :disabled="!preview"
-    :pending="pending"
-    :errors="errors.length > 0 ? errors : userErrors"
-    :fault="actionFault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :errors="errors.length > 0 ? errors : undefined"
+    :action="action"
+    :submit="confirm"
   >
     <p v-if="wantedNames(request)" class="rounded bg-muted p-3 text-sm font-medium">
       {{ $t('consoleReturns.refund.wanted', { name: wantedNames(request) }) }}

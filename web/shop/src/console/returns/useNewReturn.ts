@@ -1,6 +1,7 @@
-import { computed, shallowRef } from 'vue'
+import { shallowRef } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
+import { combined } from '../parts/data/progress'
 import { ApproveReturnMutation, ReceiveReturnMutation, RequestReturnMutation } from './documents'
 import type { ConsoleReturn } from './steps'
 
@@ -14,7 +15,6 @@ export function useNewReturn() {
   const request = useAction(RequestReturnMutation)
   const approve = useAction(ApproveReturnMutation)
   const receive = useAction(ReceiveReturnMutation)
-  const steps = [request, approve, receive]
   const opened = shallowRef<ConsoleReturn | null>(null)
   const keep = (payload: { return: ConsoleReturn | null } | null) => (opened.value = payload?.return ?? opened.value)
 
@@ -31,11 +31,5 @@ export function useNewReturn() {
     return latest?.status === goal.status ? latest : null
   }
 
-  return {
-    opened,
-    advance,
-    pending: computed(() => steps.some((step) => step.pending.value)),
-    userErrors: computed(() => steps.flatMap((step) => step.userErrors.value)),
-    fault: computed(() => steps.find((step) => step.fault.value)?.fault.value),
-  }
+  return { opened, advance, ...combined(request, approve, receive) }
 }

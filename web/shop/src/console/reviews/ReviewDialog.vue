@@ -6,27 +6,25 @@ import { RejectReviewMutation, ReplyToReviewMutation } from './documents'
 
 /** Asks for the reason of a rejection, or for a reply. */
 const props = defineProps<{ review: { id: string; reply: string | null }; action: 'reject' | 'reply' }>()
-const emit = defineEmits<{ close: [] }>()
 const [reject, reply] = [useAction(RejectReviewMutation), useAction(ReplyToReviewMutation)]
 const rejects = props.action === 'reject'
-const { pending, userErrors, fault } = rejects ? reject : reply
 const text = ref(rejects ? '' : (props.review.reply ?? ''))
 
-async function save() {
+function save() {
   const { id } = props.review
-  if (await (rejects ? reject.run({ id, reason: text.value }) : reply.run({ id, reply: text.value }))) emit('close')
+  return rejects ? reject.run({ id, reason: text.value }) : reply.run({ id, reply: text.value })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(`consoleReviews.${action}.title`)"
     :text="$t(`consoleReviews.${action}.text`)"
     :confirm="$t(`consoleReviews.${action}.confirm`)"
-    v-bind="{ destructive: rejects, disabled: rejects && !text.trim(), pending, errors: userErrors, fault }"
-    @update:open="emit('close')"
-    @confirm="save"
+    :action="rejects ? reject : reply"
+    :submit="save"
+    :destructive="rejects"
+    :disabled="rejects && !text.trim()"
   >
     <UFormField :label="$t(`consoleReviews.${action}.label`)">
       <UTextarea v-model="text" :rows="4" :maxlength="rejects ? 500 : 2000" class="w-full" />

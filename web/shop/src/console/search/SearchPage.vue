@@ -15,7 +15,7 @@ import { SaveSynonymsMutation, StoreSearchQuery } from './documents'
 
 const { can } = useSession()
 const { data, error, refresh } = usePolledQuery({ query: StoreSearchQuery, variables: {} }, 15_000)
-const { run, pending, userErrors, fault } = useAction(SaveSynonymsMutation)
+const saving = useAction(SaveSynonymsMutation)
 const groups = computed(() => [...(data.value?.shop.searchSynonyms ?? [])].sort((a, b) => a.localeCompare(b)))
 const change = ref<{ action: 'add' | 'edit' | 'delete'; before: string; text: string }>()
 const words = computed(
@@ -27,15 +27,13 @@ const words = computed(
 )
 
 function start(action: 'add' | 'edit' | 'delete', text = '') {
-  userErrors.value = []
   change.value = { action, before: text, text }
 }
 
-async function save() {
+function save() {
   const kept = new Set(groups.value.filter((group) => group !== change.value?.before))
   if (change.value?.action !== 'delete') kept.add(words.value.join(', '))
-  if (await run({ searchSynonyms: [...kept], expectedRevision: data.value?.shop.revision })) change.value = undefined
-  void refresh()
+  return saving.run({ searchSynonyms: [...kept], expectedRevision: data.value?.shop.revision })
 }
 </script>
 
@@ -101,15 +99,15 @@ async function save() {
   </div>
   <FormDialog
     v-if="change"
-    open
     :title="$t(`consoleSearch.actions.${change.action}`)"
     :text="change.action === 'delete' ? change.text : $t('consoleSearch.hint')"
     :confirm="$t(change.action === 'delete' ? 'consoleSearch.actions.delete' : 'console.save')"
     :destructive="change.action === 'delete'"
     :disabled="words.length < 2 || words.length > 10"
-    v-bind="{ pending, fault, errors: userErrors }"
-    @update:open="change = undefined"
-    @confirm="save"
+    :action="saving"
+    :submit="save"
+    @tried="refresh"
+    @close="change = undefined"
   >
     <TextField
       v-if="change.action !== 'delete'"

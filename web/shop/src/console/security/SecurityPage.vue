@@ -63,5 +63,5 @@ function finish(codes: readonly string[]) {
     <div role="status"><RecoveryCodes v-if="newCodes.length > 0" :codes="newCodes" /></div>
   </div>
   <TotpSetupDialog v-if="dialog === 'setup'" @done="finish" @close="dialog = null" />
-  <TotpChangeDialog v-else-if="dialog" :change="dialog" @done="finish" @close="dialog = null" />
+  <TotpChangeDialog v-else-if="dialog" :change="dialog" @changed="finish" @close="dialog = null" />
 </template>

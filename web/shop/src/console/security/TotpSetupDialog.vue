@@ -7,7 +7,7 @@ import FormDialog from '../parts/dialogs/FormDialog.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import { BeginTotpSetupMutation, ConfirmTotpSetupMutation } from './documents'
 
-const emit = defineEmits<{ done: [recoveryCodes: readonly string[]]; close: [] }>()
+const emit = defineEmits<{ done: [recoveryCodes: readonly string[]] }>()
 
 const QrCode = defineAsyncComponent(() => import('./QrCode.vue'))
 
@@ -34,16 +34,12 @@ async function confirm() {
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleSecurity.setup.action')"
     :text="$t(secret ? 'consoleSecurity.setup.scan' : 'consoleSecurity.setup.text')"
     :confirm="$t(secret ? 'consoleSecurity.setup.confirm' : 'consoleSecurity.setup.continue')"
     :disabled="secret ? !code.trim() : !password"
-    :pending="action.pending.value"
-    :errors="action.userErrors.value"
-    :fault="action.fault.value"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <template v-if="secret && otpauthUrl">
       <div class="mx-auto size-52"><QrCode :text="otpauthUrl" :label="$t('consoleSecurity.setup.qr')" /></div>

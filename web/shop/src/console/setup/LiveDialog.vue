@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
+import { combined } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { SetLiveMutation } from './documents'
 import OwnAdminNotice from './OwnAdminNotice.vue'
@@ -11,11 +12,11 @@ import { useTestOrders } from './useTestOrders'
 
 /** Confirms going live, after listing the warnings, or switching back. */
 const props = defineProps<{ setup: Setup; mode: 'live' | 'test' }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const { t, te } = useI18n()
-const { run, pending, userErrors, fault } = useAction(SetLiveMutation)
+const switching = useAction(SetLiveMutation)
 const { can } = useSession()
 const testOrders = useTestOrders()
+const action = combined(switching, testOrders)
 
 const offersCancelling = computed(
   () =>
@@ -38,22 +39,18 @@ const warnings = computed(() =>
 
 async function confirm() {
   if (offersCancelling.value && cancelsTestOrders.value && !(await testOrders.cancelAll())) return
-  if (await run({ live: props.mode === 'live' })) emit('done')
+  return switching.run({ live: props.mode === 'live' })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(`consoleSetup.${mode}.title`)"
     :text="$t(`consoleSetup.${mode}.text`)"
     :confirm="$t(warnings.length > 0 ? 'consoleSetup.live.anyway' : `consoleSetup.${mode}.action`)"
     :disabled="isLockingOut"
-    :pending="pending || testOrders.pending.value"
-    :errors="[...userErrors, ...testOrders.userErrors.value]"
-    :fault="fault ?? testOrders.fault.value"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <ul v-if="warnings.length > 0" class="space-y-2 text-sm text-toned">
       <li v-for="warning in warnings" :key="warning" class="flex gap-2 wrap-anywhere">

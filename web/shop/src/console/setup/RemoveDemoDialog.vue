@@ -6,27 +6,18 @@ import OwnAdminNotice from './OwnAdminNotice.vue'
 import type { Setup } from './useSetup'
 
 defineProps<{ setup: Setup }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { run, pending, userErrors, fault } = useAction(RemoveDemoDataMutation)
-
-async function confirm() {
-  if (await run({})) emit('done')
-}
+const action = useAction(RemoveDemoDataMutation)
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleSetup.demo.question')"
     :text="$t('consoleSetup.demo.effect')"
     :confirm="$t('consoleSetup.demo.action')"
     destructive
     :disabled="setup.callerIsDemo"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="() => action.run({})"
   >
     <OwnAdminNotice v-if="setup.callerIsDemo" :needs-own-admin="setup.needsOwnAdmin" />
   </FormDialog>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SecretDialog from '../parts/dialogs/SecretDialog.vue'
@@ -11,9 +10,8 @@ import type { Role } from './useStaff'
 
 defineProps<{ roles: readonly Role[] }>()
 const emit = defineEmits<{ close: [] }>()
-const { t, locale } = useI18n()
-const toast = useToast()
-const { run, pending, userErrors, fault } = useAction(InviteStaffMutation)
+const { locale } = useI18n()
+const action = useAction(InviteStaffMutation)
 
 const email = ref('')
 const roleId = ref('')
@@ -21,12 +19,9 @@ const roleId = ref('')
 const link = ref('')
 
 async function invite() {
-  const payload = await run({ email: email.value.trim(), roleId: roleId.value, language: locale.value })
+  const payload = await action.run({ email: email.value.trim(), roleId: roleId.value, language: locale.value })
   if (payload?.url) link.value = new URL(payload.url, location.origin).href
-  else if (payload) {
-    toast.add({ title: t('consoleStaff.invite.done'), icon: 'i-lucide-check' })
-    emit('close')
-  }
+  return payload && !payload.url
 }
 </script>
 
@@ -41,16 +36,14 @@ async function invite() {
   />
   <FormDialog
     v-else
-    open
     :title="$t('consoleStaff.invite.action')"
     :text="$t('consoleStaff.invite.text')"
     :confirm="$t('consoleStaff.invite.confirm')"
+    :success="$t('consoleStaff.invite.done')"
     :disabled="!email.trim() || !roleId"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="invite"
+    :action="action"
+    :submit="invite"
+    @close="emit('close')"
   >
     <UFormField :label="$t('consoleStaff.email')">
       <UInput v-model="email" inputmode="email" maxlength="254" autocomplete="off" class="w-full" />

@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import {
@@ -13,9 +11,6 @@ import type { Removal } from './useStaff'
 
 /** Confirms the removal of a member, a member's second factor, an invitation or a role. */
 const props = defineProps<{ removal: Removal }>()
-const emit = defineEmits<{ close: [] }>()
-const { t } = useI18n()
-const toast = useToast()
 
 const actions = {
   remove: useAction(RemoveStaffMemberMutation),
@@ -23,31 +18,21 @@ const actions = {
   revoke: useAction(RevokeStaffInvitationMutation),
   deleteRole: useAction(DeleteStaffRoleMutation),
 }
-const { pending, userErrors, fault } = actions[props.removal.kind]
 
-async function confirm() {
+function confirm() {
   const { kind, id } = props.removal
-  const payload =
-    kind === 'remove' || kind === 'resetTotp'
-      ? await actions[kind].run({ userId: id })
-      : await actions[kind].run({ id })
-  if (!payload) return
-  toast.add({ title: t(`consoleStaff.${kind}.done`), icon: 'i-lucide-check' })
-  emit('close')
+  return kind === 'remove' || kind === 'resetTotp' ? actions[kind].run({ userId: id }) : actions[kind].run({ id })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     destructive
     :title="$t(`consoleStaff.${removal.kind}.title`)"
     :text="$t(`consoleStaff.${removal.kind}.text`, { name: removal.name })"
     :confirm="$t(`consoleStaff.${removal.kind}.action`)"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :success="$t(`consoleStaff.${removal.kind}.done`)"
+    :action="actions[removal.kind]"
+    :submit="confirm"
   />
 </template>

@@ -5,28 +5,23 @@ import { useAction } from '@/graphql/useAction'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { EncryptSecretsMutation } from './documents'
 
-const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
-const { run, pending, userErrors, fault } = useAction(EncryptSecretsMutation)
+const action = useAction(EncryptSecretsMutation)
 
 async function confirm() {
-  if (!(await run({}))) return
+  if (!(await action.run({}))) return
   toast.add({ title: t('consoleStatus.encrypt.done'), description: t('consoleStatus.clears'), icon: 'i-lucide-check' })
-  emit('close')
+  return true
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleStatus.encrypt.title')"
     :text="$t('consoleStatus.encrypt.text')"
     :confirm="$t('consoleStatus.encrypt.action')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   />
 </template>

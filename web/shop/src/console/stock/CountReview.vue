@@ -35,17 +35,15 @@ watch(
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleStock.count.review')"
     :text="$t('consoleStock.count.text')"
     :confirm="$t('consoleStock.count.save')"
     :disabled="lines.some(({ counted }) => counted === null)"
-    :pending="count.pending.value"
-    :errors="count.errors.value"
-    :fault="count.fault.value"
-    @update:open="count.pending.value || emit('close')"
-    @confirm="emit('save', reason)"
+    uninterruptible
+    :action="{ pending: count.pending, userErrors: count.errors, fault: count.fault }"
+    :submit="() => emit('save', reason)"
+    @close="emit('close')"
   >
     <ul class="divide-y divide-(--ui-border-muted) text-sm" :inert="count.pending.value">
       <li

@@ -12,9 +12,7 @@ import VariantName from './VariantName.vue'
 
 /** Receives, changes or cancels incoming stock. */
 const props = defineProps<{ kind: 'receive' | 'change' | 'cancel'; entries: readonly Incoming[] }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const [receipt, update] = [useAction(ReceiveStockMutation), useAction(UpdateIncomingStockMutation)]
-const { pending, userErrors, fault } = props.kind === 'receive' ? receipt : update
 
 const expectedOn = ref(props.entries[0]?.expectedOn ?? '')
 const lines = reactive(
@@ -39,25 +37,20 @@ async function updateAll() {
   return true
 }
 
-async function submit() {
-  if (await (props.kind === 'receive' ? receipt.run({ items: arrived.value }) : updateAll())) emit('done')
-}
+const submit = () => (props.kind === 'receive' ? receipt.run({ items: arrived.value }) : updateAll())
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t(`consoleStock.${kind}.title`)"
     :text="$t(`consoleStock.${kind}.text`)"
     :confirm="$t(`consoleStock.${kind}.confirm`)"
+    :success="$t(`consoleStock.${kind}.done`)"
     :destructive="kind === 'cancel'"
     :disabled="!isValid"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="submit"
+    :action="kind === 'receive' ? receipt : update"
+    :submit="submit"
   >
     <TextField
       v-if="kind === 'change'"

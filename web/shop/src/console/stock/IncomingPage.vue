@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -21,8 +19,6 @@ import VariantName from './VariantName.vue'
 
 const ICONS = { receive: 'i-lucide-package-check', change: 'i-lucide-pencil', cancel: 'i-lucide-x' }
 
-const { t } = useI18n()
-const toast = useToast()
 const { can } = useSession()
 const { number, formatDate } = useFormat()
 const { hasSeveral, nameOf } = useLocations()
@@ -46,11 +42,6 @@ function close() {
   isAdding.value = false
   action.value = null
   return retry()
-}
-
-function finish() {
-  toast.add({ title: t(`consoleStock.${action.value?.kind ?? 'change'}.done`), icon: 'i-lucide-check' })
-  return close()
 }
 </script>
 
@@ -107,6 +98,6 @@ function finish() {
     </ul>
   </section>
   <PageTurner :paging="paging" :next="next" />
-  <NewDeliveryDialog v-if="isAdding" @done="finish" @close="close" />
-  <DeliveryDialog v-if="action" v-bind="action" @done="finish" @close="close" />
+  <NewDeliveryDialog v-if="isAdding" @close="close" />
+  <DeliveryDialog v-if="action" v-bind="action" @close="close" />
 </template>

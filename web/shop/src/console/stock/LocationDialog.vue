@@ -6,9 +6,8 @@ import AddressInputs from '@/checkout/address/AddressInputs.vue'
 import { useAddressForm } from '@/checkout/address/useAddressForm'
 import { reachOf } from '@/checkout/shipping/destinations'
 import { useAction } from '@/graphql/useAction'
-import ActionErrors from '@/ui/ActionErrors.vue'
-import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors } from '../parts/forms/problems'
 import { CreateLocationMutation, UpdateLocationMutation } from './documents'
 import { useLocations } from './useLocations'
@@ -16,67 +15,58 @@ import type { Location } from './useLocations'
 
 /** Edits a location, or adds one. */
 const props = defineProps<{ location?: Location }>()
-const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const { retry } = useLocations()
 const [create, update] = [useAction(CreateLocationMutation), useAction(UpdateLocationMutation)]
-const { pending, userErrors, fault } = props.location ? update : create
+const action = props.location ? update : create
 const [name, sellsOnline] = [ref(props.location?.name ?? ''), ref(props.location?.sellsOnline ?? true)]
 const hasAddress = ref(Boolean(props.location?.address))
 const form = useAddressForm('shipping', props.location?.address ? toForm(props.location.address) : emptyAddress())
 const everywhere = reachOf([], '')
 const errors = computed(() => {
-  const named = userErrors.value.map((error) =>
+  const named = action.userErrors.value.map((error) =>
     error.code === 'INSUFFICIENT_STOCK' ? { ...error, code: '', message: t('consoleStock.locations.needed') } : error,
   )
   return splitErrors(named, Object.keys(form.values))
 })
+
+const rules = () => (hasAddress.value ? form.faults() : [])
 
 async function save() {
   const address = hasAddress.value ? toInput(form.result()) : null
   const fields = { name: name.value.trim(), sellsOnline: sellsOnline.value, address }
   if (!(await (props.location ? update.run({ id: props.location.id, ...fields }) : create.run(fields)))) return
   await retry()
-  emit('close')
+  return true
 }
 </script>
 
 <template>
-  <UModal
-    open
+  <FormDialog
     :title="$t(location ? 'consoleStock.locations.edit' : 'consoleStock.locations.add')"
-    :description="$t('consoleStock.locations.text')"
-    @update:open="emit('close')"
+    :text="$t('consoleStock.locations.text')"
+    :confirm="$t('console.save')"
+    width="lg"
+    :disabled="!name.trim()"
+    :fields="{ state: form.state, domain: 'checkout', errors: errors.atFields, rules }"
+    :errors="errors.general"
+    :action="action"
+    :submit="save"
   >
-    <template #body>
-      <FieldForm
-        :state="form.state"
-        domain="checkout"
-        :errors="errors.atFields"
-        :rules="() => (hasAddress ? form.faults() : [])"
-        @submit="save"
-      >
-        <TextField v-model="name" name="name" :label="$t('consoleStock.locations.name')" maxlength="100" />
-        <UCheckbox
-          v-model="sellsOnline"
-          :disabled="location?.isDefault"
-          :label="$t('consoleStock.locations.online')"
-          :description="
-            $t(location?.isDefault ? 'consoleStock.locations.defaultHelp' : 'consoleStock.locations.onlineHelp')
-          "
-        />
-        <UCheckbox
-          v-model="hasAddress"
-          :label="$t('consoleStock.locations.address')"
-          :description="$t('consoleStock.locations.addressHelp')"
-        />
-        <AddressInputs v-if="hasAddress" :address="form" :reach="everywhere" />
-        <ActionErrors :errors="errors.general" :fault="fault" domain="console" />
-        <div class="flex justify-end gap-2">
-          <UButton color="neutral" variant="ghost" @click="emit('close')">{{ $t('console.cancel') }}</UButton>
-          <UButton type="submit" :loading="pending" :disabled="!name.trim()">{{ $t('console.save') }}</UButton>
-        </div>
-      </FieldForm>
-    </template>
-  </UModal>
+    <TextField v-model="name" name="name" :label="$t('consoleStock.locations.name')" maxlength="100" />
+    <UCheckbox
+      v-model="sellsOnline"
+      :disabled="location?.isDefault"
+      :label="$t('consoleStock.locations.online')"
+      :description="
+        $t(location?.isDefault ? 'consoleStock.locations.defaultHelp' : 'consoleStock.locations.onlineHelp')
+      "
+    />
+    <UCheckbox
+      v-model="hasAddress"
+      :label="$t('consoleStock.locations.address')"
+      :description="$t('consoleStock.locations.addressHelp')"
+    />
+    <AddressInputs v-if="hasAddress" :address="form" :reach="everywhere" />
+  </FormDialog>
 </template>

@@ -15,19 +15,13 @@ import type { Location } from './useLocations'
 
 const { can } = useSession()
 const { locations, error, retry } = useLocations()
-const { run, pending, userErrors, fault } = useAction(DeleteLocationMutation)
+const deletion = useAction(DeleteLocationMutation)
 const editing = shallowRef<{ location?: Location } | null>(null)
 const deleting = shallowRef<Location | null>(null)
 
 function closeDeletion() {
   deleting.value = null
-  userErrors.value = []
-  fault.value = undefined
   return retry()
-}
-
-async function remove() {
-  if (deleting.value && (await run({ id: deleting.value.id }))) await closeDeletion()
 }
 </script>
 
@@ -76,15 +70,12 @@ async function remove() {
   <LocationDialog v-if="editing" v-bind="editing" @close="editing = null" />
   <FormDialog
     v-if="deleting"
-    open
     destructive
     :title="$t('consoleStock.locations.deleteOne', { name: deleting.name })"
     :text="$t('consoleStock.locations.deleteText')"
     :confirm="$t('consoleStock.locations.delete')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="closeDeletion"
-    @confirm="remove"
+    :action="deletion"
+    :submit="() => deleting && deletion.run({ id: deleting.id })"
+    @close="closeDeletion"
   />
 </template>

@@ -10,34 +10,22 @@ import { CreateIncomingStockMutation } from './documents'
 import { useLocations } from './useLocations'
 import VariantLines from './VariantLines.vue'
 
-const emit = defineEmits<{ done: []; close: [] }>()
 const { locations, options, hasSeveral } = useLocations()
-const { run, pending, userErrors, fault } = useAction(CreateIncomingStockMutation)
+const action = useAction(CreateIncomingStockMutation)
 const [locationId, expectedOn, lines] = [ref(locations.value[0]?.id ?? ''), ref(''), ref<Line[]>([])]
 const items = computed(() => itemsOf(lines.value))
-
-async function create() {
-  if (
-    items.value &&
-    (await run({ locationId: locationId.value || null, expectedOn: expectedOn.value, items: items.value }))
-  )
-    emit('done')
-}
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleStock.deliveries.add')"
     :text="$t('consoleStock.deliveries.text')"
     :confirm="$t('console.save')"
+    :success="$t('consoleStock.change.done')"
     :disabled="!items"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="create"
+    :action="action"
+    :submit="() => items && action.run({ locationId: locationId || null, expectedOn, items })"
   >
     <div class="grid gap-3 sm:grid-cols-2">
       <TextField v-model="expectedOn" v-bind="DATE_FIELD" :label="$t('consoleStock.deliveries.date')" />

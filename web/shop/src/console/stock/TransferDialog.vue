@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
@@ -12,11 +10,8 @@ import { useLocations } from './useLocations'
 import VariantLines from './VariantLines.vue'
 
 const props = defineProps<{ fromId: string }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { t } = useI18n()
-const toast = useToast()
 const { options } = useLocations()
-const { run, pending, userErrors, fault } = useAction(TransferStockMutation)
+const action = useAction(TransferStockMutation)
 
 const [from, to, lines] = [ref(props.fromId), ref(''), ref<Line[]>([])]
 const targets = computed(() => options.value.filter(({ value }) => value !== from.value))
@@ -27,28 +22,18 @@ const items = computed(() => itemsOf(lines.value))
 const lacking = computed(() =>
   lines.value.filter((line) => (unitsOf(line) ?? 0) > levelAt(line.variant, from.value).onHand),
 )
-
-async function transfer() {
-  if (!items.value || !(await run({ fromLocationId: from.value, toLocationId: to.value, items: items.value }))) return
-  toast.add({ title: t('consoleStock.transfer.done'), icon: 'i-lucide-check' })
-  emit('done')
-  emit('close')
-}
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleStock.transfer.title')"
     :text="$t('consoleStock.transfer.text')"
     :confirm="$t('consoleStock.transfer.action')"
+    :success="$t('consoleStock.transfer.done')"
     :disabled="!items"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="transfer"
+    :action="action"
+    :submit="() => items && action.run({ fromLocationId: from, toLocationId: to, items })"
   >
     <div class="grid grid-cols-2 gap-3">
       <SelectField v-model="from" large :label="$t('consoleStock.transfer.from')" :options="options" />

@@ -8,7 +8,7 @@ import MessageList from './MessageList.vue'
 import { useTaxImport } from './useTaxImport'
 
 /** Imports a tax rate file, or lists its invalid lines. */
-const emit = defineEmits<{ done: [title: string, warnings: readonly string[]]; close: [] }>()
+const emit = defineEmits<{ done: [title: string, warnings: readonly string[]] }>()
 const { t } = useI18n()
 const { region } = useFormat()
 const { run, pending, failure } = useTaxImport()
@@ -29,23 +29,17 @@ async function confirm() {
     )
   file.value = undefined
 }
-
-function close() {
-  if (!pending.value) emit('close')
-}
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleTaxes.import.title')"
     :text="$t('consoleTaxes.import.text')"
     :confirm="$t('consoleTaxes.import.action')"
     :destructive="replace"
-    :pending="pending"
-    :errors="[]"
-    @update:open="close"
-    @confirm="confirm"
+    uninterruptible
+    :action="{ pending }"
+    :submit="confirm"
   >
     <TableFileField v-model="file" />
     <p v-if="lacksFile && !file" role="alert" class="text-sm text-error">{{ $t('consoleTaxes.import.noFile') }}</p>

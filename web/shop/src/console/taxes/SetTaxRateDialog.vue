@@ -17,12 +17,12 @@ import { useTaxNames } from './useTaxNames'
 
 /** Edits a tax rate, or adds one if `rate` is null. `country` is the list's filter. */
 const props = defineProps<{ rate: TaxRate | null; country: string }>()
-const emit = defineEmits<{ done: [title: string, warnings: readonly string[]]; close: [] }>()
+const emit = defineEmits<{ done: [title: string, warnings: readonly string[]] }>()
 const { t, locale } = useI18n()
 const { shop } = useShop()
 const percentText = usePercentText()
 const { countries, nameOf } = useTaxNames()
-const { run, pending, userErrors, fault } = useAction(SetTaxRateMutation)
+const action = useAction(SetTaxRateMutation)
 
 const form = ref(formOf(props.rate))
 if (!props.rate && props.country !== '*') form.value.countryCode = props.country || homeCountry(shop.value)
@@ -43,7 +43,7 @@ const advanced = useTemplateRef('advanced')
 
 async function confirm() {
   if (advanced.value && readPriority(form.value.priority) === null) advanced.value.open = true
-  const saved = input.value && (await run({ ...input.value, id: props.rate?.id ?? null }))
+  const saved = input.value && (await action.run({ ...input.value, id: props.rate?.id ?? null }))
   if (!saved) return
   const { resultingPercent, warnings } = saved
   emit(
@@ -58,15 +58,11 @@ async function confirm() {
 
 <template>
   <FormDialog
-    open
     :title="rate ? $t('consoleTaxes.editOf', { rate: nameOf(rate) }) : $t('consoleTaxes.new')"
     :text="rate ? $t('consoleTaxes.set.editText') : $t('consoleTaxes.set.newText')"
     :confirm="$t('console.save')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <SelectField v-model="form.countryCode" :label="$t('consoleTaxes.country')" :options="countryChoices" />
     <UFormField :label="$t('consoleTaxes.taxClass')" :help="$t('consoleTaxes.help.taxClass')">

@@ -2,19 +2,20 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import { useAction } from '@/graphql/useAction'
 import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
+import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import PageTurner from '../parts/lists/PageTurner.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { TaxRatesQuery } from './documents'
+import { RemoveTaxRateMutation, TaxRatesQuery } from './documents'
 import ImportTaxRatesDialog from './ImportTaxRatesDialog.vue'
 import MessageList from './MessageList.vue'
-import RemoveTaxRateDialog from './RemoveTaxRateDialog.vue'
 import SetTaxRateDialog from './SetTaxRateDialog.vue'
 import type { TaxRate } from './taxRateForm'
 import { useTaxNames } from './useTaxNames'
@@ -51,6 +52,7 @@ const columns = computed(() => [
 
 const dialog = ref<'set' | 'remove' | 'import' | null>(null)
 const selected = shallowRef<TaxRate | null>(null)
+const removal = useAction(RemoveTaxRateMutation)
 /** The warnings of the last change. */
 const warnings = shallowRef<readonly string[]>([])
 
@@ -149,6 +151,16 @@ function finish(title: string, newWarnings: readonly string[] = []) {
     @done="finish"
     @close="dialog = null"
   />
-  <RemoveTaxRateDialog v-if="dialog === 'remove' && selected" :rate="selected" @done="finish" @close="dialog = null" />
+  <FormDialog
+    v-if="dialog === 'remove' && selected"
+    :title="$t('consoleTaxes.removeOf', { rate: nameOf(selected) })"
+    :text="$t('consoleTaxes.remove.text')"
+    :confirm="$t('consoleTaxes.remove.action')"
+    destructive
+    :action="removal"
+    :submit="() => selected && removal.run({ id: selected.id })"
+    @done="finish($t('consoleTaxes.remove.done'))"
+    @close="dialog = null"
+  />
   <ImportTaxRatesDialog v-if="dialog === 'import'" @done="finish" @close="dialog = null" />
 </template>

@@ -35,15 +35,12 @@ async function confirm() {
     </UButton>
     <FormDialog
       v-if="chosen"
-      open
       :title="$t('consoleTaxes.scheme.changeTitle')"
       :text="$t('consoleTaxes.scheme.changeText')"
       :confirm="$t('console.save')"
-      :pending="action.pending.value"
-      :errors="action.userErrors.value"
-      :fault="action.fault.value"
-      @update:open="chosen = undefined"
-      @confirm="confirm"
+      :action="action"
+      :submit="confirm"
+      @close="chosen = undefined"
     >
       <VatSchemeChoice v-model="chosen" :country="country" />
     </FormDialog>

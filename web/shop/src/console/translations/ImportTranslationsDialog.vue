@@ -8,7 +8,7 @@ import { decode, split } from './file'
 
 /** Imports a file of translations, or lists its invalid lines. */
 const props = defineProps<{ language: string; languageName: string }>()
-const emit = defineEmits<{ done: [imported: number]; close: [] }>()
+const emit = defineEmits<{ done: [imported: number] }>()
 const { run, pending, userErrors, fault } = useAction(ImportTranslationsMutation)
 /** The chosen file's text; null if it cannot be read. */
 const text = shallowRef<string | null>()
@@ -39,16 +39,13 @@ async function confirm() {
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleTranslations.import.title', { language: languageName })"
     :text="$t('consoleTranslations.import.text')"
     :confirm="$t('consoleTranslations.import.action')"
     :disabled="typeof text !== 'string'"
-    :pending="pending"
-    :errors="[]"
-    :fault="fault"
-    @update:open="pending || emit('close')"
-    @confirm="confirm"
+    uninterruptible
+    :action="{ pending, fault }"
+    :submit="confirm"
   >
     <label class="block text-sm">
       <span class="mb-1 block font-medium text-default">{{ $t('consoleTranslations.import.file') }}</span>

@@ -3,21 +3,24 @@ import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '@/graphql/useAction'
 import { CreateWebhookMutation } from './documents'
+import EndpointSecret from './EndpointSecret.vue'
 import WebhookForm from './WebhookForm.vue'
-import WebhookSecret from './WebhookSecret.vue'
 
 /** Creates a webhook, shows its secret, and then opens its page. */
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
-const { run, pending, userErrors, fault, payload } = useAction(CreateWebhookMutation)
-const id = computed(() => payload.value?.webhook?.id)
+const action = useAction(CreateWebhookMutation)
+/** Reports no success, which would close the dialog before it shows the secret. */
+const create = (fields: Parameters<typeof action.run>[0]) => void action.run(fields)
+const id = computed(() => action.payload.value?.webhook?.id)
 </script>
 
 <template>
-  <WebhookSecret
+  <EndpointSecret
     v-if="id"
-    :secret="payload?.secret ?? null"
+    texts="consoleWebhooks"
+    :secret="action.payload.value?.secret ?? null"
     @close="router.push({ name: 'console-webhook', params: { id } })"
   />
-  <WebhookForm v-else :pending="pending" :errors="userErrors" :fault="fault" @save="run" @close="emit('close')" />
+  <WebhookForm v-else :action="action" :save="create" @close="emit('close')" />
 </template>

@@ -6,30 +6,24 @@ import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { ReplayFailedWebhookDeliveriesMutation } from './documents'
 
 const props = defineProps<{ webhookId: string }>()
-const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
 const toast = useToast()
-const { run, pending, userErrors, fault } = useAction(ReplayFailedWebhookDeliveriesMutation)
+const action = useAction(ReplayFailedWebhookDeliveriesMutation)
 
 async function confirm() {
-  const replayed = await run({ webhookId: props.webhookId })
+  const replayed = await action.run({ webhookId: props.webhookId })
   if (!replayed) return
   toast.add({ title: t('consoleWebhooks.replayFailed.done', replayed.count ?? 0), icon: 'i-lucide-check' })
-  emit('done')
-  emit('close')
+  return true
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleWebhooks.replayFailed.action')"
     :text="$t('consoleWebhooks.replayFailed.text')"
     :confirm="$t('consoleWebhooks.replay.action')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   />
 </template>

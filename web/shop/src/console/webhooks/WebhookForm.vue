@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import type { CombinedError } from '@urql/core'
-import { computed, ref, watch } from 'vue'
+import { computed, ref, toValue, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
-import type { UserError } from '@/graphql/errors'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import TextField from '@/ui/TextField.vue'
+import type { Progress } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import { splitErrors } from '../parts/forms/problems'
@@ -16,11 +15,9 @@ import type { Webhook } from './webhooks'
 /** The dialog that edits `webhook`, or describes a new one. */
 const props = defineProps<{
   webhook?: Webhook
-  pending: boolean
-  errors: readonly UserError[]
-  fault?: CombinedError
+  action: Progress
+  save: (fields: { url: string; description: string; events: string[] }) => unknown
 }>()
-const emit = defineEmits<{ save: [fields: { url: string; description: string; events: string[] }]; close: [] }>()
 const { te } = useI18n()
 const { can } = useSession()
 const { eventTypes, error, retry } = useEventTypes()
@@ -29,7 +26,7 @@ const url = ref(props.webhook?.url ?? '')
 const description = ref(props.webhook?.description ?? '')
 const events = ref([...(props.webhook?.events ?? [])])
 
-const placed = computed(() => splitErrors(props.errors, ['url']))
+const placed = computed(() => splitErrors(toValue(props.action.userErrors) ?? [], ['url']))
 const isUrlInvalid = ref(false)
 watch(url, () => (isUrlInvalid.value = false))
 watch(placed, ({ atFields }) => (isUrlInvalid.value = atFields.length > 0))
@@ -38,23 +35,20 @@ const textKeyOf = (event: string) => `consoleWebhooks.eventTypes.${event.replace
 
 function confirm() {
   isUrlInvalid.value = !isEndpointUrl(url.value.trim())
-  if (!isUrlInvalid.value)
-    emit('save', { url: url.value.trim(), description: description.value.trim(), events: events.value })
+  if (isUrlInvalid.value) return
+  return props.save({ url: url.value.trim(), description: description.value.trim(), events: events.value })
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t(webhook ? 'consoleWebhooks.edit.title' : 'consoleWebhooks.create')"
     :text="$t(webhook ? 'consoleWebhooks.edit.text' : 'consoleWebhooks.form.text')"
     :confirm="$t(webhook ? 'console.save' : 'consoleWebhooks.create')"
     :disabled="!url.trim() || events.length === 0"
-    :pending="pending"
     :errors="placed.general"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <UFormField
       :label="$t('consoleWebhooks.url')"

@@ -44,13 +44,7 @@ const columns = computed(() =>
 )
 
 const completing = shallowRef<Row | null>(null)
-const { run, pending, userErrors, fault } = useAction(CompleteWithdrawalMutation)
-
-async function complete() {
-  if (!completing.value || !(await run({ id: completing.value.id }))) return
-  completing.value = null
-  void refresh()
-}
+const completion = useAction(CompleteWithdrawalMutation)
 </script>
 
 <template>
@@ -108,14 +102,12 @@ async function complete() {
   <PageTurner :paging="paging" :next="next" />
   <FormDialog
     v-if="completing"
-    open
     :title="$t('consoleWithdrawals.completeOf', { number: completing.orderNumber })"
     :text="$t('consoleWithdrawals.completeText')"
     :confirm="$t('consoleWithdrawals.complete')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="completing = null"
-    @confirm="complete"
+    :action="completion"
+    :submit="() => completing && completion.run({ id: completing.id })"
+    @done="refresh"
+    @close="completing = null"
   />
 </template>

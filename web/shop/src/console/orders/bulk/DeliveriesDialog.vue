@@ -33,16 +33,13 @@ function close() {
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleOrders.acts.deliver.title')"
     :text="$t('consoleOrders.deliveries.text')"
     :confirm="isDone ? $t('console.done') : $t('consoleOrders.deliveries.action', ids.length - results.size)"
-    :pending="pending"
-    :errors="[]"
-    :fault="fault"
-    @update:open="close"
-    @confirm="isDone ? close() : run(ids)"
+    :action="{ pending, fault }"
+    :submit="() => (isDone ? close() : run(ids))"
+    @close="close"
   >
     <p role="status" class="font-medium text-highlighted empty:m-0">
       {{ results.size > 0 ? $t('consoleOrders.deliveries.report', { n: deliveredCount, total: orders.length }) : '' }}

@@ -15,7 +15,6 @@ import type { OrderToShip } from './packing'
 
 /** Exports addresses and weights for a carrier's tool, and says first what the file lacks. */
 const props = defineProps<{ orders: readonly OrderToShip[] }>()
-const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 const { can } = useSession()
 const { shop } = useShop()
@@ -57,21 +56,17 @@ function download() {
     ),
   )
   noteLabelled(...labelled.value)
-  emit('close')
+  return true
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleOrders.labels.action')"
     :text="$t('consoleOrders.labels.text')"
     :confirm="$t('consoleOrders.labels.confirm', labelled.length)"
     :disabled="labelled.length === 0"
-    :pending="false"
-    :errors="[]"
-    @update:open="emit('close')"
-    @confirm="download"
+    :submit="download"
   >
     <OrderReport :rows="remarks" />
     <p v-if="!can('CUSTOMERS_READ')" class="text-sm text-muted">{{ $t('consoleOrders.labels.noEmail') }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import ActionErrors from '@/ui/ActionErrors.vue'
 import OriginSelect from '../../afterSale/OriginSelect.vue'
+import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import OrderReport from './OrderReport.vue'
 import type { ReportRow } from './OrderReport.vue'
 import { useShipments } from './useShipments'
@@ -29,44 +29,38 @@ async function ship() {
 </script>
 
 <template>
-  <UModal
-    open
+  <!-- No `submit`: barcode scanners end a number with Enter, which must not ship the orders. -->
+  <FormDialog
     :title="title"
-    :description="$t('consoleOrders.shipments.text')"
-    :dismissible="!pending"
-    :close="!pending"
-    :ui="{ description: 'mt-2 text-toned', content: 'max-w-2xl' }"
-    @update:open="emit('close')"
+    :text="$t('consoleOrders.shipments.text')"
+    width="2xl"
+    :action="{ pending, userErrors, fault }"
+    uninterruptible
+    @close="emit('close')"
   >
-    <template #body>
-      <!-- Not a form: barcode scanners end a number with Enter, which must not ship the orders. -->
-      <div class="space-y-5">
-        <div v-show="!hasStarted" class="space-y-5">
-          <slot />
-          <OriginSelect :order-ids="shipments.map(({ id }) => id)" @change="locationId = $event" />
-        </div>
-        <div role="status" class="font-medium text-highlighted empty:m-0">
-          <p v-if="hasStarted">{{ $t('consoleOrders.shipments.report', { n: shippedCount, total: rows.length }) }}</p>
-          <p v-else-if="rows.length > 0">
-            {{ $t('consoleOrders.shipments.ready', { n: shipments.length, total: rows.length }) }}
-          </p>
-        </div>
-        <UProgress v-if="pending" :model-value="results.size" :max="shipments.length" />
-        <OrderReport :rows="report.filter((row) => hasStarted || row.line || !row.shipment)" />
-        <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-        <div class="flex flex-wrap justify-end gap-2">
-          <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">
-            {{ $t('console.cancel') }}
-          </UButton>
-          <UButton
-            :loading="pending"
-            :disabled="disabled || locationId === undefined || shipments.length === 0"
-            @click="isDone ? emit('close') : ship()"
-          >
-            {{ isDone ? $t('console.done') : $t('consoleOrders.shipments.action', shipments.length - results.size) }}
-          </UButton>
-        </div>
-      </div>
+    <div v-show="!hasStarted" class="space-y-5">
+      <slot />
+      <OriginSelect :order-ids="shipments.map(({ id }) => id)" @change="locationId = $event" />
+    </div>
+    <div role="status" class="font-medium text-highlighted empty:m-0">
+      <p v-if="hasStarted">{{ $t('consoleOrders.shipments.report', { n: shippedCount, total: rows.length }) }}</p>
+      <p v-else-if="rows.length > 0">
+        {{ $t('consoleOrders.shipments.ready', { n: shipments.length, total: rows.length }) }}
+      </p>
+    </div>
+    <UProgress v-if="pending" :model-value="results.size" :max="shipments.length" />
+    <OrderReport :rows="report.filter((row) => hasStarted || row.line || !row.shipment)" />
+    <template #buttons>
+      <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">
+        {{ $t('console.cancel') }}
+      </UButton>
+      <UButton
+        :loading="pending"
+        :disabled="disabled || locationId === undefined || shipments.length === 0"
+        @click="isDone ? emit('close') : ship()"
+      >
+        {{ isDone ? $t('console.done') : $t('consoleOrders.shipments.action', shipments.length - results.size) }}
+      </UButton>
     </template>
-  </UModal>
+  </FormDialog>
 </template>

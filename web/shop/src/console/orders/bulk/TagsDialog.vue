@@ -8,36 +8,31 @@ import { TagOrdersMutation } from './documents'
 
 /** Adds and removes tags on the selected orders. */
 const props = defineProps<{ ids: readonly string[] }>()
-const emit = defineEmits<{ tried: []; close: [] }>()
-const { run, pending, userErrors, fault } = useAction(TagOrdersMutation)
+const action = useAction(TagOrdersMutation)
 const add = ref<string[]>([])
 const remove = ref<string[]>([])
 const doneCount = ref(0)
 
 async function save() {
   const changes = { add: [...add.value], remove: [...remove.value] }
-  if (changes.add.length + changes.remove.length === 0) return emit('close')
+  if (changes.add.length + changes.remove.length === 0) return true
   doneCount.value = 0
   for (const orderIds of batchesOf(props.ids)) {
-    if (!(await run({ orderIds, ...changes }))) break
+    if (!(await action.run({ orderIds, ...changes }))) break
     doneCount.value += orderIds.length
   }
-  emit('tried')
-  if (doneCount.value === props.ids.length) emit('close')
+  return doneCount.value === props.ids.length
 }
 </script>
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleOrders.tags.title', ids.length)"
     :text="$t('consoleOrders.tags.text')"
     :confirm="$t('console.save')"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="pending || emit('close')"
-    @confirm="save"
+    uninterruptible
+    :action="action"
+    :submit="save"
   >
     <TagsField v-model="add" :label="$t('consoleOrders.tags.add')" />
     <TagsField v-model="remove" :label="$t('consoleOrders.tags.remove')" />

@@ -1,29 +1,50 @@
 <script setup lang="ts">
-import type { CombinedError } from '@urql/core'
-import type { UserError } from '@/graphql/errors'
+import { useToast } from '@nuxt/ui/composables/useToast'
+import { computed, toValue } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import FieldForm from '@/ui/FieldForm.vue'
+import type { FormProps } from './form'
 
-/** The form of a dialog, with its errors and buttons. */
-defineProps<{
-  confirm: string
-  destructive?: boolean
-  disabled?: boolean
-  pending: boolean
-  errors: readonly UserError[]
-  fault?: CombinedError
-}>()
-const emit = defineEmits<{ confirm: []; cancel: [] }>()
+/** The form of a `FormDialog`, with its errors and buttons. It stands alone only in a dialog that offers several forms. */
+const props = defineProps<FormProps>()
+const emit = defineEmits<{ tried: []; done: []; close: [] }>()
+const toast = useToast()
+const pending = computed(() => toValue(props.action?.pending) ?? false)
+props.action?.reset?.()
+
+async function run(event?: Event) {
+  event?.preventDefault()
+  // Read first, because the action may change the data that this text depends on.
+  const title = props.success
+  const result = await props.submit?.()
+  emit('tried')
+  if (!result) return
+  if (title) toast.add({ title, icon: 'i-lucide-check' })
+  emit('done')
+  emit('close')
+}
 </script>
 
 <template>
-  <form class="space-y-5" @submit.prevent="emit('confirm')">
+  <component :is="fields ? FieldForm : submit ? 'form' : 'div'" v-bind="fields" class="space-y-5" @submit="run">
     <slot />
-    <ActionErrors domain="console" :errors="errors" :fault="fault" />
-    <div class="flex justify-end gap-2">
-      <UButton color="neutral" variant="ghost" @click="emit('cancel')">{{ $t('console.cancel') }}</UButton>
-      <UButton type="submit" :color="destructive ? 'error' : 'primary'" :loading="pending" :disabled="disabled">
-        {{ confirm }}
-      </UButton>
+    <slot name="errors">
+      <ActionErrors
+        domain="console"
+        :errors="errors ?? toValue(action?.userErrors) ?? []"
+        :fault="toValue(action?.fault)"
+      />
+    </slot>
+    <div class="flex flex-wrap justify-end gap-2">
+      <slot name="aside" />
+      <slot name="buttons">
+        <UButton color="neutral" variant="ghost" :disabled="uninterruptible && pending" @click="emit('close')">
+          {{ $t('console.cancel') }}
+        </UButton>
+        <UButton type="submit" :color="destructive ? 'error' : 'primary'" :loading="pending" :disabled="disabled">
+          {{ confirm }}
+        </UButton>
+      </slot>
     </div>
-  </form>
+  </component>
 </template>

@@ -24,7 +24,8 @@ const { number } = useFormat()
 const toast = useToast()
 const { categories } = useCategoryTree()
 const [update, deletion] = [useAction(UpdateProductsMutation), useAction(DeleteProductGroupMutation)]
-const { pending, userErrors, fault } = props.action === 'delete' ? deletion : update
+const request = props.action === 'delete' ? deletion : update
+const { pending, userErrors, fault } = request
 const { targetsOf, readCount } = useSelection()
 const {
   state: targets,
@@ -82,7 +83,6 @@ function close() {
 
 <template>
   <FormDialog
-    open
     :title="
       isReady ? $t(`consoleProducts.bulk.${action}.title`, targets.length) : $t(`consoleProducts.bulk.${action}.action`)
     "
@@ -90,11 +90,9 @@ function close() {
     :confirm="$t(`consoleProducts.bulk.${action}.action`)"
     :disabled="!isReady || (needsCategory && !categoryId)"
     :destructive="action === 'delete'"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="close"
-    @confirm="apply"
+    :action="request"
+    :submit="apply"
+    @close="close"
   >
     <CategorySelect
       v-if="needsCategory"

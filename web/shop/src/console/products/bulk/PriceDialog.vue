@@ -17,7 +17,7 @@ import type { Selection } from './useSelection'
 
 /** Calculates and previews new prices for all variants of the selected products. */
 const props = defineProps<{ selection: Selection }>()
-const emit = defineEmits<{ confirm: [changes: PriceChange[]]; close: [] }>()
+const emit = defineEmits<{ confirm: [changes: PriceChange[]] }>()
 const { t } = useI18n()
 const { number } = useFormat()
 const translate = useProductRules()
@@ -42,15 +42,11 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
 
 <template>
   <FormDialog
-    open
     :title="$t('consoleProducts.bulk.price.action')"
     :text="$t('consoleProducts.bulk.price.text')"
     :confirm="$t('consoleProducts.bulk.price.action')"
     :disabled="changes.length === 0"
-    :pending="false"
-    :errors="[]"
-    @update:open="emit('close')"
-    @confirm="emit('confirm', changes)"
+    :submit="() => emit('confirm', changes)"
   >
     <SelectField
       :model-value="form.mode"

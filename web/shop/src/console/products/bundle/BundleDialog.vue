@@ -12,31 +12,26 @@ import { SetBundleMutation } from './documents'
 import { useComponentSearch } from './useBundle'
 
 const props = defineProps<{ product: Product; saved: readonly Component[]; ownUnits: number }>()
-const emit = defineEmits<{ done: []; close: [] }>()
-const { run, pending, userErrors, fault } = useAction(SetBundleMutation)
+const action = useAction(SetBundleMutation)
 const search = ref('')
 const { found, error, fetching } = useComponentSearch(search)
 const components = ref(props.saved.map((component) => ({ ...component })))
 
-async function confirm() {
+function confirm() {
   const items = components.value.map(({ product, quantity }) => ({ productId: product.id, quantity }))
-  if (await run({ productId: props.product.id, components: items })) emit('done')
+  return action.run({ productId: props.product.id, components: items })
 }
 </script>
 
 <template>
   <FormDialog
-    open
-    wide
+    width="2xl"
     :title="$t('consoleProducts.bundle.contents')"
     :text="$t('consoleProducts.bundle.help')"
     :confirm="$t('console.save')"
     :disabled="saved.length + components.length === 0"
-    :pending="pending"
-    :errors="userErrors"
-    :fault="fault"
-    @update:open="emit('close')"
-    @confirm="confirm"
+    :action="action"
+    :submit="confirm"
   >
     <SearchPicker
       v-if="components.length < MAX_COMPONENTS"

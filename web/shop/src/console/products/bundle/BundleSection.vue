@@ -25,7 +25,6 @@ function edit() {
 }
 
 function finish() {
-  isEditing.value = false
   reload()
   emit('changed')
 }
