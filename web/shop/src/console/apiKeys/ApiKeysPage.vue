@@ -3,23 +3,23 @@ import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import { usePolledQuery } from '../parts/data/usePolledQuery'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
+import ListPage from '../parts/lists/ListPage.vue'
+import { useList } from '../parts/lists/useList'
 import CopyId from '../parts/values/CopyId.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
 import PermissionList from '../parts/access/PermissionList.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { statusOf } from './apiKeys'
 import type { ApiKey } from './apiKeys'
 import CreateApiKeyDialog from './CreateApiKeyDialog.vue'
-import { RevokeApiKeyMutation } from './documents'
-import { useApiKeys } from './useApiKeys'
+import { ApiKeysQuery, RevokeApiKeyMutation } from './documents'
 
+const EVERY_MS = 10_000
+const PER_PAGE = 50
 const LOOKS = {
   active: { icon: 'i-lucide-circle-check', tone: 'good' },
   expired: { icon: 'i-lucide-clock', tone: 'warning' },
@@ -30,40 +30,39 @@ const { t } = useI18n()
 const { dateTime } = useFormat()
 const { can } = useSession()
 const { paging } = useFilters()
-const { keys, next, error, fetching, refresh } = useApiKeys(() => paging.after)
+const variables = () => ({ first: PER_PAGE, after: paging.after })
+const list = useList(usePolledQuery({ query: ApiKeysQuery, variables }, EVERY_MS), (data) => data.apiKeys)
 
 const mcpUrl = `${location.origin}/mcp`
 const isCreating = ref(false)
 const revoking = shallowRef<ApiKey | null>(null)
 const revocation = useAction(RevokeApiKeyMutation)
 
-const keyOf = ({ id }: ApiKey) => id
 const columns = computed(() => [
   { id: 'name', header: t('consoleApiKeys.name'), class: 'w-full' },
   { id: 'status', header: t('consoleApiKeys.status') },
   { id: 'used', header: t('consoleApiKeys.lastUsed'), class: 'max-sm:hidden' },
   { id: 'created', header: t('consoleApiKeys.created'), class: 'max-xl:hidden' },
   { id: 'expires', header: t('consoleApiKeys.expires'), class: 'max-md:hidden' },
-  ...(can('SYSTEM_WRITE') ? [{ id: 'actions', header: t('consoleApiKeys.actions'), hideHeader: true }] : []),
+  { id: 'actions', header: t('consoleApiKeys.actions'), hideHeader: true, hidden: !can('SYSTEM_WRITE') },
 ])
 </script>
 
 <template>
-  <PageHead :title="$t('consoleApiKeys.title')" :text="$t('consoleApiKeys.lead')">
-    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
-      {{ $t('consoleApiKeys.create.action') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error && keys.length === 0" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="keys"
+  <ListPage
+    :title="$t('consoleApiKeys.title')"
+    :text="$t('consoleApiKeys.lead')"
+    :list="list"
+    :paging="paging"
     :columns="columns"
-    :label="$t('consoleApiKeys.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consoleApiKeys.empty.title'), text: $t('consoleApiKeys.empty.text') }"
+    keep-rows-on-error
   >
+    <template #buttons>
+      <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+        {{ $t('consoleApiKeys.create.action') }}
+      </UButton>
+    </template>
     <template #name="{ row }">
       <div class="whitespace-normal [overflow-wrap:anywhere]">
         <p class="font-medium text-highlighted">{{ row.name }}</p>
@@ -94,13 +93,12 @@ const columns = computed(() => [
         {{ $t('consoleApiKeys.revoke.action') }}
       </UButton>
     </template>
-  </DataTable>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
   <p class="mt-6 text-sm text-toned">
     {{ $t('consoleApiKeys.assistant.text') }}
     <CopyId :id="mcpUrl" :label="$t('consoleApiKeys.assistant.url')" whole />
   </p>
-  <CreateApiKeyDialog v-if="isCreating" @created="refresh" @close="isCreating = false" />
+  <CreateApiKeyDialog v-if="isCreating" @created="list.refresh" @close="isCreating = false" />
   <FormDialog
     v-if="revoking"
     destructive

@@ -30,7 +30,6 @@ const columns = computed(() => [
       :columns="columns"
       :label="$t('consoleApps.calls.title')"
       :row-key="keyOf"
-      :fetching="false"
       :empty="{ title: $t('consoleApps.calls.none'), text: $t('consoleApps.calls.noneText') }"
     >
       <template #type="{ row }">

@@ -3,9 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import FaultNotice from '@/ui/FaultNotice.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import DataTable from '../parts/lists/DataTable.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import AppHealth from './AppHealth.vue'
 import CreateAppDialog from './CreateAppDialog.vue'
 import { useApps } from './useApps'
@@ -13,10 +11,9 @@ import type { App } from './useApps'
 
 const { t } = useI18n()
 const { isAdmin } = useSession()
-const { apps, error, fetching, refresh } = useApps()
+const list = useApps()
 const isCreating = ref(false)
 
-const keyOf = ({ id }: App) => id
 const capabilitiesOf = (app: App) => app.capabilities.map((name) => t(`consoleApps.${name}.name`)).join(', ')
 const columns = computed(() => [
   { id: 'name', header: t('consoleApps.name'), class: 'w-full' },
@@ -25,19 +22,16 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <PageHead :title="$t('consoleApps.title')" :text="$t('consoleApps.lead')">
-    <UButton v-if="isAdmin" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleApps.create') }}</UButton>
-  </PageHead>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="apps"
+  <ListPage
+    :title="$t('consoleApps.title')"
+    :text="$t('consoleApps.lead')"
+    :list="list"
     :columns="columns"
-    :label="$t('consoleApps.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consoleApps.empty.title'), text: $t('consoleApps.empty.text') }"
   >
+    <template #buttons>
+      <UButton v-if="isAdmin" icon="i-lucide-plus" @click="isCreating = true">{{ $t('consoleApps.create') }}</UButton>
+    </template>
     <template #name="{ row }">
       <div class="wrap-anywhere whitespace-normal">
         <RouterLink
@@ -51,6 +45,6 @@ const columns = computed(() => [
       </div>
     </template>
     <template #health="{ row }"><AppHealth :app="row" /></template>
-  </DataTable>
+  </ListPage>
   <CreateAppDialog v-if="isCreating" @close="isCreating = false" />
 </template>

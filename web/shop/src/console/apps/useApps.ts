@@ -1,6 +1,7 @@
 import { computed } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { AppQuery, AppsQuery } from './documents'
 import type { AppFields } from './documents'
 
@@ -13,10 +14,7 @@ const EVERY_MS = 5_000
 export const mayHide = (app: Pick<App, 'capabilities' | 'hidesMethods'>) => app.hidesMethods && app.capabilities.includes('SHIPPING_RATES')
 export const hasTestMode = ({ capabilities }: Pick<App, 'capabilities'>) => capabilities.includes('PAYMENT') || capabilities.includes('LABELS')
 
-export function useApps() {
-  const { data, error, fetching, refresh } = usePolledQuery({ query: AppsQuery, variables: {}, requestPolicy: 'network-only' }, EVERY_MS)
-  return { apps: computed(() => data.value?.apps ?? []), error, fetching, refresh }
-}
+export const useApps = () => useList(usePolledQuery({ query: AppsQuery, requestPolicy: 'network-only' }, EVERY_MS), (data) => data.apps)
 
 /** `app` is undefined while it loads, and null if there is none. */
 export function useApp(id: () => string) {

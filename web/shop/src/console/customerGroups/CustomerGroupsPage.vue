@@ -4,12 +4,10 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
-import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { DeleteCustomerGroupMutation } from './documents'
 import GroupDialog from './GroupDialog.vue'
@@ -38,24 +36,21 @@ const deleting = shallowRef<CustomerGroup>()
 </script>
 
 <template>
-  <PageHead :title="$t('consoleCustomerGroups.title')" :text="$t('consoleCustomerGroups.lead')">
-    <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">
-      {{ $t('consolePriceLists.title') }}
-    </UButton>
-    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">
-      {{ $t('consoleCustomerGroups.new') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="groups"
+  <ListPage
+    :title="$t('consoleCustomerGroups.title')"
+    :text="$t('consoleCustomerGroups.lead')"
+    :list="{ rows: groups, error, fetching, refresh }"
     :columns="columns"
-    :label="$t('consoleCustomerGroups.title')"
-    :row-key="(group: CustomerGroup) => group.id"
-    :fetching="fetching"
     :empty="{ title: $t('consoleCustomerGroups.empty.title'), text: $t('consoleCustomerGroups.empty.text') }"
   >
+    <template #buttons>
+      <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">
+        {{ $t('consolePriceLists.title') }}
+      </UButton>
+      <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">
+        {{ $t('consoleCustomerGroups.new') }}
+      </UButton>
+    </template>
     <template #name="{ row }">
       <RouterLink
         :to="withChanges({ group: row.id })"
@@ -81,7 +76,7 @@ const deleting = shallowRef<CustomerGroup>()
         />
       </div>
     </template>
-  </DataTable>
+  </ListPage>
   <GroupMembers v-if="opened" :group="opened" />
   <GroupDialog v-if="editing !== undefined" :group="editing" @saved="refresh" @close="editing = undefined" />
   <FormDialog

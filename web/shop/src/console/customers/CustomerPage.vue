@@ -26,7 +26,7 @@ const props = defineProps<{ id: string }>()
 const router = useRouter()
 const { can } = useSession()
 const { date, number, formatDate } = useFormat()
-const { customer, account, error, fetching, retry } = useCustomerWithAccount(() => props.id)
+const { customer, account, error, fetching, refresh } = useCustomerWithAccount(() => props.id)
 const name = computed(() => customer.value?.name ?? customer.value?.email ?? account.value?.email)
 const phone = computed(() => customer.value?.phone ?? customer.value?.addresses.find((address) => address.phone)?.phone)
 const lastOrder = computed(() => customer.value && lastOrderAt(customer.value))
@@ -34,7 +34,8 @@ usePageTitle(() => name.value)
 
 const isEditing = ref(false)
 /** A new email address may merge the customer into a record with another id. */
-const show = (id: string) => (id === props.id ? retry() : router.replace({ name: 'console-customer', params: { id } }))
+const show = (id: string) =>
+  id === props.id ? refresh() : router.replace({ name: 'console-customer', params: { id } })
 </script>
 
 <template>
@@ -59,7 +60,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
       {{ $t('consoleDrafts.create') }}
     </UButton>
   </PageHead>
-  <FaultNotice v-if="error" :fault="error" class="mb-8" @retry="retry" />
+  <FaultNotice v-if="error" :fault="error" class="mb-8" @retry="refresh" />
   <div v-if="customer" class="space-y-8">
     <dl
       class="grid grid-cols-2 gap-4 border-y border-default py-4 md:grid-cols-4 [&_dd]:text-lg [&_dd]:font-semibold [&_dt]:text-sm [&_dt]:text-muted"
@@ -124,7 +125,7 @@ const show = (id: string) => (id === props.id ? retry() : router.replace({ name:
             </dd>
           </DetailList>
         </section>
-        <AppPanels place="CUSTOMER" :object-id="customer.id" @ran="retry" />
+        <AppPanels place="CUSTOMER" :object-id="customer.id" @ran="refresh" />
         <AccountGroup :account-id="account?.isGuest ? undefined : account?.id" />
         <CustomerAddresses :customer="customer" />
         <CustomerAccount v-if="account" :account="account" :record-id="customer.id" @email-changed="show(account.id)" />

@@ -30,7 +30,6 @@ const columns = computed(() => [
     :rows="customers"
     :columns="columns"
     :label="$t('console.customers')"
-    :row-key="(customer: Customer) => customer.id"
     :fetching="fetching"
     :empty="{ title: $t('consoleCustomers.none'), text: emptyText }"
   >

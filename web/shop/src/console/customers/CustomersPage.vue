@@ -4,13 +4,11 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useShop } from '@/shop/useShop'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import ExportButton from '../parts/files/ExportButton.vue'
 import { readInteger } from '../parts/forms/numbers'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { useReading } from '../parts/data/useReading'
@@ -31,7 +29,7 @@ const { can } = useSession()
 const { shop } = useShop()
 const { region } = useFormat()
 const read = useReading()
-const { filters, paging, change, retype } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
+const { filters, paging, picked, typed } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
 
 const flagOf = (text: string) => (text ? text === 'yes' : null)
 const filter = computed(() => ({
@@ -42,11 +40,7 @@ const filter = computed(() => ({
   hasAccount: flagOf(filters.value.account),
 }))
 const isFiltered = computed(() => Object.values(filter.value).some((value) => value !== null))
-const { customers, next, error, fetching, retry } = useCustomers(() => ({
-  ...filter.value,
-  first: PER_PAGE,
-  after: paging.after,
-}))
+const list = useCustomers(() => ({ ...filter.value, first: PER_PAGE, after: paging.after }))
 
 const optionsOf = (name: keyof typeof CHOICES) =>
   ['', ...CHOICES[name]].map((value) => ({ value, text: t(`consoleCustomers.filters.${name}.${value || 'all'}`) }))
@@ -57,51 +51,42 @@ const isCreating = ref(false)
 </script>
 
 <template>
-  <PageHead :title="$t('console.customers')">
-    <ExportButton
-      v-if="customers.length > 0"
-      :key="JSON.stringify(filter)"
-      file-name="customers.csv"
-      :columns="CSV_COLUMNS"
-      :page-at="exportPage"
-      :rows-of="rowsOf"
-    />
-    <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
-      {{ $t('consoleCustomers.add') }}
-    </UButton>
-  </PageHead>
-  <div class="mb-5 grid grid-cols-2 gap-2 md:flex md:flex-wrap">
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleCustomers.search')"
-      class="col-span-2 grow"
-      @update:model-value="retype({ q: $event })"
-    />
-    <SelectField
-      v-for="(_, name) in CHOICES"
-      :key="name"
-      :model-value="filters[name]"
-      :label="$t(`consoleCustomers.filters.${name}.label`)"
-      :options="optionsOf(name)"
-      label-hidden
-      @update:model-value="change({ [name]: $event })"
-    />
-    <SearchBox
-      :model-value="filters.tag"
-      :label="$t('consoleCustomers.filters.tag')"
-      class="md:w-36"
-      @update:model-value="retype({ tag: $event })"
-    />
-  </div>
-  <FaultNotice v-if="error && customers.length === 0" :fault="error" @retry="retry" />
-  <template v-else>
-    <CustomerTable
-      :customers="customers"
-      :fetching="fetching"
-      :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')"
-    />
-    <PageTurner :paging="paging" :next="next" />
-  </template>
+  <ListPage :title="$t('console.customers')" :list="list" :paging="paging" keep-rows-on-error>
+    <template #buttons>
+      <ExportButton
+        v-if="list.rows.length > 0"
+        :key="JSON.stringify(filter)"
+        file-name="customers.csv"
+        :columns="CSV_COLUMNS"
+        :page-at="exportPage"
+        :rows-of="rowsOf"
+      />
+      <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+        {{ $t('consoleCustomers.add') }}
+      </UButton>
+    </template>
+    <template #above>
+      <div class="mb-5 grid grid-cols-2 gap-2 md:flex md:flex-wrap">
+        <SearchBox v-model="typed.q" :label="$t('consoleCustomers.search')" class="col-span-2 grow" />
+        <SelectField
+          v-for="(_, name) in CHOICES"
+          :key="name"
+          v-model="picked[name]"
+          :label="$t(`consoleCustomers.filters.${name}.label`)"
+          :options="optionsOf(name)"
+          label-hidden
+        />
+        <SearchBox v-model="typed.tag" :label="$t('consoleCustomers.filters.tag')" class="md:w-36" />
+      </div>
+    </template>
+    <template #table>
+      <CustomerTable
+        :customers="list.rows"
+        :fetching="list.fetching"
+        :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')"
+      />
+    </template>
+  </ListPage>
   <CustomerDialog
     v-if="isCreating"
     @saved="router.push({ name: 'console-customer', params: { id: $event } })"

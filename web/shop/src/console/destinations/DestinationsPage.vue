@@ -3,11 +3,10 @@ import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { WORLD } from '@/checkout/address/countries'
 import { taxKindOf } from '@/checkout/shipping/destinations'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
-import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
@@ -27,7 +26,7 @@ const { can } = useSession()
 const { t } = useI18n()
 const percent = usePercentText()
 const { nameOf, labelOf } = useDestinationNames()
-const { data, error, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
+const { data, error, fetching, refresh } = usePolledQuery({ query: DestinationTableQuery, variables: {} }, EVERY_MS)
 const rows = computed(() => zonesOf(data.value?.destinations ?? []))
 
 /** A shared method is listed once per country under one id, so the cache keeps only one of its countries. */
@@ -110,53 +109,52 @@ function finish(zoneWarnings: string[] = []) {
     </UButton>
   </div>
   <VatSchemeSetting v-if="rows.length > 0" />
-  <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
-  <LoadingLines v-else-if="!data" :count="6" />
-  <div v-else-if="rows.length === 0" class="border-t border-default py-10">
-    <p class="font-semibold text-highlighted">{{ $t('consoleDestinations.empty.title') }}</p>
-    <p class="mt-1 max-w-prose text-sm text-muted">{{ $t('consoleDestinations.empty.text') }}</p>
-  </div>
-  <section
-    v-for="row in rows"
-    :key="keyOf(row)"
-    :aria-label="$t('consoleDestinations.zone', labelOf(row))"
-    class="max-w-4xl border-t border-default py-5"
+  <ListPage
+    :list="{ rows, error, fetching, refresh }"
+    :empty="{ title: $t('consoleDestinations.empty.title'), text: $t('consoleDestinations.empty.text') }"
   >
-    <div class="flex items-start justify-between gap-3">
-      <div class="min-w-0">
-        <h2 class="font-semibold text-highlighted">{{ $t('consoleDestinations.zone', labelOf(row)) }}</h2>
-        <p class="mt-0.5 text-sm text-muted">
-          {{ $t('consoleDestinations.tax') }}: {{ taxText(row) }} · {{ $t('consoleDestinations.shippingTax') }}:
-          {{ $t(`consoleDestinations.shippingTaxes.${row.shippingTax}`) }}
-        </p>
+    <section
+      v-for="row in rows"
+      :key="keyOf(row)"
+      :aria-label="$t('consoleDestinations.zone', labelOf(row))"
+      class="max-w-4xl border-t border-default py-5"
+    >
+      <div class="flex items-start justify-between gap-3">
+        <div class="min-w-0">
+          <h2 class="font-semibold text-highlighted">{{ $t('consoleDestinations.zone', labelOf(row)) }}</h2>
+          <p class="mt-0.5 text-sm text-muted">
+            {{ $t('consoleDestinations.tax') }}: {{ taxText(row) }} · {{ $t('consoleDestinations.shippingTax') }}:
+            {{ $t(`consoleDestinations.shippingTaxes.${row.shippingTax}`) }}
+          </p>
+        </div>
+        <div v-if="can('SETTINGS_WRITE')" class="flex shrink-0">
+          <UButton
+            icon="i-lucide-pencil"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            :aria-label="$t('consoleDestinations.changeOf', labelOf(row))"
+            @click="set(row)"
+          />
+          <UButton
+            icon="i-lucide-trash-2"
+            color="neutral"
+            variant="ghost"
+            size="sm"
+            :aria-label="$t('consoleDestinations.removeOf', labelOf(row))"
+            @click="removing = row"
+          />
+        </div>
       </div>
-      <div v-if="can('SETTINGS_WRITE')" class="flex shrink-0">
-        <UButton
-          icon="i-lucide-pencil"
-          color="neutral"
-          variant="ghost"
-          size="sm"
-          :aria-label="$t('consoleDestinations.changeOf', labelOf(row))"
-          @click="set(row)"
-        />
-        <UButton
-          icon="i-lucide-trash-2"
-          color="neutral"
-          variant="ghost"
-          size="sm"
-          :aria-label="$t('consoleDestinations.removeOf', labelOf(row))"
-          @click="removing = row"
-        />
-      </div>
-    </div>
-    <details v-if="row.zoneId" class="text-sm text-muted">
-      <summary class="w-fit cursor-pointer py-1">
-        {{ $t('consoleDestinations.countries.count', row.countries.length) }}
-      </summary>
-      {{ countriesText(row) }}
-    </details>
-    <ZoneMethods :zone="row" :methods="methodsOf(row)" @changed="refresh" />
-  </section>
+      <details v-if="row.zoneId" class="text-sm text-muted">
+        <summary class="w-fit cursor-pointer py-1">
+          {{ $t('consoleDestinations.countries.count', row.countries.length) }}
+        </summary>
+        {{ countriesText(row) }}
+      </details>
+      <ZoneMethods :zone="row" :methods="methodsOf(row)" @changed="refresh" />
+    </section>
+  </ListPage>
   <SetDestinationDialog
     v-if="isSetting && data"
     :zones="rows"

@@ -1,13 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { methodOf } from './discountForm'
@@ -20,11 +17,8 @@ const { can } = useSession()
 const { t } = useI18n()
 const { number } = useFormat()
 const { titleOf, offerOf, periodOf, sumsOf } = useDiscountTexts()
-const { filters, paging, retype } = useFilters('q')
-const { discounts, next, error, fetching, refresh } = useDiscounts(() => ({
-  after: paging.after,
-  search: filters.value.q || null,
-}))
+const { filters, paging, typed } = useFilters('q')
+const list = useDiscounts(() => ({ after: paging.after, search: filters.value.q || null }))
 
 const columns = computed(() => [
   { id: 'title', header: t('consoleDiscounts.discount'), class: 'w-full min-w-40 whitespace-normal' },
@@ -45,47 +39,37 @@ const usageOf = ({ usageCount, usageLimit }: Discount) =>
 </script>
 
 <template>
-  <PageHead :title="$t('consoleDiscounts.title')" :text="$t('consoleDiscounts.lead')">
-    <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">
-      {{ $t('consolePriceLists.new.sale.title') }}
-    </UButton>
-    <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">
-      {{ $t('consoleDiscounts.new') }}
-    </UButton>
-  </PageHead>
-  <SearchBox
-    :model-value="filters.q"
-    :label="$t('consoleDiscounts.search')"
-    class="mb-5 max-w-lg"
-    @update:model-value="retype({ q: $event })"
-  />
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <template v-else>
-    <DataTable
-      :rows="discounts"
-      :columns="columns"
-      :label="$t('consoleDiscounts.title')"
-      :row-key="(discount: Discount) => discount.id"
-      :fetching="fetching"
-      :empty="empty"
-    >
-      <template #title="{ row }">
-        <RouterLink
-          :to="{ name: 'console-discount', params: { id: row.id } }"
-          class="font-medium wrap-anywhere text-highlighted after:absolute after:inset-0 hover:underline"
-        >
-          {{ titleOf(row) }}
-        </RouterLink>
-        <p class="wrap-anywhere text-muted">{{ detailOf(row) }}</p>
-      </template>
-      <template #status="{ row }"><DiscountStatus :status="row.status" /></template>
-      <template #method="{ row }">{{ $t(`consoleDiscounts.methods.${methodOf(row)}`) }}</template>
-      <template #period="{ row }">
-        <span class="text-muted">{{ periodOf(row) }}</span>
-      </template>
-      <template #used="{ row }">{{ usageOf(row) }}</template>
-      <template #revenue="{ row }">{{ sumsOf(row.revenue) }}</template>
-    </DataTable>
-    <PageTurner :paging="paging" :next="next" />
-  </template>
+  <ListPage
+    :title="$t('consoleDiscounts.title')"
+    :text="$t('consoleDiscounts.lead')"
+    :list="list"
+    :paging="paging"
+    :columns="columns"
+    :empty="empty"
+  >
+    <template #buttons>
+      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">
+        {{ $t('consolePriceLists.new.sale.title') }}
+      </UButton>
+      <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">
+        {{ $t('consoleDiscounts.new') }}
+      </UButton>
+    </template>
+    <template #above>
+      <SearchBox v-model="typed.q" :label="$t('consoleDiscounts.search')" class="mb-5 max-w-lg" />
+    </template>
+    <template #title="{ row }">
+      <RowLink :to="{ name: 'console-discount', params: { id: row.id } }" class="wrap-anywhere">
+        {{ titleOf(row) }}
+      </RowLink>
+      <p class="wrap-anywhere text-muted">{{ detailOf(row) }}</p>
+    </template>
+    <template #status="{ row }"><DiscountStatus :status="row.status" /></template>
+    <template #method="{ row }">{{ $t(`consoleDiscounts.methods.${methodOf(row)}`) }}</template>
+    <template #period="{ row }">
+      <span class="text-muted">{{ periodOf(row) }}</span>
+    </template>
+    <template #used="{ row }">{{ usageOf(row) }}</template>
+    <template #revenue="{ row }">{{ sumsOf(row.revenue) }}</template>
+  </ListPage>
 </template>

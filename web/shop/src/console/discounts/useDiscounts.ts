@@ -1,15 +1,13 @@
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
-import { usePagedList } from '@/graphql/usePagedList'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { DiscountQuery, DiscountsQuery } from './documents'
 
 const EVERY_MS = 10_000
 
 export function useDiscounts(variables: () => VariablesOf<typeof DiscountsQuery>) {
-  const { data, error, fetching, refresh } = usePolledQuery({ query: DiscountsQuery, variables: computed(variables) }, EVERY_MS)
-  const { nodes: discounts, next } = usePagedList(() => data.value?.discounts)
-  return { discounts, next, error, fetching, refresh }
+  return useList(usePolledQuery({ query: DiscountsQuery, variables }, EVERY_MS), (data) => data.discounts)
 }
 
 /** `discount` is undefined while it loads, and null if there is none. */

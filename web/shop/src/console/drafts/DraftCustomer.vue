@@ -24,7 +24,7 @@ const { can } = useSession()
 const { shop } = useShop()
 const vatCheck = computed(() => props.preview.prices?.vatIdCheck)
 const search = ref('')
-const { customers, error, fetching } = useCustomers(
+const customers = useCustomers(
   () => ({ first: 10, q: search.value }),
   () => !search.value,
 )
@@ -62,9 +62,7 @@ function pick(customer: Customer) {
       name="customer"
       :label="$t('consoleDrafts.findCustomer')"
       :placeholder="$t('consoleCustomers.search')"
-      :items="customers"
-      :fetching="fetching"
-      :fault="error"
+      :results="customers"
       @pick="pick"
     >
       <p class="font-medium text-highlighted">{{ item.name }}</p>

@@ -21,7 +21,7 @@ const props = defineProps<{ currency: string; unitPrices?: readonly Money[] }>()
 const lines = defineModel<Line[]>({ required: true })
 const { t, locale } = useI18n()
 const search = ref('')
-const { products, error, fetching } = useProductSearch(search)
+const products = useProductSearch(search)
 const list = useTemplateRef('list')
 const rows = computed(() =>
   lines.value.map((line, index) => {
@@ -58,9 +58,7 @@ async function addCustom() {
       name="items"
       :label="$t('consoleDrafts.addProduct')"
       :placeholder="$t('consoleDrafts.productHint')"
-      :items="products"
-      :fetching="fetching"
-      :fault="error"
+      :results="products"
       @pick="lines = withLine(lines, $event)"
     >
       <ProductSummary :product="item" />

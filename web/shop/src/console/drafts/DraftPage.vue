@@ -10,7 +10,7 @@ import { useDraft } from './useDrafts'
 
 const props = defineProps<{ id: string }>()
 const router = useRouter()
-const { draft, error, fetching, retry } = useDraft(() => props.id)
+const { draft, error, fetching, refresh } = useDraft(() => props.id)
 </script>
 
 <template>
@@ -37,7 +37,7 @@ const { draft, error, fetching, retry } = useDraft(() => props.id)
     />
     <DraftEditor v-else :key="draft.id" :draft="draft" />
   </template>
-  <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
+  <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
   <USkeleton v-else-if="fetching" class="h-64 w-full" />
   <p v-else class="border-t border-default py-10 text-muted">{{ $t('console.errors.DRAFT_ORDER_NOT_FOUND') }}</p>
 </template>

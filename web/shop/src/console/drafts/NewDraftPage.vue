@@ -6,7 +6,7 @@ import { useFilters } from '../parts/lists/useFilters'
 import DraftEditor from './DraftEditor.vue'
 
 const customerId = useFilters('customer').filters.value.customer
-const { customer, error, fetching, retry } = useCustomer(() => customerId)
+const { customer, error, fetching, refresh } = useCustomer(() => customerId)
 </script>
 
 <template>
@@ -14,7 +14,7 @@ const { customer, error, fetching, retry } = useCustomer(() => customerId)
     :title="$t('consoleDrafts.create')"
     :up="{ to: { name: 'console-drafts' }, text: $t('consoleDrafts.title') }"
   />
-  <FaultNotice v-if="error && !customer" :fault="error" @retry="retry" />
+  <FaultNotice v-if="error && !customer" :fault="error" @retry="refresh" />
   <USkeleton v-else-if="fetching && !customer" class="h-64 w-full" />
   <DraftEditor v-else :customer="customer" />
 </template>

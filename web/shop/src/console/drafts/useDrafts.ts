@@ -5,40 +5,25 @@ import type { Ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import type { VariablesOf } from '@/graphql/tada'
-import { usePagedList } from '@/graphql/usePagedList'
-import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { DraftMarketsQuery, DraftPreviewQuery, DraftProductsQuery, DraftQuery, DraftsQuery } from './documents'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
+import { useList } from '../parts/lists/useList'
+import { DraftMarketsQuery, DraftPreviewQuery, DraftProductsQuery, DraftQuery } from './documents'
 import type { Draft } from './draftForm'
 
 type Terms = VariablesOf<typeof DraftPreviewQuery>['input']
 
-const POLL_MS = 10_000
 const PREVIEW_DELAY_MS = 300
 
-export function useDrafts(after: () => string | null) {
-  const { data, ...query } = usePolledQuery({ query: DraftsQuery, variables: computed(() => ({ after: after() })) }, POLL_MS)
-  const { nodes: drafts, next } = usePagedList(() => data.value?.draftOrders)
-  return { ...query, drafts, next }
-}
-
 export function useDraft(id: () => string) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: DraftQuery,
-    variables: computed(() => ({ id: id() })),
-    requestPolicy: 'network-only',
-  })
-  return { draft: computed(() => data.value?.draftOrder), error, fetching, retry: () => executeQuery() }
+  const { data, ...query } = useFreshQuery({ query: DraftQuery, variables: () => ({ id: id() }), requestPolicy: 'network-only' })
+  return { ...query, draft: computed(() => data.value?.draftOrder) }
 }
 
 export function useProductSearch(text: Ref<string>) {
   const { can } = useSession()
-  const { data, error, fetching } = useQuery({
-    query: DraftProductsQuery,
-    variables: computed(() => ({ q: text.value, includeUnlisted: can('CATALOGUE_READ') })),
-    pause: computed(() => !text.value),
-    requestPolicy: 'network-only',
-  })
-  return { products: computed(() => data.value?.products.edges.map(({ node }) => node) ?? []), error, fetching }
+  const variables = () => ({ q: text.value, includeUnlisted: can('CATALOGUE_READ') })
+  const query = useFreshQuery({ query: DraftProductsQuery, variables, pause: () => !text.value, requestPolicy: 'network-only' })
+  return useList(query, (data) => data.products.edges.map(({ node }) => node))
 }
 
 /** The methods that can pay a draft. A payment page is assumed until known, because the server checks it too. */

@@ -47,7 +47,7 @@ const destination = ref<Destination>('')
 const notifyCustomer = ref(true)
 
 const search = ref('')
-const { products, error: searchFault, fetching } = useProductSearch(search)
+const products = useProductSearch(search)
 
 const edit = computed(() => {
   const changes = changesOf(rows.value, currency, shipping.value.trim() || (isWithheld.value ? '0' : ''))
@@ -125,9 +125,7 @@ async function confirm() {
       name="add"
       :label="$t('consoleDrafts.addProduct')"
       :placeholder="$t('consoleDrafts.productHint')"
-      :items="products.filter(({ giftCard }) => !giftCard)"
-      :fetching="fetching"
-      :fault="searchFault"
+      :results="{ ...products, rows: products.rows.filter(({ giftCard }) => !giftCard) }"
       @pick="change(withUnit(rows, $event))"
     >
       <ProductSummary :product="item" />

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
 import FieldControl from '@/fields/FieldControl.vue'
 import { fieldProblem, fieldText } from '@/fields/fieldValue'
 import type { Field } from '@/fields/fieldValue'
 import { PageTableQuery } from '../pages/documents'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import DescriptionField from '../products/DescriptionField.vue'
 import { isBasicHtml } from './basicHtml'
 
@@ -13,11 +13,7 @@ import { isBasicHtml } from './basicHtml'
 const props = defineProps<{ field: Field; error?: string; hint?: string }>()
 const value = defineModel<string>({ default: '' })
 const { can } = useSession()
-const { data } = useQuery({
-  query: PageTableQuery,
-  pause: props.field.type !== 'PAGE',
-  requestPolicy: 'cache-and-network',
-})
+const { data } = useFreshQuery({ query: PageTableQuery, pause: props.field.type !== 'PAGE' })
 
 const control = computed<Field>(() => {
   const field = { ...props.field, required: false }

@@ -3,11 +3,9 @@ import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { RemoveFieldMutation } from './documents'
 import FieldDialog from './FieldDialog.vue'
 import { useFieldDefinitions } from './useFieldDefinitions'
@@ -29,21 +27,19 @@ const removing = shallowRef<FieldDefinition>()
 </script>
 
 <template>
-  <PageHead :title="$t('consoleFields.title')" :text="$t('consoleFields.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="editing = null">
-      {{ $t('consoleFields.add') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="definitions"
+  <ListPage
+    :title="$t('consoleFields.title')"
+    :text="$t('consoleFields.lead')"
+    :list="{ rows: definitions, error, fetching, refresh }"
     :columns="columns"
-    :label="$t('consoleFields.title')"
     :row-key="(field: FieldDefinition) => field.owner + field.key"
-    :fetching="fetching"
     :empty="{ title: $t('consoleFields.empty'), text: $t('consoleFields.examples') }"
   >
+    <template #buttons>
+      <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="editing = null">
+        {{ $t('consoleFields.add') }}
+      </UButton>
+    </template>
     <template #label="{ row }">
       <p class="font-medium wrap-anywhere text-highlighted">{{ row.label }}</p>
       <p class="wrap-anywhere text-muted">{{ $t(`consoleFields.types.${row.type}`) }} · {{ row.key }}</p>
@@ -63,7 +59,7 @@ const removing = shallowRef<FieldDefinition>()
         />
       </div>
     </template>
-  </DataTable>
+  </ListPage>
   <FieldDialog
     v-if="editing !== undefined"
     :field="editing"

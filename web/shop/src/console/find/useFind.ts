@@ -1,10 +1,10 @@
-import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useCustomers } from '../customers/useCustomers'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import { useLacks } from '../parts/access/useLacks'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { filterOf } from '../products/productFilter'
 import { FindQuery, FoundProductsQuery } from './documents'
 
@@ -18,28 +18,23 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   const imported = useImportedOrders(() => (toValue(text) ? { first: 10, q: toValue(text) } : null))
   const lacksCatalogue = useLacks('CATALOGUE_READ')
   const skipsProducts = computed(() => lacksCatalogue.value || /^$|@|^[\da-f-]{36}$|.{100}/i.test(toValue(text)))
-  const catalogue = useQuery({
-    query: FoundProductsQuery,
-    variables: computed(() => ({ filter: filterOf({ q: toValue(text), category: '', stock: '', status: '' }) })),
-    pause: skipsProducts,
-    requestPolicy: 'cache-and-network',
-  })
+  const variables = () => ({ filter: filterOf({ q: toValue(text), category: '', stock: '', status: '' }) })
+  const catalogue = useFreshQuery({ query: FoundProductsQuery, variables, pause: skipsProducts })
   const products = computed(() => (skipsProducts.value ? [] : (catalogue.data.value?.products.edges.map(({ node }) => node) ?? [])))
   const { can } = useSession()
   const maySearch = computed(() => can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ'))
-  const { data, error, fetching, executeQuery } = useQuery({
+  const { data, error, fetching, refresh } = useFreshQuery({
     query: FindQuery,
     variables: computed(() => ({ text: toValue(text), id: toValue(text), withCustomers: !lacksCustomers.value })),
     pause: computed(() => !maySearch.value || toValue(text) === ''),
-    requestPolicy: 'cache-and-network',
   })
   const found = computed(() => {
     const result = maySearch.value || toValue(text) === '' ? data.value : NOTHING
-    if (!result?.search || byName.fetching.value || imported.fetching.value || catalogue.fetching.value) return undefined
+    if (!result?.search || byName.fetching || imported.fetching.value || catalogue.fetching.value) return undefined
     const { search, customer } = result
-    const customers = customer ? [customer] : byName.customers.value
+    const customers = customer ? [customer] : byName.rows
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
-    return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.next.value !== null }
+    return { ...search, customers, users, hasMore: search.truncated.length > 0 || byName.next !== null }
   })
   return {
     found,
@@ -51,8 +46,8 @@ export function useFind(text: MaybeRefOrGetter<string>) {
       const { customers, orders, users, deadLetters, unsentEvents } = found.value
       return products.value.length + customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
     }),
-    error: computed(() => error.value ?? byName.error.value),
-    fetching: computed(() => fetching.value || byName.fetching.value || imported.fetching.value || catalogue.fetching.value),
-    retry: () => Promise.all([executeQuery({ requestPolicy: 'network-only' }), byName.error.value && byName.retry(), catalogue.error.value && catalogue.executeQuery()]),
+    error: computed(() => error.value ?? byName.error),
+    fetching: computed(() => fetching.value || byName.fetching || imported.fetching.value || catalogue.fetching.value),
+    retry: () => Promise.all([refresh(), byName.error && byName.refresh(), catalogue.error.value && catalogue.refresh()]),
   }
 }

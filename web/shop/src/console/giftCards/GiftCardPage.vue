@@ -45,7 +45,7 @@ const actions = computed<Action[]>(() => {
 })
 
 const rows = computed(
-  () => card.value?.transactions?.map((entry, index) => ({ ...entry, key: String(index) })).reverse() ?? [],
+  () => card.value?.transactions?.map((entry, index) => ({ ...entry, id: String(index) })).reverse() ?? [],
 )
 const columns = computed(() => [
   { id: 'kind', header: t('consoleGiftCards.transaction'), class: 'w-full whitespace-normal' },
@@ -91,8 +91,6 @@ const columns = computed(() => [
         :rows="rows"
         :columns="columns"
         :label="$t('consoleGiftCards.transactions')"
-        :row-key="(row: (typeof rows)[number]) => row.key"
-        :fetching="false"
         :empty="{ title: $t('console.none') }"
       >
         <template #kind="{ row }">

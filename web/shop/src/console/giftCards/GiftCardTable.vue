@@ -4,8 +4,8 @@ import { useI18n } from 'vue-i18n'
 import type { ResultOf } from '@/graphql/tada'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
-import ConsoleLink from '../parts/access/ConsoleLink.vue'
 import DataTable from '../parts/lists/DataTable.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import type { GiftCardFields } from './documents'
 import GiftCardStatus from './GiftCardStatus.vue'
 
@@ -29,17 +29,13 @@ const columns = computed(() => [
     :rows="cards"
     :columns="columns"
     :label="$t('consoleGiftCards.title')"
-    :row-key="(card: GiftCard) => card.id"
     :fetching="fetching"
     :empty="{ title: $t('consoleGiftCards.none'), text: emptyText }"
   >
     <template #card="{ row }">
-      <ConsoleLink
-        :to="{ name: 'console-gift-card', params: { id: row.id } }"
-        class="font-medium text-highlighted after:absolute after:inset-0 hover:underline"
-      >
+      <RowLink :to="{ name: 'console-gift-card', params: { id: row.id } }">
         {{ $t('consoleGiftCards.ending', { last: row.lastCharacters }) }}
-      </ConsoleLink>
+      </RowLink>
       <p class="line-clamp-2 wrap-anywhere text-muted">
         {{
           row.note ?? $t(`consoleGiftCards.sources.${row.replaces ? 'imported' : row.source}`, { last: row.replaces })

@@ -7,7 +7,7 @@ import type { ImportedOrders } from './useImportedOrders'
 
 /** The first imported orders of a search or a customer. Renders nothing if there are none. */
 const props = defineProps<{ list: ImportedOrders }>()
-const { filter, orders, next, error, retry } = props.list
+const { filter, orders, next, error, refresh } = props.list
 </script>
 
 <template>
@@ -21,7 +21,7 @@ const { filter, orders, next, error, retry } = props.list
         {{ $t('consoleImportedOrders.all') }}
       </RouterLink>
     </SectionHead>
-    <FaultNotice v-if="error" :fault="error" @retry="retry" />
+    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <ImportedOrderTable v-else :orders="orders" />
   </section>
 </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import PaymentStatusTag from '../orders/PaymentStatusTag.vue'
 import DataTable from '../parts/lists/DataTable.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import type { ImportedOrderRow } from './documents'
 import FulfillmentTag from './FulfillmentTag.vue'
 
@@ -29,17 +29,13 @@ const columns = computed(() => [
     :rows="orders"
     :columns="columns"
     :label="$t('consoleImportedOrders.title')"
-    :row-key="(order: ImportedOrderRow) => order.id"
     :fetching="fetching"
     :empty="{ title: $t('consoleImportedOrders.none'), text: emptyText }"
   >
     <template #order="{ row }">
-      <RouterLink
-        :to="{ name: 'console-imported-order', params: { id: row.id } }"
-        class="font-mono text-[0.8125rem] font-medium text-highlighted after:absolute after:inset-0 hover:underline"
-      >
+      <RowLink :to="{ name: 'console-imported-order', params: { id: row.id } }" code>
         {{ row.number }}
-      </RouterLink>
+      </RowLink>
     </template>
     <template #date="{ row }">
       <time :datetime="row.placedAt" class="text-muted">{{ formatDate(row.placedAt, { dateStyle: 'medium' }) }}</time>

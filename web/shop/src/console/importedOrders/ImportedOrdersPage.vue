@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { useMayOpen } from '../parts/access/useMayOpen'
@@ -17,8 +16,8 @@ const MOVE = { name: 'console-move' }
 
 const { t } = useI18n()
 const mayOpen = useMayOpen()
-const { filters, paging, retype } = useFilters('tab', 'q', 'customer')
-const { orders, next, isRefused, error, fetching, retry } = useImportedOrders(() => {
+const { filters, paging, typed } = useFilters('tab', 'q', 'customer')
+const { orders, next, isRefused, error, fetching, refresh } = useImportedOrders(() => {
   const { q, customer } = filters.value
   return { first: PER_PAGE, after: paging.after, q: q || null, customerId: customer || null }
 })
@@ -48,20 +47,14 @@ const tabs = computed(() => [
     class="mb-4"
   />
   <ImportedSales v-if="filters.tab === 'sales'" />
-  <template v-else>
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleImportedOrders.search')"
-      class="mb-4"
-      @update:model-value="retype({ q: $event })"
-    />
-    <FaultNotice v-if="error" :fault="error" @retry="retry" />
-    <ImportedOrderTable
-      v-else
-      :orders="orders"
-      :fetching="fetching"
-      :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined"
-    />
-    <PageTurner :paging="paging" :next="next" />
-  </template>
+  <ListPage v-else :list="{ rows: orders, next, error, fetching, refresh }" :paging="paging">
+    <template #above><SearchBox v-model="typed.q" :label="$t('consoleImportedOrders.search')" class="mb-4" /></template>
+    <template #table>
+      <ImportedOrderTable
+        :orders="orders"
+        :fetching="fetching"
+        :empty-text="isRefused ? $t('consoleOrders.noEmailSearch') : undefined"
+      />
+    </template>
+  </ListPage>
 </template>

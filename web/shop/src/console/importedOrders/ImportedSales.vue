@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import DataTable from '../parts/lists/DataTable.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import ListPage from '../parts/lists/ListPage.vue'
+import { useList } from '../parts/lists/useList'
 import { ImportedSalesQuery } from './documents'
 import type { ImportedSalesRow } from './documents'
 
@@ -13,10 +13,8 @@ const EVERY_MS = 300_000
 
 const { t } = useI18n()
 const { formatDate, money, number } = useFormat()
-const { data, error, fetching, refresh } = usePolledQuery({ query: ImportedSalesQuery, variables: {} }, EVERY_MS)
-const rows = computed(() =>
-  data.value ? [...data.value.importedOrderReport.totals, ...data.value.importedOrderReport.months] : [],
-)
+const query = usePolledQuery({ query: ImportedSalesQuery }, EVERY_MS)
+const list = useList(query, ({ importedOrderReport: { totals, months } }) => [...totals, ...months])
 const columns = computed(() =>
   ['month', 'orders', 'total', 'paidOrders', 'refunded', 'net'].map((id) => ({
     id,
@@ -27,14 +25,11 @@ const columns = computed(() =>
 </script>
 
 <template>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
+  <ListPage
+    :list="list"
     :columns="columns"
     :label="$t('consoleImportedOrders.sales.title')"
     :row-key="(row: ImportedSalesRow) => `${row.month} ${row.total.currencyCode}`"
-    :fetching="fetching"
     :empty="{ title: $t('consoleImportedOrders.none') }"
   >
     <template #month="{ row }">
@@ -50,5 +45,5 @@ const columns = computed(() =>
     <template #net="{ row }">
       <span class="font-medium text-highlighted">{{ money(row.net) }}</span>
     </template>
-  </DataTable>
+  </ListPage>
 </template>

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
-import DataTable from '../parts/lists/DataTable.vue'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import ShortOrder from './ShortOrder.vue'
 import { ImportLinesQuery } from './documents'
@@ -42,21 +40,19 @@ const kind = computed(
   () => (tabs.value.find(({ value }) => value === filters.value.lines) ?? tabs.value[0])?.value ?? 'CREATED',
 )
 
-const { data, error, fetching, executeQuery } = useQuery({
+const { data, error, fetching, refresh } = useFreshQuery({
   query: ImportLinesQuery,
   variables: computed(() => ({ id: props.id, kind: kind.value, after: paging.after })),
   requestPolicy: 'network-only',
 })
 const page = computed(() => data.value?.productImportLines)
-const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, key: String(index) })) ?? [])
+const rows = computed(() => page.value?.items.map((item, index) => ({ ...item, id: String(index) })) ?? [])
 const signed = (units: number) => `${units > 0 ? '+' : '−'}${number(Math.abs(units))}`
+const hasLines = computed(() => rows.value.some((row) => row.line > 0))
+const hasNames = computed(() => rows.value.some((row) => row.sku ?? row.name))
 const columns = computed(() => [
-  ...(rows.value.some((row) => row.line > 0)
-    ? [{ id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0' }]
-    : []),
-  ...(rows.value.some((row) => row.sku ?? row.name)
-    ? [{ id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`) }]
-    : []),
+  { id: 'line', header: t('consoleImports.lines.line'), numeric: true, class: 'w-0', hidden: !hasLines.value },
+  { id: 'variant', header: t(`consoleImports.records.${props.summary.kind}.one`), hidden: !hasNames.value },
   { id: 'details', header: t('consoleImports.lines.details'), class: 'w-full' },
 ])
 </script>
@@ -64,14 +60,11 @@ const columns = computed(() => [
 <template>
   <section v-if="tabs.length > 0">
     <FilterTabs :tabs="tabs" :current="kind" :label="$t('consoleImports.lines.title')" />
-    <FaultNotice v-if="error" class="mt-4" :fault="error" @retry="executeQuery()" />
-    <DataTable
-      v-else
-      :rows="rows"
+    <ListPage
+      :list="{ rows, next: page?.nextCursor, error, fetching, refresh }"
+      :paging="paging"
       :columns="columns"
       :label="$t(`consoleImports.kinds.${kind}`)"
-      :row-key="(row: { key: string }) => row.key"
-      :fetching="fetching"
       :empty="{ title: $t('consoleImports.lines.none') }"
     >
       <template #line="{ row }">
@@ -100,7 +93,6 @@ const columns = computed(() => [
           </p>
         </div>
       </template>
-    </DataTable>
-    <PageTurner :paging="paging" :next="page?.nextCursor" />
+    </ListPage>
   </section>
 </template>

@@ -4,18 +4,15 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useDownload } from '@/app/download'
 import type { ResultOf } from '@/graphql/tada'
-import { usePagedList } from '@/graphql/usePagedList'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { isDay } from '../reports/dateRange'
 import DateRangePicker from '../reports/DateRangePicker.vue'
 import { RANGE_FILTERS, useDateRange } from '../reports/useDateRange'
@@ -30,7 +27,7 @@ const { can } = useSession()
 const { t } = useI18n()
 const { formatDate } = useFormat()
 const { download, pending, failure } = useDownload()
-const { filters, paging, retype } = useFilters('q', ...RANGE_FILTERS)
+const { filters, paging, typed } = useFilters('q', ...RANGE_FILTERS)
 const dates = useDateRange('all')
 
 // A date field also reports years of five or six digits, which the API rejects.
@@ -39,10 +36,9 @@ const variables = computed(() => {
   const { from, to } = dates.period
   return { search: filters.value.q || null, from: dayOf(from), to: dayOf(to), after: paging.after }
 })
-const { data, error, fetching, refresh } = usePolledQuery({ query: InvoicesQuery, variables }, EVERY_MS)
-const { nodes: rows, next } = usePagedList(() => data.value?.invoices)
+const query = usePolledQuery({ query: InvoicesQuery, variables }, EVERY_MS)
+const list = useList(query, (data) => data.invoices)
 const isFiltered = computed(() => Object.values(variables.value).some(Boolean))
-const keyOf = ({ id }: Row) => id
 
 const columns = computed(() =>
   ['number', 'date', 'order', 'buyer', ...AMOUNTS, 'files'].map((id) => ({
@@ -65,37 +61,35 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
 </script>
 
 <template>
-  <PageHead :title="$t('consoleInvoices.title')" :text="$t('consoleInvoices.lead')">
-    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/invoices" color="neutral" variant="outline">
-      {{ $t('consoleInvoices.settings') }}
-    </UButton>
-  </PageHead>
-  <p v-if="data && !data.shop.invoices.active" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
-    {{ $t('consoleInvoices.inactive') }}
-  </p>
-  <div class="mb-4 flex flex-wrap items-center gap-3">
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleInvoices.search')"
-      class="w-full sm:w-72"
-      @update:model-value="retype({ q: $event })"
-    />
-    <DateRangePicker :dates="dates" />
-  </div>
-  <p v-if="failure" role="alert" class="mb-4 text-sm text-error">
-    {{ $t('consoleInvoices.failed') }}
-    <span lang="en">{{ failure.detail }}</span>
-  </p>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
+  <ListPage
+    :title="$t('consoleInvoices.title')"
+    :text="$t('consoleInvoices.lead')"
+    :list="list"
+    :paging="paging"
     :columns="columns"
-    :label="$t('consoleInvoices.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t(isFiltered ? 'consoleInvoices.noResults' : 'consoleInvoices.empty') }"
   >
+    <template #buttons>
+      <UButton v-if="can('SETTINGS_READ')" to="/console/settings/invoices" color="neutral" variant="outline">
+        {{ $t('consoleInvoices.settings') }}
+      </UButton>
+    </template>
+    <template #above>
+      <p
+        v-if="query.data.value?.shop.invoices.active === false"
+        class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm"
+      >
+        {{ $t('consoleInvoices.inactive') }}
+      </p>
+      <div class="mb-4 flex flex-wrap items-center gap-3">
+        <SearchBox v-model="typed.q" :label="$t('consoleInvoices.search')" class="w-full sm:w-72" />
+        <DateRangePicker :dates="dates" />
+      </div>
+      <p v-if="failure" role="alert" class="mb-4 text-sm text-error">
+        {{ $t('consoleInvoices.failed') }}
+        <span lang="en">{{ failure.detail }}</span>
+      </p>
+    </template>
     <template #number="{ row }">
       <span class="block font-medium text-highlighted">{{ row.number }}</span>
       <span v-if="row.correctsNumber" class="block text-muted">
@@ -134,6 +128,5 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
         </UButton>
       </div>
     </template>
-  </DataTable>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
 </template>

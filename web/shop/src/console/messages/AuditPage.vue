@@ -1,12 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import ActorName from '../parts/audit/ActorName.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import CopyId from '../parts/values/CopyId.vue'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useActTexts } from '../parts/audit/useActTexts'
 import { useFilters } from '../parts/lists/useFilters'
@@ -19,7 +16,7 @@ const PER_PAGE = 50
 const { t } = useI18n()
 const { nameOf, remarkOf } = useActTexts()
 const { paging } = useFilters()
-const { acts, next, error, fetching, retry } = useAuditLog(PER_PAGE, () => paging.after)
+const list = useAuditLog(PER_PAGE, () => paging.after)
 
 const columns = computed(() => [
   { id: 'when', header: t('consoleMessages.audit.when') },
@@ -31,18 +28,20 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <PageHead :title="$t('console.system')" :text="$t('consoleMessages.audit.lead')" />
-  <MessageTabs current="audit" />
-  <FaultNotice v-if="error && acts.length === 0" :fault="error" @retry="retry" />
-  <DataTable
-    v-else
-    :rows="acts"
+  <ListPage
+    :title="$t('console.system')"
+    :text="$t('consoleMessages.audit.lead')"
+    :list="list"
+    :paging="paging"
     :columns="columns"
     :label="$t('consoleMessages.audit.title')"
     :row-key="(act: OperatorAct) => `${act.service}-${act.id}`"
-    :fetching="fetching"
     :empty="{ title: $t('consoleMessages.audit.none'), text: $t('consoleMessages.audit.noneText') }"
+    keep-rows-on-error
   >
+    <template #above>
+      <MessageTabs current="audit" />
+    </template>
     <template #when="{ row }"><TimeText :at="row.actedAt" class="text-muted" /></template>
     <template #what="{ row }">
       <span class="font-medium text-highlighted">{{ nameOf(row.action) }}</span>
@@ -61,6 +60,5 @@ const columns = computed(() => [
     <template #who="{ row }">
       <ActorName :actor="row.actor" />
     </template>
-  </DataTable>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
 </template>

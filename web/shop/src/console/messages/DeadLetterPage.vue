@@ -13,7 +13,7 @@ const props = defineProps<{ service: string; queue: string; id: string }>()
 const { can } = useSession()
 const router = useRouter()
 const { full } = useTimes()
-const { deadLetter, acts, error, fetching, retry } = useDeadLetter(() => ({
+const { deadLetter, acts, error, fetching, refresh } = useDeadLetter(() => ({
   service: props.service,
   queue: props.queue,
   id: props.id,
@@ -36,7 +36,7 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
     :acts="acts"
     :error="error"
     :fetching="fetching"
-    @retry="retry"
+    @retry="refresh"
   >
     <template v-if="deadLetter && can('SYSTEM_WRITE')" #actions>
       <UButton icon="i-lucide-rotate-cw" @click="disposal = 'replay'">
@@ -71,7 +71,7 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
     v-if="disposal"
     :disposal="disposal"
     :batches="batches"
-    @done="retry"
+    @done="refresh"
     @close="deadLetter ? (disposal = null) : router.push({ name: 'console-dead' })"
   />
 </template>

@@ -13,7 +13,7 @@ import { useOutboxEvent } from './useMessages'
 const props = defineProps<{ service: string; eventId: string }>()
 const { can } = useSession()
 const { full } = useTimes()
-const { event, acts, error, fetching, retry } = useOutboxEvent(() => ({
+const { event, acts, error, fetching, refresh } = useOutboxEvent(() => ({
   service: props.service,
   eventId: props.eventId,
 }))
@@ -32,7 +32,7 @@ const asked = shallowRef<'retry' | 'discard' | null>(null)
     :acts="acts"
     :error="error"
     :fetching="fetching"
-    @retry="retry"
+    @retry="refresh"
   >
     <template #beside><UnsentTag v-if="event" :failed="event.failed" /></template>
     <template v-if="event?.failed && can('SYSTEM_WRITE')" #actions>
@@ -62,5 +62,5 @@ const asked = shallowRef<'retry' | 'discard' | null>(null)
       <dd><CorrelationLink :id="event.correlationId" /></dd>
     </template>
   </MessageSheet>
-  <OutboxEventDialog v-if="asked && event" :act="asked" :event="event" @done="retry" @close="asked = null" />
+  <OutboxEventDialog v-if="asked && event" :act="asked" :event="event" @done="refresh" @close="asked = null" />
 </template>

@@ -2,17 +2,13 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import FaultNotice from '@/ui/FaultNotice.vue'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useHealth } from '../useHealth'
 import HealthTiles from './HealthTiles.vue'
 import MessageTabs from './MessageTabs.vue'
 
 const { t } = useI18n()
 const { queues, error, fetching, refresh } = useHealth()
-
-type Queue = (typeof queues.value)[number]
 
 const columns = computed(() => [
   { id: 'queue', header: t('consoleMessages.queue'), class: 'w-full' },
@@ -32,19 +28,19 @@ const figure = (count: number | null) => count ?? '–'
 </script>
 
 <template>
-  <PageHead :title="$t('console.system')" :text="$t('consoleMessages.queues.lead')" />
-  <MessageTabs current="queues" />
-  <HealthTiles class="mb-6" />
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="queues"
+  <ListPage
+    :title="$t('console.system')"
+    :text="$t('consoleMessages.queues.lead')"
+    :list="{ rows: queues, error, fetching, refresh }"
     :columns="columns"
     :label="$t('consoleMessages.queues.title')"
-    :row-key="(queue: Queue) => queue.name"
-    :fetching="fetching"
     :empty="{ title: $t('consoleMessages.queues.none') }"
+    :row-key="(queue) => queue.name"
   >
+    <template #above>
+      <MessageTabs current="queues" />
+      <HealthTiles class="mb-6" />
+    </template>
     <template #queue="{ row }">
       <span class="font-medium text-highlighted max-sm:hidden">{{ row.service }}</span>
       {{ ' ' }}
@@ -63,5 +59,5 @@ const figure = (count: number | null) => count ?? '–'
       </RouterLink>
       <span v-else class="text-muted">0</span>
     </template>
-  </DataTable>
+  </ListPage>
 </template>

@@ -14,7 +14,7 @@ async function actsOf(count: number) {
     }),
   )
   await flushPromises()
-  return { ids: used.acts.value.map(({ id }) => id), next: used.next.value }
+  return { ids: used.rows.map(({ id }) => id), next: used.next }
 }
 
 it('a full last page of the audit log has no next page', async () => {

@@ -1,94 +1,49 @@
-import { useQuery } from '@urql/vue'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { ActsQuery, DeadLetterQuery, DeadLettersQuery, OutboxEventQuery, OutboxQuery } from './documents'
 
-export type DeadLetterRow = ResultOf<typeof DeadLettersQuery>['deadLetters']['items'][number]
 export type Outbox = ResultOf<typeof OutboxQuery>['outboxes'][number]
 export type UnsentEvent = ResultOf<typeof OutboxQuery>['outboxEvents']['items'][number]
 export type OperatorAct = ResultOf<typeof ActsQuery>['operatorActs'][number]
 
 const POLL_EVERY_MS = 5_000
 
-export function useDeadLetters(variables: MaybeRefOrGetter<VariablesOf<typeof DeadLettersQuery>>) {
-  const { data, error, fetching, isCurrent, refresh } = usePolledQuery(
-    { query: DeadLettersQuery, variables: computed(() => toValue(variables)) },
-    POLL_EVERY_MS,
-  )
+export function useDeadLetters(variables: () => VariablesOf<typeof DeadLettersQuery>) {
+  const query = usePolledQuery({ query: DeadLettersQuery, variables }, POLL_EVERY_MS)
   return {
-    deadLetters: computed(() => data.value?.deadLetters.items ?? []),
-    total: computed(() => data.value?.deadLetters.total ?? 0),
-    nextCursor: computed(() => data.value?.deadLetters.nextCursor ?? null),
-    unreachable: computed(() => data.value?.deadLetters.unreachable ?? []),
-    isCurrent,
-    error,
-    fetching,
-    retry: refresh,
+    list: useList(query, (data) => data.deadLetters),
+    total: computed(() => query.data.value?.deadLetters.total ?? 0),
+    unreachable: computed(() => query.data.value?.deadLetters.unreachable ?? []),
+    isCurrent: query.isCurrent,
   }
 }
 
-export function useDeadLetter(variables: MaybeRefOrGetter<VariablesOf<typeof DeadLetterQuery>>) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: DeadLetterQuery,
-    variables: computed(() => toValue(variables)),
-    requestPolicy: 'cache-and-network',
-  })
-  return {
-    deadLetter: computed(() => data.value?.deadLetter ?? null),
-    acts: computed(() => data.value?.operatorActs ?? []),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+export function useDeadLetter(variables: () => VariablesOf<typeof DeadLetterQuery>) {
+  const { data, ...query } = useFreshQuery({ query: DeadLetterQuery, variables })
+  return { ...query, deadLetter: computed(() => data.value?.deadLetter ?? null), acts: computed(() => data.value?.operatorActs ?? []) }
 }
 
 /** Each outbox's summary, and a page of unsent events. */
-export function useOutbox(variables: MaybeRefOrGetter<VariablesOf<typeof OutboxQuery>>) {
-  const { data, error, fetching, refresh } = usePolledQuery(
-    { query: OutboxQuery, variables: computed(() => toValue(variables)) },
-    POLL_EVERY_MS,
-  )
-  return {
-    outboxes: computed(() => data.value?.outboxes ?? []),
-    events: computed(() => data.value?.outboxEvents.items ?? []),
-    nextCursor: computed(() => data.value?.outboxEvents.nextCursor ?? null),
-    error,
-    fetching,
-    retry: refresh,
-  }
+export function useOutbox(variables: () => VariablesOf<typeof OutboxQuery>) {
+  const query = usePolledQuery({ query: OutboxQuery, variables }, POLL_EVERY_MS)
+  return { outboxes: computed(() => query.data.value?.outboxes ?? []), list: useList(query, (data) => data.outboxEvents) }
 }
 
-export function useOutboxEvent(variables: MaybeRefOrGetter<VariablesOf<typeof OutboxEventQuery>>) {
-  const { data, error, fetching, refresh } = usePolledQuery(
-    { query: OutboxEventQuery, variables: computed(() => toValue(variables)) },
-    POLL_EVERY_MS,
-  )
-  return {
-    event: computed(() => data.value?.outboxEvent ?? null),
-    acts: computed(() => data.value?.operatorActs ?? []),
-    error,
-    fetching,
-    retry: refresh,
-  }
+export function useOutboxEvent(variables: () => VariablesOf<typeof OutboxEventQuery>) {
+  const { data, ...query } = usePolledQuery({ query: OutboxEventQuery, variables }, POLL_EVERY_MS)
+  return { ...query, event: computed(() => data.value?.outboxEvent ?? null), acts: computed(() => data.value?.operatorActs ?? []) }
 }
 
 /** A page of the audit log, newest first, after the entry `after`. */
 export function useAuditLog(perPage: number, after: MaybeRefOrGetter<string | null> = null) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: ActsQuery,
-    // One extra entry shows whether there is a next page.
-    variables: computed(() => ({ first: perPage + 1, after: toValue(after) })),
-    requestPolicy: 'cache-and-network',
+  // One extra entry shows whether there is a next page.
+  const variables = () => ({ first: perPage + 1, after: toValue(after) })
+  return useList(useFreshQuery({ query: ActsQuery, variables }), ({ operatorActs }) => {
+    const items = operatorActs.slice(0, perPage)
+    return { items, nextCursor: operatorActs.length > perPage ? (items.at(-1)?.id ?? null) : null }
   })
-  const entries = computed(() => data.value?.operatorActs ?? [])
-  const acts = computed(() => entries.value.slice(0, perPage))
-  return {
-    acts,
-    next: computed(() => (entries.value.length > perPage ? (acts.value.at(-1)?.id ?? null) : null)),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
 }

@@ -29,7 +29,7 @@ const FIELD_OWNERS = { product: 'PRODUCT', order: 'ORDER', customer: 'CUSTOMER',
 const { t } = useI18n()
 const { definitions } = useFieldDefinitions(FIELD_OWNERS[props.owner])
 const { can } = useSession()
-const { lists, error, fetching, retry } = useMetadata(props.owner, () => props.id)
+const { lists, error, fetching, refresh } = useMetadata(props.owner, () => props.id)
 const filled = computed(() => LISTS.filter((list) => lists.value?.[list].length))
 const isEditing = ref(false)
 const mayEdit = computed(() => lists.value && !props.readonly && can(WRITE_PERMISSIONS[props.owner]))
@@ -49,7 +49,7 @@ function labelled({ key, value }: MetadataItem) {
 
 function onSaved() {
   // The mutation returns the account, not the record.
-  if (props.owner === 'record') retry()
+  if (props.owner === 'record') refresh()
   emit('saved')
 }
 </script>
@@ -76,7 +76,7 @@ function onSaved() {
       </div>
       <p v-if="filled.length === 0" class="text-muted">{{ $t('consoleMetadata.none') }}</p>
     </div>
-    <FaultNotice v-else-if="error && !lists" :fault="error" @retry="retry" />
+    <FaultNotice v-else-if="error && !lists" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="fetching && !lists" :count="1" />
     <MetadataDialog
       v-if="isEditing && lists"

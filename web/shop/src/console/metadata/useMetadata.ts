@@ -1,6 +1,6 @@
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { MetadataQuery, UpdateCustomerMetadataMutation, UpdateOrderMetadataMutation, UpdateProductMetadataMutation } from './documents'
 import type { ListName, MetadataChange } from './metadataForm'
 
@@ -11,7 +11,7 @@ type Changes = Record<ListName, MetadataChange[]>
 
 /** Both lists of an object; null until they are loaded. */
 export function useMetadata(owner: Owner, id: () => string) {
-  const { data, error, fetching, executeQuery } = useQuery({
+  const { data, ...query } = useFreshQuery({
     query: MetadataQuery,
     variables: computed(() => ({
       id: id(),
@@ -20,13 +20,12 @@ export function useMetadata(owner: Owner, id: () => string) {
       isCustomer: owner === 'customer',
       isRecord: owner === 'record',
     })),
-    requestPolicy: 'cache-and-network',
   })
   const lists = computed(() => {
     const found = data.value?.product ?? data.value?.order ?? data.value?.user ?? data.value?.customer
     return found?.id === id() && found.privateMetadata ? { metadata: found.metadata, privateMetadata: found.privateMetadata } : null
   })
-  return { lists, error, fetching, retry: () => executeQuery({ requestPolicy: 'network-only' }) }
+  return { ...query, lists }
 }
 
 export function useMetadataUpdate(owner: Owner) {

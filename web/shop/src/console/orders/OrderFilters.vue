@@ -12,7 +12,7 @@ import { FILTER_NAMES, FULFILLMENT_STATUSES, NO_FILTERS, PAYMENT_STATUSES, TABS,
 defineProps<{ filterable: boolean }>()
 const { can } = useSession()
 const { t, te } = useI18n()
-const { filters, change, retype } = useFilters(...FILTER_NAMES)
+const { filters, change, retype, typed, picked } = useFilters(...FILTER_NAMES)
 
 const otherList = computed(() => (TABS.some((tab) => tab === listOf(filters.value)) ? '' : listOf(filters.value)))
 const otherLists = computed(() => {
@@ -72,25 +72,18 @@ watch(activeCount, (count) => (isOpen.value ||= count > 0), { immediate: true })
       />
       <template v-if="filterable">
         <SelectField
-          :model-value="filters.payment"
+          v-model="picked.payment"
           :label="$t('consoleOrders.payments.title')"
           :options="optionsOf(PAYMENT_STATUSES, 'paymentStatus', 'anyPayment')"
           label-hidden
-          @update:model-value="change({ payment: $event })"
         />
         <SelectField
-          :model-value="filters.fulfillment"
+          v-model="picked.fulfillment"
           :label="$t('consoleOrders.fulfillment')"
           :options="optionsOf(FULFILLMENT_STATUSES, 'status', 'anyFulfillment')"
           label-hidden
-          @update:model-value="change({ fulfillment: $event })"
         />
-        <SearchBox
-          :model-value="filters.tag"
-          :label="$t('consoleOrders.filters.tag')"
-          class="sm:w-36"
-          @update:model-value="retype({ tag: $event })"
-        />
+        <SearchBox v-model="typed.tag" :label="$t('consoleOrders.filters.tag')" class="sm:w-36" />
         <DayFilter :from="filters.from" :to="filters.to" class="col-span-2" @change="change" />
       </template>
       <UButton

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import ImportedMatches from '../importedOrders/ImportedMatches.vue'
 import { useImportedOrders } from '../importedOrders/useImportedOrders'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import BulkActions from './bulk/BulkActions.vue'
 import { useSelection } from './bulk/useSelection'
@@ -21,11 +20,7 @@ const { filters, paging } = useFilters(...FILTER_NAMES)
 
 const PER_PAGE = 25
 
-const { orders, next, error, fetching, retry } = useOrders(() => ({
-  first: PER_PAGE,
-  after: paging.after,
-  ...props.filter,
-}))
+const list = useOrders(() => ({ first: PER_PAGE, after: paging.after, ...props.filter }))
 const isFiltered = computed(() => FILTER_NAMES.some((name) => name !== 'q' && filters.value[name]))
 const imported = useImportedOrders(() =>
   filters.value.q && !isFiltered.value ? { first: 10, q: filters.value.q } : null,
@@ -39,7 +34,7 @@ const emptyText = computed(() => {
 
 function afterShipping() {
   chosen.value = []
-  void retry()
+  void list.refresh()
   emit('shipped')
 }
 defineExpose({ afterShipping })
@@ -47,24 +42,28 @@ defineExpose({ afterShipping })
 
 <template>
   <div>
-    <FaultNotice v-if="error" :fault="error" @retry="retry" />
-    <template v-else-if="orders.length > 0 || imported.orders.value.length === 0">
-      <OrderTable
-        v-model:chosen="chosen"
-        :orders="orders"
-        :fetching="fetching"
-        :empty-text="emptyText"
-        :is-for-packing="filter.view === 'TO_SHIP'"
-      />
-      <PageTurner :paging="paging" :next="next" />
-    </template>
+    <ListPage
+      v-if="list.error || list.rows.length > 0 || imported.orders.value.length === 0"
+      :list="list"
+      :paging="paging"
+    >
+      <template #table>
+        <OrderTable
+          v-model:chosen="chosen"
+          :orders="list.rows"
+          :fetching="list.fetching"
+          :empty-text="emptyText"
+          :is-for-packing="filter.view === 'TO_SHIP'"
+        />
+      </template>
+    </ListPage>
     <ImportedMatches :list="imported" class="mt-8" />
     <BulkActions
       :key="JSON.stringify(filter)"
       v-model="chosen"
       :filter="filter"
-      :has-pages="Boolean(paging.after || next)"
-      @tagged="retry"
+      :has-pages="Boolean(paging.after || list.next)"
+      @tagged="list.refresh"
       @shipped="afterShipping"
     />
   </div>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
 import type { ResultOf } from '@/graphql/tada'
 import { goodsOf } from '@/orders/current'
 import type { CurrentGoodsFields } from '@/orders/currentFields'
@@ -9,6 +8,7 @@ import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useDestinationNames } from '../destinations/useDestinationNames'
 import DataTable from '../parts/lists/DataTable.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import TagList from '../parts/values/TagList.vue'
 import { unitsToPack } from './bulk/packing'
 import type { OrderRowFields } from './documents'
@@ -37,17 +37,8 @@ const { nameOf } = useFailures()
 const { nameOf: countryName } = useDestinationNames()
 const { dateTime, money } = useFormat()
 
-const shownIds = computed(() => props.orders.map(({ id }) => id))
-const isAllChosen = computed(() => shownIds.value.every((id) => chosen.value?.includes(id)))
-const isSomeChosen = computed(() => shownIds.value.some((id) => chosen.value?.includes(id)))
-
-function choose(ids: readonly string[], isOn: boolean) {
-  const others = (chosen.value ?? []).filter((id) => !ids.includes(id))
-  chosen.value = isOn ? [...others, ...ids] : others
-}
-
 const columns = computed(() => [
-  ...(chosen.value ? [{ id: 'select', header: t('consoleOrders.shipments.select'), class: 'cell-select w-8' }] : []),
+  { id: 'select', header: t('consoleOrders.shipments.select'), class: 'cell-select w-8', hidden: !chosen.value },
   { id: 'order', header: t('consoleOrders.order') },
   { id: 'date', header: t('consoleOrders.date'), class: 'cell-right' },
   { id: 'customer', header: t(props.orders[0]?.goods ? 'consoleOrders.items' : 'consoleOrders.customer') },
@@ -62,37 +53,22 @@ const columns = computed(() => [
 
 <template>
   <DataTable
+    v-model:selected="chosen"
     class="@container"
     :rows="orders"
     :columns="columns"
     :label="$t('console.orders')"
-    :row-key="(order: OrderRow) => order.id"
+    :selection="{
+      all: $t('consoleOrders.shipments.selectAll'),
+      one: (order) => $t('consoleOrders.shipments.selectOne', { id: order.number }),
+    }"
     :fetching="fetching"
     :empty="{ title: $t('consoleOrders.empty.title'), text: emptyText ?? $t('consoleOrders.empty.text') }"
   >
-    <template #select-head>
-      <UCheckbox
-        :model-value="isAllChosen ? true : isSomeChosen ? 'indeterminate' : false"
-        :aria-label="$t('consoleOrders.shipments.selectAll')"
-        @update:model-value="choose(shownIds, $event === true)"
-      />
-    </template>
-    <template #select="{ row }">
-      <UCheckbox
-        class="relative z-10"
-        :ui="{ base: 'after:absolute after:-inset-y-2.5 after:-left-3 after:w-10' }"
-        :model-value="chosen?.includes(row.id)"
-        :aria-label="$t('consoleOrders.shipments.selectOne', { id: row.number })"
-        @update:model-value="choose([row.id], $event === true)"
-      />
-    </template>
     <template #order="{ row }">
-      <RouterLink
-        :to="{ name: 'console-order', params: { id: row.id } }"
-        class="font-mono text-[0.8125rem] font-medium whitespace-nowrap text-highlighted after:absolute after:inset-0 hover:underline"
-      >
+      <RowLink :to="{ name: 'console-order', params: { id: row.id } }" code>
         {{ row.number }}
-      </RouterLink>
+      </RowLink>
       <TestTag v-if="row.test" class="ml-2" />
     </template>
     <template #date="{ row }">

@@ -14,7 +14,7 @@ import { usePackingSlip } from './useOrders'
 
 const props = defineProps<{ id: string }>()
 const { t } = useI18n()
-const { order, error, fetching, retry } = usePackingSlip(() => props.id)
+const { order, error, fetching, refresh } = usePackingSlip(() => props.id)
 
 const { filters } = useFilters('parcel')
 const parcel = computed(() =>
@@ -44,7 +44,7 @@ useEventListener('beforeprint', () => order.value && !parcel.value && notePrinte
     <UCheckbox v-if="order" v-model="isPriced" :label="$t('consoleOrders.slip.prices')" class="mr-3" />
     <UButton v-if="order" icon="i-lucide-printer" @click="print">{{ $t('consoleOrders.slip.print') }}</UButton>
   </PageHead>
-  <FaultNotice v-if="error" :fault="error" @retry="retry" />
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <USkeleton v-else-if="fetching" class="h-96 max-w-3xl" />
   <p v-else-if="!order" class="max-w-prose border-t border-default py-10 text-muted">
     {{ $t('consoleOrders.unknown') }}

@@ -1,16 +1,16 @@
-import { useQuery } from '@urql/vue'
 import { useTimeoutFn } from '@vueuse/core'
 import { computed, shallowRef, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { useSession } from '@/account/useSession'
-import { usePagedList } from '@/graphql/usePagedList'
 import { useShop } from '@/shop/useShop'
 import { PackingSlipQuery } from '../afterSale/documents'
 import type { PackingSlipFields } from '../afterSale/documents'
 import { awaitsCreditNote } from '../afterSale/progress'
 import { isInProgress } from '../labels/labels'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { OrderQuery, OrderQueuesQuery, OrdersQuery, StuckQuery } from './documents'
 import type { RefundPaymentMutation } from '../payments/documents'
 import type { PaymentFields } from './documents'
@@ -38,13 +38,7 @@ const AFTER_CHANGE_MS = 15_000
 
 /** A page of orders, newest first. */
 export function useOrders(variables: MaybeRefOrGetter<VariablesOf<typeof OrdersQuery>>) {
-  const { data, error, fetching, refresh } = usePolledQuery(
-    { query: OrdersQuery, variables: computed(() => toValue(variables)) },
-    LIST_EVERY_MS,
-    'payments',
-  )
-  const { nodes: orders, next } = usePagedList(() => data.value?.orders)
-  return { orders, next, error, fetching, retry: refresh }
+  return useList(usePolledQuery({ query: OrdersQuery, variables }, LIST_EVERY_MS, 'payments'), (data) => data.orders)
 }
 
 /** The number of orders in each work queue, such as `7` or `100+`, by list. An empty queue has none. */
@@ -60,18 +54,8 @@ export function useQueueCounts() {
 }
 
 /** A page of stuck sagas, oldest first. */
-export function useStuckSagas(variables: MaybeRefOrGetter<VariablesOf<typeof StuckQuery>>) {
-  const { data, error, fetching, refresh } = usePolledQuery(
-    { query: StuckQuery, variables: computed(() => toValue(variables)) },
-    LIST_EVERY_MS,
-  )
-  return {
-    sagas: computed(() => data.value?.sagas.items ?? []),
-    nextCursor: computed(() => data.value?.sagas.nextCursor ?? null),
-    error,
-    fetching,
-    retry: refresh,
-  }
+export function useStuckSagas(variables: () => VariablesOf<typeof StuckQuery>) {
+  return useList(usePolledQuery({ query: StuckQuery, variables }, LIST_EVERY_MS), (data) => data.sagas)
 }
 
 /**
@@ -126,16 +110,7 @@ export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = 
 }
 
 /** The current data for a packing slip. It is not polled, so that it matches the printout. */
-export function usePackingSlip(id: MaybeRefOrGetter<string>) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: PackingSlipQuery,
-    variables: computed(() => ({ id: toValue(id) })),
-    requestPolicy: 'network-only',
-  })
-  return {
-    order: computed(() => data.value?.order),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+export function usePackingSlip(id: () => string) {
+  const { data, ...query } = useFreshQuery({ query: PackingSlipQuery, variables: () => ({ id: id() }), requestPolicy: 'network-only' })
+  return { ...query, order: computed(() => data.value?.order) }
 }

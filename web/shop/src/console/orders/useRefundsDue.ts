@@ -11,5 +11,5 @@ const EVERY_MS = 15_000
 export function useRefundsDue() {
   const pause = useLacks('REFUNDS_READ')
   const { data, error, fetching, refresh } = usePolledQuery({ query: RefundsDueQuery, variables: {}, pause }, EVERY_MS)
-  return { payments: computed(() => data.value?.refundsDue), error, fetching, retry: refresh }
+  return { payments: computed(() => data.value?.refundsDue), error, fetching, refresh }
 }

@@ -10,6 +10,7 @@ import { useOrders } from '../orders/useOrders'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { daysIn } from '../reports/dateRange'
 import DateRangePicker from '../reports/DateRangePicker.vue'
 import { keyOf, useDateRange } from '../reports/useDateRange'
@@ -45,7 +46,7 @@ const samplesAdded = ref(0)
 function showSamples() {
   samplesAdded.value += 1
   void refresh()
-  void latest.retry()
+  void latest.refresh()
 }
 </script>
 
@@ -62,7 +63,7 @@ function showSamples() {
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
     <SampleOrders
       v-if="shop.demo && can('ORDERS_WRITE')"
-      :offered="data !== undefined && latest.orders.value.length < LATEST"
+      :offered="data !== undefined && latest.rows.length < LATEST"
       @added="showSamples"
     />
 
@@ -103,12 +104,9 @@ function showSamples() {
           {{ $t('consoleOverview.allOrders') }}
         </RouterLink>
       </SectionHead>
-      <FaultNotice
-        v-if="latest.error.value && latest.orders.value.length === 0"
-        :fault="latest.error.value"
-        @retry="latest.retry"
-      />
-      <OrderTable v-else :orders="latest.orders.value" :fetching="latest.fetching.value" />
+      <ListPage :list="latest">
+        <template #table><OrderTable :orders="latest.rows" :fetching="latest.fetching" /></template>
+      </ListPage>
     </section>
   </div>
 </template>

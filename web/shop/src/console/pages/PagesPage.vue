@@ -2,24 +2,18 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import type { ResultOf } from '@/graphql/tada'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
+import { useList } from '../parts/lists/useList'
 import TimeText from '../parts/time/TimeText.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { PageTableQuery } from './documents'
-
-type Row = ResultOf<typeof PageTableQuery>['pages'][number]
 
 const EVERY_MS = 10_000
 
 const { can } = useSession()
 const { t } = useI18n()
-const { data, error, fetching, refresh } = usePolledQuery({ query: PageTableQuery, variables: {} }, EVERY_MS)
-const rows = computed(() => data.value?.pages ?? [])
-const keyOf = ({ slug }: Row) => slug
+const list = useList(usePolledQuery({ query: PageTableQuery }, EVERY_MS), (data) => data.pages)
 
 const columns = computed(() => [
   { id: 'title', header: t('consolePages.fields.title') },
@@ -30,21 +24,19 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <PageHead :title="$t('consolePages.title')" :text="$t('consolePages.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-page-new' }">
-      {{ $t('consolePages.new') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
+  <ListPage
+    :title="$t('consolePages.title')"
+    :text="$t('consolePages.lead')"
+    :list="list"
     :columns="columns"
-    :label="$t('consolePages.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consolePages.empty.title'), text: $t('consolePages.empty.text') }"
+    :row-key="(page) => page.slug"
   >
+    <template #buttons>
+      <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-page-new' }">
+        {{ $t('consolePages.new') }}
+      </UButton>
+    </template>
     <template #title="{ row }">
       <RouterLink
         :to="{ name: 'console-page', params: { slug: row.slug } }"
@@ -56,5 +48,5 @@ const columns = computed(() => [
     <template #kind="{ row }">{{ $t(`consolePages.kinds.${row.kind}`) }}</template>
     <template #status="{ row }">{{ $t(row.published ? 'consolePages.published' : 'consolePages.draft') }}</template>
     <template #updated="{ row }"><TimeText :at="row.updatedAt" class="text-muted" /></template>
-  </DataTable>
+  </ListPage>
 </template>

@@ -5,24 +5,18 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { PostsQuery } from '@/blog/documents'
 import { blogTitle, statusOf } from '@/blog/posts'
-import { usePagedList } from '@/graphql/usePagedList'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import PageHead from '../parts/layout/PageHead.vue'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import { useList } from '../parts/lists/useList'
 
 const { can } = useSession()
 const { t } = useI18n()
 const { date } = useFormat()
 const { paging } = useFilters()
-const { data, error, fetching, refresh } = usePolledQuery(
-  { query: PostsQuery, variables: computed(() => ({ first: 50, after: paging.after })) },
-  30_000,
-)
-const { nodes: rows, next } = usePagedList(() => data.value?.posts)
+const variables = () => ({ first: 50, after: paging.after })
+const list = useList(usePolledQuery({ query: PostsQuery, variables }, 30_000), (data) => data.posts)
 const columns = computed(() => [
   { id: 'title', header: t('consolePages.fields.title') },
   { id: 'blog', header: t('consolePosts.blog'), class: 'max-sm:hidden' },
@@ -32,21 +26,19 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <PageHead :title="$t('consolePosts.title')" :text="$t('consolePosts.lead')">
-    <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-post-new' }">
-      {{ $t('consolePosts.new') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
+  <ListPage
+    :title="$t('consolePosts.title')"
+    :text="$t('consolePosts.lead')"
+    :list="list"
+    :paging="paging"
     :columns="columns"
-    :label="$t('consolePosts.title')"
-    :row-key="({ id }) => id"
-    :fetching="fetching"
     :empty="{ title: $t('consolePosts.empty'), text: $t('consolePosts.emptyText') }"
   >
+    <template #buttons>
+      <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :to="{ name: 'console-post-new' }">
+        {{ $t('consolePosts.new') }}
+      </UButton>
+    </template>
     <template #title="{ row }">
       <RouterLink
         :to="{ name: 'console-post', params: { blog: row.blog, slug: row.slug } }"
@@ -58,6 +50,5 @@ const columns = computed(() => [
     <template #blog="{ row }">{{ blogTitle(row.blog) }}</template>
     <template #status="{ row }">{{ $t(`consolePages.${statusOf(row)}`) }}</template>
     <template #date="{ row }">{{ date(row.publishedAt) }}</template>
-  </DataTable>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
 </template>

@@ -18,7 +18,7 @@ const { locale } = useI18n()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
 const search = ref('')
-const { variants, searchError, isSearching } = useVariantSearch(search)
+const variants = useVariantSearch(search)
 const { prices, cursors, next, error, fetching, retry } = useListPrices(() => props.list)
 const table = useTemplateRef('table')
 
@@ -37,7 +37,7 @@ function set(row: Omit<FixedPrice, 'amount'>, amount: string | null) {
   else edit.amount = amount
 }
 
-async function add({ id, sku, name, basePrice }: (typeof variants.value)[number]) {
+async function add({ id, sku, name, basePrice }: (typeof variants.rows)[number]) {
   if (!rows.value.some(({ productId }) => productId === id)) set({ productId: id, sku, name, basePrice }, '')
   await nextTick()
   table.value?.querySelector<HTMLElement>(`[name="price-${id}"]`)?.focus()
@@ -56,9 +56,7 @@ async function add({ id, sku, name, basePrice }: (typeof variants.value)[number]
       name="variant"
       :label="$t('consoleDrafts.addProduct')"
       :placeholder="$t('consoleDrafts.productHint')"
-      :items="variants"
-      :fetching="isSearching"
-      :fault="searchError"
+      :results="variants"
       @pick="add"
     >
       <span :lang="catalogLanguage" class="block font-medium text-highlighted">{{ item.name }}</span>

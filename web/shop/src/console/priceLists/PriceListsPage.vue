@@ -4,14 +4,13 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useShop } from '@/shop/useShop'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useCustomerGroups } from '../customerGroups/useCustomerGroups'
 import { useDestinationNames } from '../destinations/useDestinationNames'
 import DiscountStatus from '../discounts/DiscountStatus.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import { typedIn } from '../parts/forms/numbers'
-import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import { usePercentText } from '../parts/values/usePercentText'
 import { PURPOSES } from './priceListForm'
 import type { PriceList } from './priceListForm'
@@ -54,40 +53,39 @@ const joined = (parts: unknown[]) => parts.filter(Boolean).join(' · ')
 </script>
 
 <template>
-  <PageHead :title="$t('consolePriceLists.title')" :text="$t('consolePriceLists.lead')" />
-  <ul v-if="can('CATALOGUE_WRITE')" class="mb-8 grid gap-3 md:grid-cols-3">
-    <li v-for="purpose in PURPOSES" :key="purpose" class="relative rounded-lg border border-default p-4 hover:bg-muted">
-      <RouterLink
-        :to="{ name: 'console-price-list-new', query: { for: purpose } }"
-        class="flex items-center gap-2 font-semibold text-highlighted after:absolute after:inset-0"
-      >
-        <UIcon :name="ICONS[purpose]" class="size-5 shrink-0 text-primary" />
-        {{ $t(`consolePriceLists.new.${purpose}.title`) }}
-      </RouterLink>
-      <p class="mt-1 text-sm text-muted">{{ $t(`consolePriceLists.new.${purpose}.text`) }}</p>
-    </li>
-  </ul>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="lists ?? []"
+  <ListPage
+    :title="$t('consolePriceLists.title')"
+    :text="$t('consolePriceLists.lead')"
+    :list="{ rows: lists ?? [], error, fetching, refresh }"
     :columns="columns"
-    :label="$t('consolePriceLists.title')"
-    :row-key="(list: PriceList) => list.id"
-    :fetching="fetching"
     :empty="{ title: $t('consolePriceLists.empty.title'), text: $t('consolePriceLists.empty.text') }"
   >
+    <template #above>
+      <ul v-if="can('CATALOGUE_WRITE')" class="mb-8 grid gap-3 md:grid-cols-3">
+        <li
+          v-for="purpose in PURPOSES"
+          :key="purpose"
+          class="relative rounded-lg border border-default p-4 hover:bg-muted"
+        >
+          <RouterLink
+            :to="{ name: 'console-price-list-new', query: { for: purpose } }"
+            class="flex items-center gap-2 font-semibold text-highlighted after:absolute after:inset-0"
+          >
+            <UIcon :name="ICONS[purpose]" class="size-5 shrink-0 text-primary" />
+            {{ $t(`consolePriceLists.new.${purpose}.title`) }}
+          </RouterLink>
+          <p class="mt-1 text-sm text-muted">{{ $t(`consolePriceLists.new.${purpose}.text`) }}</p>
+        </li>
+      </ul>
+    </template>
     <template #name="{ row }">
-      <RouterLink
-        :to="{ name: 'console-price-list', params: { id: row.id } }"
-        class="font-medium wrap-anywhere text-highlighted after:absolute after:inset-0 hover:underline"
-      >
+      <RowLink :to="{ name: 'console-price-list', params: { id: row.id } }" class="wrap-anywhere">
         {{ row.name }}
-      </RouterLink>
+      </RowLink>
       <p class="text-muted">{{ joined(pricesOf(row)) }}</p>
     </template>
     <template #conditions="{ row }">{{ joined(conditionsOf(row)) || $t('console.none') }}</template>
     <template #currency="{ row }">{{ row.allCurrencies ? $t('console.all') : row.currencyCode }}</template>
     <template #status="{ row }"><DiscountStatus :status="row.status" /></template>
-  </DataTable>
+  </ListPage>
 </template>

@@ -2,7 +2,9 @@ import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import { usePagedList } from '@/graphql/usePagedList'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { ListPricesQuery, PriceListsQuery, VariantsToPriceQuery } from './documents'
 import type { PriceList } from './priceListForm'
 
@@ -30,11 +32,7 @@ export function useListPrices(list: () => PriceList | undefined) {
 }
 
 export function useVariantSearch(text: Ref<string>) {
-  const { data, error, fetching } = useQuery({
-    query: VariantsToPriceQuery,
-    variables: computed(() => ({ q: text.value })),
-    pause: computed(() => !text.value),
-    requestPolicy: 'network-only',
-  })
-  return { variants: computed(() => data.value?.products.edges.map(({ node }) => node) ?? []), searchError: error, isSearching: fetching }
+  const variables = () => ({ q: text.value })
+  const query = useFreshQuery({ query: VariantsToPriceQuery, variables, pause: () => !text.value, requestPolicy: 'network-only' })
+  return useList(query, (data) => data.products.edges.map(({ node }) => node))
 }

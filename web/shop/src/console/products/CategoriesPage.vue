@@ -1,19 +1,18 @@
 <script setup lang="ts">
 import { computed, h, ref, shallowRef, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import NamedText from '@/catalog/NamedText.vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import { fieldErrors } from '@/graphql/errors'
 import { useAction } from '@/graphql/useAction'
-import FaultNotice from '@/ui/FaultNotice.vue'
-import { useSession } from '@/account/useSession'
-import DataTable from '../parts/lists/DataTable.vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import { useLacks } from '../parts/access/useLacks'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useErrorText } from '@/ui/useErrorText'
+import ListPage from '../parts/lists/ListPage.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import CategorySelect from './CategorySelect.vue'
 import { possibleParents } from './categoryTree'
 import type { CategoryNode } from './categoryTree'
@@ -21,12 +20,12 @@ import DeleteCategoryDialog from './DeleteCategoryDialog.vue'
 import { CreateCategoryMutation } from './documents'
 import { useCategoryCounts, useCategoryTree } from './useProducts'
 
-const { can } = useSession()
+const isReadOnly = useLacks('CATALOGUE_WRITE')
 const { t } = useI18n()
 const toast = useToast()
 const catalogLanguage = useCatalogLanguage()
 const textOf = useErrorText('console')
-const { categories, error, fetching, retry } = useCategoryTree()
+const { categories, error, fetching, refresh } = useCategoryTree()
 const counts = useCategoryCounts()
 const { run, pending, userErrors, fault } = useAction(CreateCategoryMutation)
 
@@ -34,9 +33,7 @@ const columns = computed(() => [
   { id: 'name', header: t('consoleProducts.categories.name'), class: 'w-full sm:w-1/3' },
   { id: 'description', header: t('consoleProducts.fields.description'), class: 'w-1/2 max-sm:hidden' },
   { id: 'count', header: t('console.products'), numeric: true },
-  ...(can('CATALOGUE_WRITE')
-    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0' }]
-    : []),
+  { id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0', hidden: isReadOnly.value },
 ])
 
 const collapsed = ref(new Set<string>())
@@ -49,9 +46,8 @@ const isNested = computed(() => categories.value.some(({ hasChildren }) => hasCh
 const deleting = shallowRef<CategoryNode | null>(null)
 
 function finish() {
-  deleting.value = null
-  counts.retry()
-  return retry()
+  counts.refresh()
+  return refresh()
 }
 
 const form = ref({ name: '', description: '', parentId: '' })
@@ -77,7 +73,7 @@ async function create() {
   })
   // The parent stays, for the next subcategory.
   form.value = { ...form.value, name: '', description: '' }
-  await retry()
+  await refresh()
 }
 </script>
 
@@ -85,15 +81,12 @@ async function create() {
   <PageHead :title="$t('console.categories')" :text="$t('consoleProducts.categories.lead')" />
   <div class="grid gap-x-12 gap-y-10 lg:grid-cols-[minmax(0,1fr)_20rem]">
     <div class="min-w-0">
-      <FaultNotice v-if="error && categories.length === 0" :fault="error" @retry="retry" />
-      <DataTable
-        v-else
-        :rows="rows"
+      <ListPage
+        :list="{ rows, error, fetching, refresh }"
         :columns="columns"
         :label="$t('console.categories')"
-        :row-key="(category: CategoryNode) => category.id"
-        :fetching="fetching"
         :empty="{ title: $t('consoleProducts.categories.none') }"
+        keep-rows-on-error
       >
         <template #name="{ row }">
           <div class="flex items-center gap-1" :style="{ paddingLeft: `${row.ancestorIds.length * 1.25}rem` }">
@@ -109,14 +102,14 @@ async function create() {
               @click="toggle(row.id)"
             />
             <span v-else-if="isNested" class="w-6 shrink-0" />
-            <RouterLink
+            <RowLink
               :to="{ name: 'console-category', params: { id: row.id } }"
               :lang="catalogLanguage"
               :aria-label="row.path"
-              class="font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
+              class="whitespace-normal"
             >
               {{ row.name }}
-            </RouterLink>
+            </RowLink>
           </div>
         </template>
         <template #description="{ row }">
@@ -137,9 +130,9 @@ async function create() {
             />
           </div>
         </template>
-      </DataTable>
+      </ListPage>
     </div>
-    <section v-if="can('CATALOGUE_WRITE')">
+    <section v-if="!isReadOnly">
       <SectionHead :title="$t('consoleProducts.categories.new')" />
       <UForm ref="uForm" :state="form" :validate="validate" :validate-on="['input']" class="space-y-4" @submit="create">
         <UFormField name="name" :label="$t('consoleProducts.categories.name')" required>

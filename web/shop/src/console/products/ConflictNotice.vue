@@ -12,7 +12,7 @@ const props = defineProps<{ id: string; scope: Scope; form: ProductForm; origina
 const emit = defineEmits<{ adopt: [newer: Product, form: ProductForm] }>()
 const { t } = useI18n()
 const { pathOf } = useCategoryTree()
-const { product, isOld, error, retry } = useProduct(() => props.id)
+const { product, isOld, error, refresh } = useProduct(() => props.id)
 
 // The cached product is the version that this form started from.
 const newer = computed(() => (isOld.value ? null : product.value))
@@ -59,7 +59,7 @@ const take = (next: 'theirs' | 'both') => {
 </script>
 
 <template>
-  <FaultNotice v-if="error" :fault="error" @retry="retry" />
+  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <div v-else ref="notice" role="alert" class="rounded-md border border-warning p-5">
     <p class="flex items-center gap-2 font-semibold text-highlighted">
       <UIcon name="i-lucide-git-merge" class="size-5 shrink-0 text-warning" />

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { useQuery } from '@urql/vue'
 import { computed, reactive } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldValueControl from '../fields/FieldValueControl.vue'
 import { useFieldDefinitions } from '../fields/useFieldDefinitions'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { UpdateProductGroupMutation, VariantMetadataQuery } from './documents'
 import FormSection from './FormSection.vue'
 import { useFormPart } from './useFormParts'
@@ -14,13 +14,11 @@ import { useFormPart } from './useFormParts'
 const props = defineProps<{ groupId?: string }>()
 const { definitions } = useFieldDefinitions('PRODUCT')
 const { run, userErrors, fault } = useAction(UpdateProductGroupMutation)
-const { data, error, executeQuery } = useQuery({
+const { data, error, refresh } = useFreshQuery({
   query: VariantMetadataQuery,
   variables: computed(() => ({ id: props.groupId ?? '' })),
   pause: computed(() => !props.groupId || definitions.value.length === 0),
-  requestPolicy: 'cache-and-network',
 })
-const reload = () => executeQuery({ requestPolicy: 'network-only' })
 
 /** The value that all variants have; undefined if they differ. */
 function saved(key: string) {
@@ -39,7 +37,7 @@ useFormPart({
     const sent = changes.value
     if (!(await run({ id: groupId, metadata: sent.map(([key, value]) => ({ key, value: value.trim() || null })) })))
       return
-    await reload()
+    await refresh()
     for (const [key, value] of sent) if (edits.get(key) === value) edits.delete(key)
   },
   discard: () => edits.clear(),
@@ -59,6 +57,6 @@ useFormPart({
       />
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
     </template>
-    <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
+    <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
   </FormSection>
 </template>

@@ -24,7 +24,7 @@ const props = defineProps<{ id: string }>()
 const { can } = useSession()
 const { shop } = useShop()
 const router = useRouter()
-const { product, error, fetching, retry } = useProduct(() => props.id)
+const { product, error, fetching, refresh: reload } = useProduct(() => props.id)
 const isLooking = useFirstVariant(
   () => props.id,
   () => !fetching.value && !error.value && !product.value,
@@ -82,7 +82,7 @@ const isDirty = ref(false)
       </UButton>
     </template>
   </PageHead>
-  <FaultNotice v-if="error && !product" :fault="error" @retry="retry" />
+  <FaultNotice v-if="error && !product" :fault="error" @retry="reload" />
   <LoadingLines v-else-if="(fetching || isLooking) && !product" :count="8" />
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
@@ -93,7 +93,7 @@ const isDirty = ref(false)
       :product="product"
       :scope="scope"
       @dirty="isDirty = $event"
-      @changed="retry"
+      @changed="reload"
     >
       <VariantsSection
         :product="product"

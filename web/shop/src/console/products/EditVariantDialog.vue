@@ -9,7 +9,7 @@ import { useProduct } from './useProducts'
 const props = defineProps<{ id: string; title: string; description: string }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
-const { product, error, fetching, retry } = useProduct(() => props.id)
+const { product, error, fetching, refresh } = useProduct(() => props.id)
 const isDirty = ref(false)
 
 function close() {
@@ -31,10 +31,10 @@ function close() {
         :product="product"
         scope="variant"
         @dirty="isDirty = $event"
-        @changed="retry"
+        @changed="refresh"
         @saved="emit('done')"
       />
-      <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
+      <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
       <LoadingLines v-else-if="fetching" :count="12" />
       <p v-else class="text-muted">{{ $t('consoleProducts.unknown') }}</p>
     </template>

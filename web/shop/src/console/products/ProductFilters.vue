@@ -9,15 +9,13 @@ import CategorySelect from './CategorySelect.vue'
 import { useCategoryTree } from './useProducts'
 
 const { t } = useI18n()
-const { filters, withChanges, change, retype } = useFilters('q', 'status', 'category', 'stock', 'sort')
+const { filters, tabsOf, retype, picked } = useFilters('q', 'status', 'category', 'stock', 'sort')
 const { categories } = useCategoryTree()
 
 const tabs = computed(() =>
-  ['', 'active', 'draft'].map((status) => ({
-    value: status,
-    text: status ? t(`consoleProducts.statuses.${status}`) : t('console.all'),
-    to: withChanges({ status }),
-  })),
+  tabsOf('status', ['', 'active', 'draft'], (status) =>
+    t(status ? `consoleProducts.statuses.${status}` : 'console.all'),
+  ),
 )
 const stockOptions = computed(() =>
   ['', 'in', 'low', 'out'].map((value) => ({
@@ -37,20 +35,18 @@ const stockOptions = computed(() =>
       @update:model-value="retype({ q: $event, sort: '' })"
     />
     <CategorySelect
+      v-model="picked.category"
       label-hidden
       class="sm:max-w-64"
-      :model-value="filters.category"
       :categories="categories"
       :label="$t('consoleProducts.category')"
       :none="$t('consoleProducts.everyCategory')"
-      @update:model-value="change({ category: $event })"
     />
     <SelectField
+      v-model="picked.stock"
       label-hidden
-      :model-value="filters.stock"
       :label="$t('consoleProducts.stock.title')"
       :options="stockOptions"
-      @update:model-value="change({ stock: $event })"
     />
   </div>
 </template>

@@ -1,28 +1,34 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
-import { useSession } from '@/account/useSession'
+import { useLacks } from '../parts/access/useLacks'
 import DataTable from '../parts/lists/DataTable.vue'
+import RowLink from '../parts/lists/RowLink.vue'
 import { statusOf } from './productForm'
 import StatusTag from './StatusTag.vue'
 import StockFigure from './StockFigure.vue'
 import type { ProductRow } from './useProducts'
 
 /** One row per product. `selected` holds group ids. */
-const props = defineProps<{ products: readonly ProductRow[]; fetching: boolean; sorting: string }>()
+defineProps<{ products: readonly ProductRow[]; fetching: boolean; sorting: string }>()
 const emit = defineEmits<{ sort: [sorting: string] }>()
-const selected = defineModel<string[]>('selected', { required: true })
+const selected = defineModel<readonly string[]>('selected', { required: true })
 
-const { can } = useSession()
+const isReadOnly = useLacks('CATALOGUE_WRITE')
 const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
 
 const columns = computed(() => [
-  ...(can('CATALOGUE_WRITE') ? [{ id: 'select', header: t('consoleProducts.bulk.selectAll'), class: 'w-0' }] : []),
+  {
+    id: 'select',
+    header: t('consoleProducts.bulk.selection'),
+    hideHeader: true,
+    class: 'w-0',
+    hidden: isReadOnly.value,
+  },
   { id: 'image', header: t('consoleProducts.fields.imageUrl'), hideHeader: true, class: 'w-0 pr-0 max-sm:hidden' },
   { id: 'name', header: t('consoleProducts.product'), class: 'w-full', sorts: ['NAME'] },
   { id: 'status', header: t('consoleProducts.fields.status'), class: 'max-md:hidden' },
@@ -37,53 +43,33 @@ const columns = computed(() => [
     descending: 'PRICE_DESC',
   },
 ])
-
-const selectedCount = computed(() => props.products.filter(({ group }) => selected.value.includes(group.id)).length)
-
-function toggle(id: string) {
-  selected.value = selected.value.includes(id)
-    ? selected.value.filter((other) => other !== id)
-    : [...selected.value, id]
-}
 </script>
 
 <template>
   <DataTable
+    v-model:selected="selected"
     :rows="products"
     :columns="columns"
     :label="$t('console.products')"
     :row-key="(product: ProductRow) => product.group.id"
     :fetching="fetching"
     :sorting="sorting"
+    :selection="{
+      all: $t('consoleProducts.bulk.selectAll'),
+      one: ({ group }) => $t('consoleProducts.bulk.select', { name: group.name }),
+    }"
     :empty="{ title: $t('consoleProducts.none'), text: $t('consoleProducts.noneText') }"
     @sort="emit('sort', $event)"
   >
-    <template #select-head>
-      <span class="sr-only">{{ $t('consoleProducts.bulk.selection') }}</span>
-      <UCheckbox
-        :model-value="selectedCount === products.length ? true : selectedCount > 0 ? 'indeterminate' : false"
-        :aria-label="$t('consoleProducts.bulk.selectAll')"
-        @update:model-value="selected = $event === true ? products.map(({ group }) => group.id) : []"
-      />
-    </template>
-    <template #select="{ row }">
-      <UCheckbox
-        class="relative z-10"
-        :ui="{ base: 'overflow-visible relative after:absolute after:-inset-3', indicator: 'rounded-sm' }"
-        :model-value="selected.includes(row.group.id)"
-        :aria-label="$t('consoleProducts.bulk.select', { name: row.group.name })"
-        @update:model-value="toggle(row.group.id)"
-      />
-    </template>
     <template #image="{ row }"><ProductImage :src="row.imageUrl" class="size-10 min-w-10 rounded" /></template>
     <template #name="{ row }">
-      <RouterLink
+      <RowLink
         :to="{ name: 'console-product', params: { id: row.id } }"
         :lang="catalogLanguage"
-        class="font-medium whitespace-normal text-highlighted after:absolute after:inset-0 hover:underline"
+        class="whitespace-normal"
       >
         {{ row.group.name }}
-      </RouterLink>
+      </RowLink>
       <p class="mt-0.5 text-xs whitespace-normal text-muted [overflow-wrap:anywhere]">
         {{ row.group.variantCount > 1 ? $t('consoleProducts.variants.count', row.group.variantCount) : row.sku }}
       </p>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import BulkActions from './bulk/BulkActions.vue'
 import { filterOf } from './productFilter'
@@ -20,7 +19,7 @@ const { number } = useFormat()
 const { filters, paging, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
 const filter = computed(() => filterOf(filters.value))
 
-const { products, total, isTotalExact, next, error, fetching, retry } = useProductTable(() => ({
+const { products, total, isTotalExact, next, error, fetching, refresh } = useProductTable(() => ({
   first: PER_PAGE,
   after: paging.after,
   filter: filter.value,
@@ -31,7 +30,7 @@ const isShopEmpty = computed(() => {
   return total.value === 0 && !fetching.value && !(q || status || category || stock)
 })
 
-const selected = ref<string[]>([])
+const selected = ref<readonly string[]>([])
 watch(filters, () => (selected.value = []))
 const targets = computed(() => products.value.map(({ group }) => group).filter(({ id }) => selected.value.includes(id)))
 const matching = computed(() =>
@@ -42,7 +41,7 @@ const matching = computed(() =>
 
 function finish() {
   selected.value = []
-  return retry()
+  return refresh()
 }
 </script>
 
@@ -100,17 +99,17 @@ function finish() {
   <template v-else>
     <ProductFilters />
     <p v-if="filters.stock" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.stockFilter.help') }}</p>
-    <FaultNotice v-if="error && products.length === 0" :fault="error" @retry="retry" />
-    <template v-else>
-      <ProductTable
-        v-model:selected="selected"
-        :products="products"
-        :fetching="fetching"
-        :sorting="filters.sort"
-        @sort="change({ sort: $event })"
-      />
-      <PageTurner :paging="paging" :next="next" />
-    </template>
+    <ListPage :list="{ rows: products, next, error, fetching, refresh }" :paging="paging" keep-rows-on-error>
+      <template #table>
+        <ProductTable
+          v-model:selected="selected"
+          :products="products"
+          :fetching="fetching"
+          :sorting="filters.sort"
+          @sort="change({ sort: $event })"
+        />
+      </template>
+    </ListPage>
     <BulkActions :targets="targets" :filter="filter" :total="matching" @done="finish" />
   </template>
 </template>

@@ -16,20 +16,20 @@ const props = defineProps<{ id: string }>()
 const { can } = useSession()
 const { number, calendarDay } = useFormat()
 const { hasSeveral, nameOf } = useLocations()
-const { variant, error, retry } = useVariantStock(() => props.id)
-const { nodes: incoming } = useIncoming(() => ({ productId: props.id }))
+const { variant, error, refresh } = useVariantStock(() => props.id)
+const incoming = useIncoming(() => ({ productId: props.id }))
 /** A new value reloads the history from its first page. */
 const revision = ref(0)
 
 function reload() {
   revision.value++
-  return retry()
+  return refresh()
 }
 </script>
 
 <template>
   <section>
-    <FaultNotice v-if="error" :fault="error" @retry="retry" />
+    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="!variant?.stock" :count="4" />
     <div v-else class="space-y-4 text-sm">
       <dl class="flex flex-wrap justify-between gap-x-4 gap-y-2">
@@ -60,8 +60,8 @@ function reload() {
         :title="$t('consoleStock.short.title')"
         :orders="variant.stock.shortOrders"
       />
-      <ul v-if="incoming.length > 0">
-        <li v-for="entry in incoming" :key="entry.id">
+      <ul v-if="incoming.rows.length > 0">
+        <li v-for="entry in incoming.rows" :key="entry.id">
           <RouterLink :to="{ name: 'console-stock-incoming' }" class="inline-block py-1 text-primary hover:underline">
             {{
               $t('consoleStock.deliveries.expectedOn', {

@@ -84,9 +84,13 @@ const columns = computed(() => [
     header: `${t('consoleProducts.fields.price')} (${[...new Set(rows.value.map(({ price }) => price.currencyCode))].join(', ')})`,
     class: 'max-sm:px-1',
   },
-  ...(can('CATALOGUE_WRITE')
-    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'w-0 max-sm:pl-0' }]
-    : []),
+  {
+    id: 'actions',
+    header: t('consoleProducts.actions'),
+    hideHeader: true,
+    class: 'w-0 max-sm:pl-0',
+    hidden: !can('CATALOGUE_WRITE'),
+  },
 ])
 </script>
 
@@ -117,7 +121,6 @@ const columns = computed(() => [
     :rows="rows"
     :columns="columns"
     :label="$t('consoleProducts.variants.title')"
-    :row-key="(variant: VariantRow) => variant.id"
     :fetching="fetching"
     :empty="{ title: $t('consoleProducts.variants.none') }"
   >

@@ -25,7 +25,7 @@ const catalogLanguage = useCatalogLanguage()
 
 const group = computed(() => props.product.group)
 const hasOptions = computed(() => group.value.options.length > 0)
-const { variants, error, fetching, retry } = useVariants(() => group.value.id)
+const { variants, error, fetching, refresh } = useVariants(() => group.value.id)
 
 const dialog = ref<'options' | 'add' | 'price' | 'images' | null>(null)
 const editing = shallowRef<VariantRow | null>(null)
@@ -38,7 +38,7 @@ function finish() {
   if (other) emit('replace', other.id)
   else emit('changed')
   close()
-  return retry()
+  return refresh()
 }
 </script>
 
@@ -82,7 +82,7 @@ function finish() {
           <dd class="line-clamp-2 text-toned">{{ option.values.join(' · ') }}</dd>
         </template>
       </dl>
-      <FaultNotice v-if="error" :fault="error" @retry="retry" />
+      <FaultNotice v-if="error" :fault="error" @retry="refresh" />
       <VariantTable
         v-else
         :variants="variants"

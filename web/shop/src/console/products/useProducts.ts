@@ -1,9 +1,9 @@
 import { useQuery } from '@urql/vue'
-import { computed, toValue } from 'vue'
-import type { MaybeRefOrGetter } from 'vue'
+import { computed } from 'vue'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { usePagedList } from '@/graphql/usePagedList'
 import { useShop } from '@/shop/useShop'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { useReading } from '../parts/data/useReading'
 import { treeOf } from './categoryTree'
 import {
@@ -24,38 +24,26 @@ export type VariantRow = ResultOf<typeof VariantRowFields>
 const hasGroup = <Row extends { group: object | null }>(row: Row): row is Row & { group: NonNullable<Row['group']> } =>
   row.group !== null
 
-export function useProductTable(variables: MaybeRefOrGetter<VariablesOf<typeof ProductTableQuery>>) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: ProductTableQuery,
-    variables: computed(() => toValue(variables)),
-    requestPolicy: 'cache-and-network',
-  })
+export function useProductTable(variables: () => VariablesOf<typeof ProductTableQuery>) {
+  const { data, ...query } = useFreshQuery({ query: ProductTableQuery, variables })
   const { nodes, next } = usePagedList(() => data.value?.products)
   return {
+    ...query,
     products: computed(() => nodes.value.filter(hasGroup)),
     total: computed(() => data.value?.products.totalCount ?? null),
     isTotalExact: computed(() => data.value?.products.totalCountIsExact ?? true),
     next,
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
 
 /** Reads a variant and its product past the cache: a form that starts from an old version ends in a conflict. */
-export function useProduct(id: MaybeRefOrGetter<string>) {
-  const { data, stale, error, fetching, executeQuery } = useQuery({
-    query: ProductFormQuery,
-    variables: computed(() => ({ id: toValue(id) })),
-    requestPolicy: 'network-only',
-  })
+export function useProduct(id: () => string) {
+  const { data, stale, ...query } = useFreshQuery({ query: ProductFormQuery, variables: () => ({ id: id() }), requestPolicy: 'network-only' })
   return {
+    ...query,
     product: computed(() => (data.value?.product && hasGroup(data.value.product) ? data.value.product : null)),
     /** `product` is a cached result, and the response is still pending. */
     isOld: stale,
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
   }
 }
 
@@ -68,47 +56,28 @@ export function useProductReload() {
   }
 }
 
-export function useVariants(groupId: MaybeRefOrGetter<string>) {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: VariantTableQuery,
-    variables: computed(() => ({ id: toValue(groupId) })),
-    requestPolicy: 'cache-and-network',
-  })
-  return {
-    variants: computed(() => data.value?.productGroup?.variants ?? []),
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+export function useVariants(groupId: () => string) {
+  const { data, ...query } = useFreshQuery({ query: VariantTableQuery, variables: () => ({ id: groupId() }) })
+  return { ...query, variants: computed(() => data.value?.productGroup?.variants ?? []) }
 }
 
 /** All categories in tree order. */
 export function useCategoryTree() {
-  const { data, error, fetching, executeQuery } = useQuery({
-    query: CategoryTreeQuery,
-    variables: {},
-    requestPolicy: 'cache-and-network',
-  })
+  const { data, ...query } = useFreshQuery({ query: CategoryTreeQuery })
   const categories = computed(() => treeOf(data.value?.categories ?? []))
   const paths = computed(() => new Map(categories.value.map(({ id, path }) => [id, path])))
-  return {
-    categories,
-    pathOf: (id: string) => paths.value.get(id) ?? '',
-    error,
-    fetching,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+  return { ...query, categories, pathOf: (id: string) => paths.value.get(id) ?? '' }
 }
 
 export function useCategoryCounts() {
-  const { data, executeQuery } = useQuery({ query: CategoryCountsQuery, variables: {}, requestPolicy: 'cache-and-network' })
+  const { data, refresh } = useFreshQuery({ query: CategoryCountsQuery })
   const facets = computed(() => data.value?.products.facets)
   const counts = computed(() => new Map(facets.value?.categories.map(({ category, count }) => [category.id, count])))
   return {
     /** Null while the count is unknown. */
     countOf: (id: string) => counts.value.get(id) ?? (facets.value?.categoriesAreExact ? 0 : null),
     areExact: computed(() => facets.value?.categoriesAreExact ?? true),
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
+    refresh,
   }
 }
 

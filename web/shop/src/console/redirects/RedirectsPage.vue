@@ -3,16 +3,15 @@ import { computed, shallowRef, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import { usePagedList } from '@/graphql/usePagedList'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
+import { useList } from '../parts/lists/useList'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
@@ -23,13 +22,11 @@ const EVERY_MS = 15_000
 
 const { can } = useSession()
 const { t } = useI18n()
-const { filters, paging, retype } = useFilters('q', 'from')
-const variables = computed(() => ({ q: filters.value.q || null, after: paging.after }))
-const { data, error, fetching, refresh } = usePolledQuery({ query: RedirectsQuery, variables }, EVERY_MS)
+const { filters, paging, typed } = useFilters('q', 'from')
+const variables = () => ({ q: filters.value.q || null, after: paging.after })
+const list = useList(usePolledQuery({ query: RedirectsQuery, variables }, EVERY_MS), (data) => data.redirects)
 const missing = usePolledQuery({ query: MissingPathsQuery, variables: {} }, EVERY_MS)
 
-const { nodes: rows, next } = usePagedList(() => data.value?.redirects)
-type Row = (typeof rows.value)[number]
 const paths = computed(() => missing.data.value?.missingPaths)
 const columns = computed(() => [
   ...['from', 'to'].map((id) => ({
@@ -37,18 +34,22 @@ const columns = computed(() => [
     header: t(`consoleRedirects.${id}`),
     class: 'w-1/2 whitespace-normal wrap-anywhere',
   })),
-  ...(can('CATALOGUE_WRITE')
-    ? [{ id: 'actions', header: t('consoleProducts.actions'), hideHeader: true, class: 'py-0' }]
-    : []),
+  {
+    id: 'actions',
+    header: t('consoleProducts.actions'),
+    hideHeader: true,
+    class: 'py-0',
+    hidden: !can('CATALOGUE_WRITE'),
+  },
 ])
 
 const form = useTemplateRef('form')
-const deleting = shallowRef<Row>()
+const deleting = shallowRef<(typeof list.rows)[number]>()
 const deletion = useAction(DeleteRedirectMutation)
 
 function finish() {
   deleting.value = undefined
-  void refresh()
+  void list.refresh()
   void missing.refresh()
 }
 </script>
@@ -58,20 +59,12 @@ function finish() {
   <RedirectForm v-if="can('CATALOGUE_WRITE')" ref="form" :from="filters.from" class="mb-8" @created="finish" />
   <div class="grid gap-x-12 gap-y-10 xl:grid-cols-[minmax(0,1fr)_24rem]">
     <div class="min-w-0">
-      <SearchBox
-        :model-value="filters.q"
-        :label="$t('consoleRedirects.search')"
-        class="mb-4"
-        @update:model-value="retype({ q: $event })"
-      />
-      <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-      <DataTable
-        v-else
-        :rows="rows"
+      <SearchBox v-model="typed.q" :label="$t('consoleRedirects.search')" class="mb-4" />
+      <ListPage
+        :list="list"
+        :paging="paging"
         :columns="columns"
         :label="$t('consoleRedirects.title')"
-        :row-key="(row: Row) => row.id"
-        :fetching="fetching"
         :empty="{ title: $t(filters.q ? 'consoleDrafts.noResults' : 'consoleRedirects.none') }"
       >
         <template #from="{ row }">
@@ -85,8 +78,7 @@ function finish() {
             @click="deleting = row"
           />
         </template>
-      </DataTable>
-      <PageTurner :paging="paging" :next="next" />
+      </ListPage>
     </div>
     <section class="min-w-0">
       <SectionHead :title="$t('consoleRedirects.missing.title')" />

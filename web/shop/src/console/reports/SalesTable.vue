@@ -119,8 +119,6 @@ const tables = computed(() => current.value?.salesBreakdown.map(tableOf))
         :rows="lines"
         :columns="columns"
         :label="$t('consoleReports.salesIn', { currency })"
-        :row-key="(line) => line.id"
-        :empty="{ title: '' }"
         class="[&_tbody_tr:last-child]:font-semibold"
       >
         <template #name="{ row }">

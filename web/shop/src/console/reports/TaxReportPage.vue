@@ -2,11 +2,10 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ResultOf } from '@/graphql/tada'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import PageHead from '../parts/layout/PageHead.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import { save } from '../parts/files/download'
+import ListPage from '../parts/lists/ListPage.vue'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { TaxReportQuery } from '../taxes/documents'
@@ -58,14 +57,12 @@ function download() {
     </UButton>
   </PageHead>
   <DateRangePicker :dates="dates" class="mb-4" />
-  <FaultNotice v-if="error && !isInvalid" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else-if="!isInvalid"
-    :rows="report?.rows ?? []"
+  <ListPage
+    v-if="!isInvalid"
+    :list="{ rows: report?.rows ?? [], error, fetching, refresh }"
     :columns="columns"
     :label="$t('consoleReports.tax')"
     :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consoleTaxes.report.empty') }"
   >
     <template #place="{ row }">
@@ -91,5 +88,5 @@ function download() {
     </template>
     <template #tax="{ row }"><MoneyText :value="row.tax" /></template>
     <template #gross="{ row }"><MoneyText :value="row.gross" /></template>
-  </DataTable>
+  </ListPage>
 </template>

@@ -3,17 +3,14 @@ import { computed, shallowRef } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
-import { usePagedList } from '@/graphql/usePagedList'
 import { ReviewEntry } from '@/reviews/parts'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import LoadingLines from '../parts/layout/LoadingLines.vue'
-import PageHead from '../parts/layout/PageHead.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import { useList } from '../parts/lists/useList'
 import { PublishReviewMutation, ReviewsQuery } from './documents'
 import ReviewDialog from './ReviewDialog.vue'
 
@@ -22,92 +19,88 @@ const STATUSES = ['PENDING', 'PUBLISHED', 'REJECTED'] as const
 
 const { can } = useSession()
 const { shop } = useShop()
-const { filters, paging, withChanges } = useFilters('status')
+const { filters, paging, tabsOf } = useFilters('status')
 const status = computed(() => STATUSES.find((value) => value === filters.value.status) ?? 'PENDING')
-const variables = computed(() => ({ status: status.value, after: paging.after }))
-const { data, error, refresh } = usePolledQuery({ query: ReviewsQuery, variables }, EVERY_MS)
-const { nodes: reviews, next } = usePagedList(() => data.value?.reviews)
+const variables = () => ({ status: status.value, after: paging.after })
+const list = useList(usePolledQuery({ query: ReviewsQuery, variables }, EVERY_MS), (data) => data.reviews)
 const { run: publish, pending, userErrors, fault } = useAction(PublishReviewMutation)
 const dialog = shallowRef<InstanceType<typeof ReviewDialog>['$props']>()
 
 function finish() {
   dialog.value = undefined
-  void refresh()
+  void list.refresh()
 }
 
 async function publishPage() {
-  for (const { id } of reviews.value) if (!(await publish({ id }))) break
+  for (const { id } of list.rows) if (!(await publish({ id }))) break
   finish()
 }
 </script>
 
 <template>
-  <PageHead
+  <ListPage
     :title="$t('consoleReviews.title')"
     :text="$t(shop.reviews.enabled ? 'consoleReviews.lead' : 'consoleReviews.off')"
+    :list="list"
+    :paging="paging"
+    :empty="$t('consoleReviews.none')"
   >
-    <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews" color="neutral" variant="outline">
-      {{ $t('consoleReviews.settings.open') }}
-    </UButton>
-  </PageHead>
-  <FilterTabs
-    :tabs="
-      STATUSES.map((value) => ({
-        value,
-        text: $t(`consoleReviews.status.${value}`),
-        to: withChanges({ status: value }),
-      }))
-    "
-    :current="status"
-    :label="$t('consoleReviews.title')"
-  />
-  <ActionErrors :errors="userErrors" :fault="fault" domain="console" class="mt-4" />
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <LoadingLines v-else-if="!data" :count="4" />
-  <p v-else-if="reviews.length === 0" class="py-8 text-muted">{{ $t('consoleReviews.none') }}</p>
-  <ul v-else class="max-w-3xl divide-y divide-default">
-    <li v-for="review in reviews" :key="review.id" class="space-y-3 py-5">
-      <h2 v-if="review.group" class="font-semibold wrap-anywhere text-highlighted hover:underline">
-        <RouterLink :to="`/products/${review.group.slug}`">{{ review.group.name }}</RouterLink>
-      </h2>
-      <ReviewEntry :review="review" />
-      <div class="flex flex-wrap gap-2">
-        <template v-if="can('CATALOGUE_WRITE')">
-          <UButton v-if="review.status !== 'PUBLISHED'" @click="publish({ id: review.id }).then(finish)">
-            {{ $t('consoleReviews.publish') }}
-          </UButton>
-          <UButton color="neutral" variant="outline" @click="dialog = { review, action: 'reply' }">
-            {{ $t('consoleReviews.reply.title') }}
-          </UButton>
+    <template #buttons>
+      <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews" color="neutral" variant="outline">
+        {{ $t('consoleReviews.settings.open') }}
+      </UButton>
+    </template>
+    <template #above>
+      <FilterTabs
+        :tabs="tabsOf('status', STATUSES, (value) => $t(`consoleReviews.status.${value}`))"
+        :current="status"
+        :label="$t('consoleReviews.title')"
+      />
+      <ActionErrors :errors="userErrors" :fault="fault" domain="console" class="mt-4" />
+    </template>
+    <ul class="max-w-3xl divide-y divide-default">
+      <li v-for="review in list.rows" :key="review.id" class="space-y-3 py-5">
+        <h2 v-if="review.group" class="font-semibold wrap-anywhere text-highlighted hover:underline">
+          <RouterLink :to="`/products/${review.group.slug}`">{{ review.group.name }}</RouterLink>
+        </h2>
+        <ReviewEntry :review="review" />
+        <div class="flex flex-wrap gap-2">
+          <template v-if="can('CATALOGUE_WRITE')">
+            <UButton v-if="review.status !== 'PUBLISHED'" @click="publish({ id: review.id }).then(finish)">
+              {{ $t('consoleReviews.publish') }}
+            </UButton>
+            <UButton color="neutral" variant="outline" @click="dialog = { review, action: 'reply' }">
+              {{ $t('consoleReviews.reply.title') }}
+            </UButton>
+            <UButton
+              v-if="review.status !== 'REJECTED'"
+              color="neutral"
+              variant="outline"
+              @click="dialog = { review, action: 'reject' }"
+            >
+              {{ $t('consoleReviews.reject.title') }}
+            </UButton>
+          </template>
           <UButton
-            v-if="review.status !== 'REJECTED'"
+            v-if="review.orderId && can('ORDERS_READ')"
+            :to="`/console/orders/${review.orderId}`"
             color="neutral"
-            variant="outline"
-            @click="dialog = { review, action: 'reject' }"
+            variant="ghost"
           >
-            {{ $t('consoleReviews.reject.title') }}
+            {{ $t('consoleReviews.order') }}
           </UButton>
-        </template>
-        <UButton
-          v-if="review.orderId && can('ORDERS_READ')"
-          :to="`/console/orders/${review.orderId}`"
-          color="neutral"
-          variant="ghost"
-        >
-          {{ $t('consoleReviews.order') }}
-        </UButton>
-      </div>
-    </li>
-  </ul>
-  <UButton
-    v-if="status === 'PENDING' && reviews.length > 1 && can('CATALOGUE_WRITE')"
-    color="neutral"
-    variant="outline"
-    :loading="pending"
-    @click="publishPage"
-  >
-    {{ $t('consoleReviews.publishPage') }}
-  </UButton>
-  <PageTurner :paging="paging" :next="next" />
+        </div>
+      </li>
+    </ul>
+    <UButton
+      v-if="status === 'PENDING' && list.rows.length > 1 && can('CATALOGUE_WRITE')"
+      color="neutral"
+      variant="outline"
+      :loading="pending"
+      @click="publishPage"
+    >
+      {{ $t('consoleReviews.publishPage') }}
+    </UButton>
+  </ListPage>
   <ReviewDialog v-if="dialog" v-bind="dialog" @close="finish" />
 </template>

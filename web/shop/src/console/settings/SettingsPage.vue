@@ -15,7 +15,7 @@ import { useSettings } from './useSettings'
 const props = defineProps<{ topic: string }>()
 const { t } = useI18n()
 const mayOpen = useMayOpen()
-const { settings, error, reload } = useSettings()
+const { settings, error, refresh } = useSettings()
 
 const current = computed(() => TOPICS.find(({ id }) => id === props.topic))
 const sections = computed(() => current.value?.sections ?? [])
@@ -35,9 +35,9 @@ usePageTitle(() => title.value)
   </template>
   <template v-if="sections.some((id) => !CONNECTIONS[id])">
     <ReadOnlyUnless v-if="settings" permission="SETTINGS_WRITE">
-      <SettingsEditor :key="topic" :sections="sections" :settings="settings" @stale="reload" />
+      <SettingsEditor :key="topic" :sections="sections" :settings="settings" @stale="refresh" />
     </ReadOnlyUnless>
-    <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
+    <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else :count="8" />
   </template>
 </template>

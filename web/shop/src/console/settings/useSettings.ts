@@ -1,18 +1,14 @@
-import { useQuery } from '@urql/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { useShop } from '@/shop/useShop'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { SaveSettingsMutation, SettingsQuery } from './documents'
 import { changedFields, formOf, inputOf, placeErrors, rebase } from './settingsForm'
 import type { Settings } from './settingsForm'
 
 export function useSettings() {
-  const { data, error, executeQuery } = useQuery({ query: SettingsQuery, requestPolicy: 'network-only' })
-  return {
-    settings: computed(() => data.value?.shop),
-    error,
-    reload: () => void executeQuery({ requestPolicy: 'network-only' }),
-  }
+  const { data, ...query } = useFreshQuery({ query: SettingsQuery, requestPolicy: 'network-only' })
+  return { ...query, settings: computed(() => data.value?.shop) }
 }
 
 /** The form over `settings`. After a refusal it calls `reload`, so that the next attempt names the current revision. */

@@ -1,6 +1,6 @@
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { SetupQuery } from './documents'
 
 export type Setup = ReturnType<typeof setupOf>
@@ -12,7 +12,7 @@ function setupOf({ setup: { steps, backups, ...rest } }: ResultOf<typeof SetupQu
 
 /** The setup checklist. It asks every service, so it is read once per page and not polled. */
 export function useSetup() {
-  const { data, error, executeQuery } = useQuery({ query: SetupQuery, requestPolicy: 'network-only' })
+  const { data, error, refresh } = useFreshQuery({ query: SetupQuery, requestPolicy: 'network-only' })
   const setup = computed(() => data.value && setupOf(data.value))
   return {
     setup,
@@ -21,6 +21,6 @@ export function useSetup() {
       return { done: steps.filter((step) => step.done).length, total: steps.length }
     }),
     error,
-    refresh: () => executeQuery({ requestPolicy: 'network-only' }),
+    refresh,
   }
 }

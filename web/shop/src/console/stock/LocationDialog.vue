@@ -16,7 +16,7 @@ import type { Location } from './useLocations'
 /** Edits a location, or adds one. */
 const props = defineProps<{ location?: Location }>()
 const { t } = useI18n()
-const { retry } = useLocations()
+const { refresh } = useLocations()
 const [create, update] = [useAction(CreateLocationMutation), useAction(UpdateLocationMutation)]
 const action = props.location ? update : create
 const [name, sellsOnline] = [ref(props.location?.name ?? ''), ref(props.location?.sellsOnline ?? true)]
@@ -36,7 +36,7 @@ async function save() {
   const address = hasAddress.value ? toInput(form.result()) : null
   const fields = { name: name.value.trim(), sellsOnline: sellsOnline.value, address }
   if (!(await (props.location ? update.run({ id: props.location.id, ...fields }) : create.run(fields)))) return
-  await retry()
+  await refresh()
   return true
 }
 </script>

@@ -12,10 +12,7 @@ import { useMovements } from './useStock'
 const props = defineProps<{ id: string }>()
 const { hasSeveral } = useLocations()
 const cursors = ref<string[]>([])
-const { nodes, next, error, fetching, retry } = useMovements(() => ({
-  id: props.id,
-  after: cursors.value.at(-1) ?? null,
-}))
+const list = useMovements(() => ({ id: props.id, after: cursors.value.at(-1) ?? null }))
 
 /** The history stores an account as its bare id. */
 const actorOf = (stored: string) => (stored.includes(':') ? stored : `user:${stored}`)
@@ -23,10 +20,12 @@ const actorOf = (stored: string) => (stored.includes(':') ? stored : `user:${sto
 
 <template>
   <h3 class="mt-6 mb-2 text-sm font-medium text-muted">{{ $t('consoleStock.history.title') }}</h3>
-  <FaultNotice v-if="error" :fault="error" @retry="retry" />
-  <p v-else-if="!fetching && nodes.length === 0" class="text-sm text-muted">{{ $t('consoleStock.history.none') }}</p>
+  <FaultNotice v-if="list.error" :fault="list.error" @retry="list.refresh" />
+  <p v-else-if="!list.fetching && list.rows.length === 0" class="text-sm text-muted">
+    {{ $t('consoleStock.history.none') }}
+  </p>
   <ol v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-    <li v-for="move in nodes" :key="move.id" class="grid grid-cols-[3.5rem_1fr_auto] gap-x-3 py-2">
+    <li v-for="move in list.rows" :key="move.id" class="grid grid-cols-[3.5rem_1fr_auto] gap-x-3 py-2">
       <span class="figures font-medium" :class="move.change < 0 ? 'text-warning' : 'text-success'">
         {{ signed(move.change) }}
       </span>
@@ -56,7 +55,13 @@ const actorOf = (stored: string) => (stored.includes(':') ? stored : `user:${sto
     <UButton v-if="cursors.length > 0" color="neutral" variant="ghost" size="sm" @click="cursors.pop()">
       {{ $t('consoleStock.history.newer') }}
     </UButton>
-    <UButton v-if="next" color="neutral" variant="ghost" size="sm" @click="fetching || cursors.push(next)">
+    <UButton
+      v-if="list.next"
+      color="neutral"
+      variant="ghost"
+      size="sm"
+      @click="list.fetching || cursors.push(list.next)"
+    >
       {{ $t('consoleStock.history.older') }}
     </UButton>
   </div>

@@ -2,15 +2,15 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
-import { useQuery } from '@urql/vue'
 import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import PageHead from '../parts/layout/PageHead.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { filterOf } from '../products/productFilter'
@@ -30,29 +30,24 @@ const QUIET = { color: 'neutral', variant: 'ghost' } as const
 const { t } = useI18n()
 const toast = useToast()
 const { can } = useSession()
-const { filters, paging, withChanges, change, retype } = useFilters('q', 'stock', 'location')
-const { locations, hasSeveral, options, error: locationsError, retry: retryLocations } = useLocations()
+const { filters, paging, tabsOf, change, typed } = useFilters('q', 'stock', 'location')
+const { locations, hasSeveral, options, error: locationsError, refresh: refreshLocations } = useLocations()
 const location = computed(() => locations.value.find(({ id }) => id === filters.value.location) ?? locations.value[0])
-const { nodes, next, error, fetching, retry } = useStockList(() => ({
+const list = useStockList(() => ({
   first: 50,
   after: paging.after,
   filter: { ...filterOf({ ...filters.value, category: '', status: '' }), grouped: false },
   sort: filters.value.q ? null : 'NAME',
   locationId: hasSeveral.value ? location.value?.id : null,
 }))
-const low = useQuery({ query: LowStockQuery, variables: {}, requestPolicy: 'cache-and-network' })
+const low = useFreshQuery({ query: LowStockQuery })
 const lowCount = computed(() => {
   const found = low.data.value?.products
   return found?.totalCount ? ` (${found.totalCount}${found.totalCountIsExact ? '' : '+'})` : ''
 })
-const tabs = computed(() =>
-  ['', 'low', 'out'].map((stock) => ({
-    value: stock,
-    text: t(stock ? `consoleStock.filters.${stock}` : 'console.all') + (stock === 'low' ? lowCount.value : ''),
-    to: withChanges({ stock }),
-  })),
-)
-const isIncomplete = computed(() => nodes.value.some(({ stock }) => stock?.complete === false))
+const textOf = (stock: string) =>
+  t(stock ? `consoleStock.filters.${stock}` : 'console.all') + (stock === 'low' ? lowCount.value : '')
+const isIncomplete = computed(() => list.rows.some(({ stock }) => stock?.complete === false))
 const file = useStockExport()
 const dialog = ref<'review' | 'transfer' | 'location' | null>(null)
 
@@ -63,8 +58,8 @@ async function save(reason: string) {
   if (await count.save(reason)) toast.add({ title: t('consoleStock.count.saved'), icon: 'i-lucide-check' })
   // Short orders are named at the top.
   if (count.shortages.size > 0) window.scrollTo(0, 0)
-  void low.executeQuery()
-  await retry()
+  void low.refresh()
+  await list.refresh()
 }
 </script>
 
@@ -114,14 +109,13 @@ async function save(reason: string) {
     />
   </div>
   <ActionErrors domain="console" :errors="[]" :fault="file.fault.value" class="mb-4" />
-  <FilterTabs :tabs="tabs" :current="filters.stock" :label="$t('consoleStock.filters.label')" />
+  <FilterTabs
+    :tabs="tabsOf('stock', ['', 'low', 'out'], textOf)"
+    :current="filters.stock"
+    :label="$t('consoleStock.filters.label')"
+  />
   <div class="my-4 grid items-center gap-3 sm:flex sm:flex-wrap">
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleStock.search')"
-      class="sm:w-80"
-      @update:model-value="retype({ q: $event })"
-    />
+    <SearchBox v-model="typed.q" :label="$t('consoleStock.search')" class="sm:w-80" />
     <template v-if="location && hasSeveral">
       <SelectField
         label-hidden
@@ -134,17 +128,17 @@ async function save(reason: string) {
     </template>
   </div>
   <ScanField v-if="location && can('CATALOGUE_WRITE')" :count="count" :location-id="location.id" />
-  <FaultNotice v-if="locationsError && !location" :fault="locationsError" @retry="retryLocations" />
-  <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
-  <template v-else>
-    <StockTable
-      :variants="location ? nodes : []"
-      :location-id="location?.id ?? ''"
-      :count="count"
-      :fetching="fetching || !location"
-    />
-    <PageTurner :paging="paging" :next="next" />
-  </template>
+  <FaultNotice v-if="locationsError && !location" :fault="locationsError" @retry="refreshLocations" />
+  <ListPage v-else :list="list" :paging="paging">
+    <template #table>
+      <StockTable
+        :variants="location ? list.rows : []"
+        :location-id="location?.id ?? ''"
+        :count="count"
+        :fetching="list.fetching || !location"
+      />
+    </template>
+  </ListPage>
   <div
     v-if="count.entries.value.length > 0"
     class="sticky bottom-0 z-10 mt-4 flex flex-wrap items-center gap-3 border-t border-default bg-default py-3"
@@ -157,7 +151,7 @@ async function save(reason: string) {
   <TransferDialog
     v-if="dialog === 'transfer' && location"
     :from-id="location.id"
-    @done="retry"
+    @done="list.refresh"
     @close="dialog = null"
   />
   <LocationDialog v-if="dialog === 'location'" @close="dialog = null" />

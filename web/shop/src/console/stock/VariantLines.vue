@@ -13,7 +13,7 @@ defineProps<{ locationId: string }>()
 const lines = defineModel<Line[]>({ required: true })
 
 const search = ref('')
-const { nodes, fetching, error } = useStockList(
+const found = useStockList(
   () => ({ first: 20, filter: { q: search.value, includeDrafts: true } }),
   () => !search.value,
 )
@@ -33,9 +33,7 @@ function add(variant: Variant) {
       name="items"
       :label="$t('consoleStock.addVariant')"
       :placeholder="$t('consoleStock.search')"
-      :items="nodes.filter((variant) => !whyUncounted(variant))"
-      :fetching="fetching"
-      :fault="error"
+      :results="{ ...found, rows: found.rows.filter((variant) => !whyUncounted(variant)) }"
       @pick="add"
     >
       <VariantName :variant="item" />

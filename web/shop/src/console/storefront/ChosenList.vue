@@ -49,9 +49,7 @@ function nameOf({ id }: { id: string }) {
       :name="of"
       :label="$t(`console.${of}`)"
       :placeholder="$t(isFull ? 'consoleStorefront.chosen.full' : 'consoleStorefront.chosen.search')"
-      :items="matches"
-      :fetching="fetching"
-      :fault="error"
+      :results="{ rows: matches, fetching, error }"
       :opens-for="(text) => !isFull && (text !== '' || (!isProducts && ids.length === 0))"
       @pick="ids = [...ids, $event.id]"
     >

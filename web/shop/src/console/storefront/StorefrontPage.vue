@@ -12,7 +12,7 @@ import { SHARED_PAGES, useContentPages, useExample } from './useTargets'
 
 const { t } = useI18n()
 const { filters, change } = useFilters('page')
-const { settings, error, reload } = useSettings()
+const { settings, error, refresh } = useSettings()
 const pages = useContentPages()
 
 const slug = computed(() => filters.value.page)
@@ -54,6 +54,6 @@ async function open(page: string) {
   </PageHead>
   <p v-if="isMissing" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
   <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" />
-  <FaultNotice v-else-if="error" :fault="error" @retry="reload" />
+  <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else :count="8" />
 </template>

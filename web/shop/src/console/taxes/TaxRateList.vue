@@ -3,14 +3,12 @@ import { computed, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
-import { usePagedList } from '@/graphql/usePagedList'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import { useList } from '../parts/lists/useList'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { RemoveTaxRateMutation, TaxRatesQuery } from './documents'
@@ -28,10 +26,9 @@ const { t } = useI18n()
 const toast = useToast()
 const percentText = usePercentText()
 const { countries, countryOf, areaOf, nameOf } = useTaxNames()
-const { filters, paging, change } = useFilters('country')
-const variables = computed(() => ({ after: paging.after, countryCode: filters.value.country || null }))
-const { data, error, fetching, refresh } = usePolledQuery({ query: TaxRatesQuery, variables }, EVERY_MS)
-const { nodes: rows, next } = usePagedList(() => data.value?.taxRates)
+const { filters, paging, picked } = useFilters('country')
+const variables = () => ({ after: paging.after, countryCode: filters.value.country || null })
+const list = useList(usePolledQuery({ query: TaxRatesQuery, variables }, EVERY_MS), (data) => data.taxRates)
 
 const countryChoices = computed(() => [
   { value: '', text: t('consoleTaxes.allRates') },
@@ -45,9 +42,7 @@ const columns = computed(() => [
   { id: 'name', header: t('consoleTaxes.name'), class: 'max-sm:hidden' },
   { id: 'priority', header: t('consoleTaxes.priority'), numeric: true, class: 'max-md:hidden' },
   { id: 'shipping', header: t('consoleTaxes.shipping'), class: 'max-md:hidden' },
-  ...(can('SETTINGS_WRITE')
-    ? [{ id: 'actions', header: t('consoleTaxes.actions'), hideHeader: true, class: 'w-0' }]
-    : []),
+  { id: 'actions', header: t('consoleTaxes.actions'), hideHeader: true, class: 'w-0', hidden: !can('SETTINGS_WRITE') },
 ])
 
 const dialog = ref<'set' | 'remove' | 'import' | null>(null)
@@ -65,19 +60,18 @@ function finish(title: string, newWarnings: readonly string[] = []) {
   toast.add({ title, icon: 'i-lucide-check' })
   warnings.value = newWarnings
   dialog.value = null
-  void refresh()
+  void list.refresh()
 }
 </script>
 
 <template>
   <div class="mb-4 flex flex-wrap items-center gap-2">
     <SelectField
-      :model-value="filters.country"
+      v-model="picked.country"
       :label="$t('consoleTaxes.filter')"
       label-hidden
       :options="countryChoices"
       class="mr-auto w-56"
-      @update:model-value="change({ country: $event })"
     />
     <UButton
       v-if="can('SETTINGS_WRITE')"
@@ -98,52 +92,47 @@ function finish(title: string, newWarnings: readonly string[] = []) {
       <MessageList :messages="warnings" :label="$t('consoleTaxes.warnings')" />
     </div>
   </div>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <template v-else>
-    <DataTable
-      :rows="rows"
-      :columns="columns"
-      :label="$t('consoleTaxes.rates')"
-      :row-key="(rate: TaxRate) => rate.id"
-      :fetching="fetching"
-      :empty="{ title: $t('consoleTaxes.empty.title'), text: $t('consoleTaxes.empty.text') }"
-    >
-      <template #place="{ row }">
-        <span class="font-medium whitespace-normal text-highlighted">{{ countryOf(row.countryCode) }}</span>
-        <span class="block whitespace-normal text-muted">{{ areaOf(row) }}</span>
-      </template>
-      <template #taxClass="{ row }">{{ row.taxClass }}</template>
-      <template #percent="{ row }">{{ percentText(row.percent) }}</template>
-      <template #name="{ row }">
-        <span class="whitespace-normal">{{ row.name ?? '–' }}</span>
-      </template>
-      <template #priority="{ row }">{{ row.priority }}</template>
-      <template #shipping="{ row }">
-        {{ row.taxesShipping ? $t('consoleTaxes.taxed') : $t('consoleTaxes.untaxed') }}
-      </template>
-      <template #actions="{ row }">
-        <div class="flex">
-          <UButton
-            icon="i-lucide-pencil"
-            color="neutral"
-            variant="ghost"
-            size="sm"
-            :aria-label="$t('consoleTaxes.editOf', { rate: nameOf(row) })"
-            @click="open('set', row)"
-          />
-          <UButton
-            icon="i-lucide-trash-2"
-            color="neutral"
-            variant="ghost"
-            size="sm"
-            :aria-label="$t('consoleTaxes.removeOf', { rate: nameOf(row) })"
-            @click="open('remove', row)"
-          />
-        </div>
-      </template>
-    </DataTable>
-    <PageTurner :paging="paging" :next="next" />
-  </template>
+  <ListPage
+    :list="list"
+    :paging="paging"
+    :columns="columns"
+    :label="$t('consoleTaxes.rates')"
+    :empty="{ title: $t('consoleTaxes.empty.title'), text: $t('consoleTaxes.empty.text') }"
+  >
+    <template #place="{ row }">
+      <span class="font-medium whitespace-normal text-highlighted">{{ countryOf(row.countryCode) }}</span>
+      <span class="block whitespace-normal text-muted">{{ areaOf(row) }}</span>
+    </template>
+    <template #taxClass="{ row }">{{ row.taxClass }}</template>
+    <template #percent="{ row }">{{ percentText(row.percent) }}</template>
+    <template #name="{ row }">
+      <span class="whitespace-normal">{{ row.name ?? '–' }}</span>
+    </template>
+    <template #priority="{ row }">{{ row.priority }}</template>
+    <template #shipping="{ row }">
+      {{ row.taxesShipping ? $t('consoleTaxes.taxed') : $t('consoleTaxes.untaxed') }}
+    </template>
+    <template #actions="{ row }">
+      <div class="flex">
+        <UButton
+          icon="i-lucide-pencil"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleTaxes.editOf', { rate: nameOf(row) })"
+          @click="open('set', row)"
+        />
+        <UButton
+          icon="i-lucide-trash-2"
+          color="neutral"
+          variant="ghost"
+          size="sm"
+          :aria-label="$t('consoleTaxes.removeOf', { rate: nameOf(row) })"
+          @click="open('remove', row)"
+        />
+      </div>
+    </template>
+  </ListPage>
   <SetTaxRateDialog
     v-if="dialog === 'set'"
     :rate="selected"

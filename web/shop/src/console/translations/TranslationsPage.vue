@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useClientHandle, useQuery } from '@urql/vue'
+import { useClientHandle } from '@urql/vue'
 import type { CombinedError } from '@urql/core'
 import { computed, reactive, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
@@ -7,18 +7,17 @@ import { onBeforeRouteUpdate } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { LOCALES } from '@/app/i18n'
-import { usePagedList } from '@/graphql/usePagedList'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { save } from '../parts/files/download'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import LoadingLines from '../parts/layout/LoadingLines.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
+import { useList } from '../parts/lists/useList'
 import { TranslationExportQuery, TranslationsQuery } from './documents'
 import type { TranslationFilter } from './documents'
 import ImportTranslationsDialog from './ImportTranslationsDialog.vue'
@@ -35,7 +34,7 @@ const { t, locale } = useI18n()
 const { shop } = useShop()
 const { client } = useClientHandle()
 const toast = useToast()
-const { filters, paging, change, retype, withChanges } = useFilters('language', 'kind', 'status', 'q')
+const { filters, paging, change, withChanges, typed } = useFilters('language', 'kind', 'status', 'q')
 
 const nameOf = (tag: string) => new Intl.DisplayNames(locale.value, { type: 'language' }).of(tag) ?? tag
 const first = computed(() => shop.value.languages[0] ?? 'en')
@@ -62,11 +61,16 @@ const statuses = computed(() =>
 )
 
 // Not polled: rows must not move while they are edited.
-const variables = computed(() => ({ filter: filter.value, after: paging.after }))
-const { data, error, fetching, executeQuery } = useQuery({ query: TranslationsQuery, variables, ...FRESH })
-const refresh = () => void executeQuery(FRESH)
-const list = computed(() => data.value?.translations)
-const { nodes, next } = usePagedList(() => list.value)
+const variables = () => ({ filter: filter.value, after: paging.after })
+const list = useList(useFreshQuery({ query: TranslationsQuery, variables, ...FRESH }), (data) => data.translations)
+const empty = computed(() => {
+  const { q, status, kind } = filter.value
+  return t(
+    q || status
+      ? 'consoleDrafts.noResults'
+      : `consoleTranslations.none.${['MENU', 'SECTIONS'].includes(kind) ? kind : 'other'}`,
+  )
+})
 
 const unsaved = reactive(new Set<string>())
 const mayLeave = useLeaveWarning(() => unsaved.size > 0)
@@ -77,7 +81,7 @@ function finishImport(imported?: number) {
   if (imported !== undefined)
     toast.add({ title: t('consoleTranslations.import.done', imported), icon: 'i-lucide-check' })
   importing.value = false
-  refresh()
+  void list.refresh()
 }
 
 const exportFault = shallowRef<CombinedError>()
@@ -96,63 +100,55 @@ async function exportAll() {
 </script>
 
 <template>
-  <PageHead
+  <ListPage
     :title="$t('consoleTranslations.title')"
     :text="$t('consoleTranslations.lead', { language: nameOf(first) })"
+    :list="list"
+    :paging="paging"
+    :empty="empty"
+    clear-on-load
   >
-    <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">
-      {{ $t('consoleTranslations.export') }}
-    </UButton>
-    <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">
-      {{ $t('consoleTranslations.import.open') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />
-  <FilterTabs :tabs="tabs" :current="filter.kind" :label="$t('consoleTranslations.kind')" />
-  <div class="my-4 flex flex-wrap items-end gap-3">
-    <SelectField
-      :model-value="filter.language"
-      :label="$t('consoleTranslations.language')"
-      :options="languages.map((value) => ({ value, text: nameOf(value) }))"
-      @update:model-value="change({ language: $event })"
-    />
-    <SelectField
-      :model-value="filter.status ?? ''"
-      :label="$t('consoleTranslations.status.label')"
-      :options="statuses"
-      @update:model-value="change({ status: $event })"
-    />
-    <SearchBox
-      :model-value="filters.q"
-      :label="$t('consoleTranslations.search')"
-      @update:model-value="retype({ q: $event })"
-    />
-  </div>
-  <p v-if="!shop.languages.includes(filter.language)" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
-    {{ $t('consoleTranslations.notOffered', { language: nameOf(filter.language) }) }}
-  </p>
-  <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-  <LoadingLines v-else-if="fetching || !list" :count="6" />
-  <p v-else-if="nodes.length === 0" class="border-t border-default py-6 text-sm text-muted">
-    {{
-      $t(
-        filter.q || filter.status
-          ? 'consoleDrafts.noResults'
-          : `consoleTranslations.none.${['MENU', 'SECTIONS'].includes(filter.kind) ? filter.kind : 'other'}`,
-      )
-    }}
-  </p>
-  <div v-else class="divide-y divide-default border-y border-default">
-    <TranslationForm
-      v-for="node in nodes"
-      :key="`${node.language} ${node.objectId}`"
-      :translation="node"
-      :from="first"
-      :readonly="!mayWrite"
-      @dirty="$event ? unsaved.add(node.objectId) : unsaved.delete(node.objectId)"
-    />
-  </div>
-  <PageTurner :paging="paging" :next="next" />
+    <template #buttons>
+      <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">
+        {{ $t('consoleTranslations.export') }}
+      </UButton>
+      <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">
+        {{ $t('consoleTranslations.import.open') }}
+      </UButton>
+    </template>
+    <template #above>
+      <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />
+      <FilterTabs :tabs="tabs" :current="filter.kind" :label="$t('consoleTranslations.kind')" />
+      <div class="my-4 flex flex-wrap items-end gap-3">
+        <SelectField
+          :model-value="filter.language"
+          :label="$t('consoleTranslations.language')"
+          :options="languages.map((value) => ({ value, text: nameOf(value) }))"
+          @update:model-value="change({ language: $event })"
+        />
+        <SelectField
+          :model-value="filter.status ?? ''"
+          :label="$t('consoleTranslations.status.label')"
+          :options="statuses"
+          @update:model-value="change({ status: $event })"
+        />
+        <SearchBox v-model="typed.q" :label="$t('consoleTranslations.search')" />
+      </div>
+      <p v-if="!shop.languages.includes(filter.language)" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+        {{ $t('consoleTranslations.notOffered', { language: nameOf(filter.language) }) }}
+      </p>
+    </template>
+    <div class="divide-y divide-default border-y border-default">
+      <TranslationForm
+        v-for="node in list.rows"
+        :key="`${node.language} ${node.objectId}`"
+        :translation="node"
+        :from="first"
+        :readonly="!mayWrite"
+        @dirty="$event ? unsaved.add(node.objectId) : unsaved.delete(node.objectId)"
+      />
+    </div>
+  </ListPage>
   <ImportTranslationsDialog
     v-if="importing"
     :language="filter.language"

@@ -4,11 +4,9 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import FaultNotice from '@/ui/FaultNotice.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import AttemptResult from './AttemptResult.vue'
@@ -28,9 +26,9 @@ const PER_PAGE = 25
 
 const { t } = useI18n()
 const toast = useToast()
-const { filters, paging, withChanges } = useFilters('status')
+const { filters, paging, tabsOf } = useFilters('status')
 const status = computed(() => DELIVERY_STATUSES.find((known) => known === filters.value.status) ?? null)
-const { deliveries, next, error, fetching, refresh } = useDeliveries(() => ({
+const list = useDeliveries(() => ({
   webhookId: props.webhook.id,
   status: status.value,
   first: PER_PAGE,
@@ -40,15 +38,11 @@ const test = useAction(TestWebhookMutation)
 const isReplayingFailed = ref(false)
 const opened = shallowRef<Delivery | null>(null)
 
-const tabs = computed(() => [
-  { value: '', text: t('console.all'), to: withChanges({ status: '' }) },
-  ...DELIVERY_STATUSES.map((value) => ({
-    value,
-    text: t(`consoleWebhooks.statuses.${value}`),
-    to: withChanges({ status: value }),
-  })),
-])
-const keyOf = ({ id }: Delivery) => id
+const tabs = computed(() =>
+  tabsOf('status', ['', ...DELIVERY_STATUSES], (value) =>
+    t(value ? `consoleWebhooks.statuses.${value}` : 'console.all'),
+  ),
+)
 const columns = computed(() => [
   { id: 'event', header: t('consoleWebhooks.log.event') },
   { id: 'status', header: t('consoleWebhooks.status') },
@@ -58,7 +52,7 @@ const columns = computed(() => [
 ])
 
 function reload() {
-  void refresh()
+  void list.refresh()
   emit('changed')
 }
 
@@ -96,15 +90,13 @@ function replayed() {
     </SectionHead>
     <ActionErrors domain="console" :errors="test.userErrors.value" :fault="test.fault.value" class="mb-3" />
     <FilterTabs :tabs="tabs" :current="status ?? ''" :label="$t('consoleWebhooks.status')" />
-    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-    <DataTable
-      v-else
-      :rows="fetching ? [] : deliveries"
+    <ListPage
+      :list="list"
+      :paging="paging"
       :columns="columns"
       :label="$t('consoleWebhooks.log.title')"
-      :row-key="keyOf"
-      :fetching="fetching"
       :empty="{ title: $t('consoleWebhooks.log.none'), text: $t('consoleWebhooks.log.noneText') }"
+      clear-on-load
     >
       <template #event="{ row }">
         <button type="button" class="py-0.5 font-medium text-primary hover:underline" @click="opened = row">
@@ -120,8 +112,7 @@ function replayed() {
       </template>
       <template #attempts="{ row }">{{ row.attempts.length }}</template>
       <template #created="{ row }"><TimeText :at="row.createdAt" class="text-muted" /></template>
-    </DataTable>
-    <PageTurner :paging="paging" :next="next" />
+    </ListPage>
     <DeliveryDialog
       v-if="opened"
       :opened="opened"

@@ -20,7 +20,7 @@ const props = defineProps<{
 }>()
 const { te } = useI18n()
 const { can } = useSession()
-const { eventTypes, error, retry } = useEventTypes()
+const { eventTypes, error, refresh } = useEventTypes()
 
 const url = ref(props.webhook?.url ?? '')
 const description = ref(props.webhook?.description ?? '')
@@ -66,7 +66,7 @@ function confirm() {
     />
     <fieldset>
       <legend class="text-sm font-medium text-default">{{ $t('consoleWebhooks.events') }}</legend>
-      <FaultNotice v-if="error" :fault="error" @retry="retry" />
+      <FaultNotice v-if="error" :fault="error" @retry="refresh" />
       <LoadingLines v-else-if="eventTypes.length === 0" :count="9" />
       <label v-for="type in eventTypes" :key="type.name" class="mt-2 flex items-start gap-2.5 text-sm">
         <input

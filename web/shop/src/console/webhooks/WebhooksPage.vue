@@ -3,21 +3,17 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import FaultNotice from '@/ui/FaultNotice.vue'
-import DataTable from '../parts/lists/DataTable.vue'
-import PageHead from '../parts/layout/PageHead.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import CreateWebhookDialog from './CreateWebhookDialog.vue'
 import { useWebhooks } from './useWebhooks'
 import WebhookHealth from './WebhookHealth.vue'
-import type { Webhook } from './webhooks'
 
 const { t } = useI18n()
 const { can } = useSession()
-const { webhooks, error, fetching, refresh } = useWebhooks()
+const list = useWebhooks()
 const isCreating = ref(false)
 
-const keyOf = ({ id }: Webhook) => id
 const columns = computed(() => [
   { id: 'url', header: t('consoleWebhooks.url'), class: 'w-full' },
   { id: 'health', header: t('consoleWebhooks.status') },
@@ -26,21 +22,18 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <PageHead :title="$t('consoleWebhooks.title')" :text="$t('consoleWebhooks.lead')">
-    <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
-      {{ $t('consoleWebhooks.create') }}
-    </UButton>
-  </PageHead>
-  <FaultNotice v-if="error && webhooks.length === 0" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="webhooks"
+  <ListPage
+    :title="$t('consoleWebhooks.title')"
+    :text="$t('consoleWebhooks.lead')"
+    :list="list"
     :columns="columns"
-    :label="$t('consoleWebhooks.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consoleWebhooks.empty.title'), text: $t('consoleWebhooks.empty.text') }"
   >
+    <template #buttons>
+      <UButton v-if="can('SYSTEM_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+        {{ $t('consoleWebhooks.create') }}
+      </UButton>
+    </template>
     <template #url="{ row }">
       <div class="whitespace-normal [overflow-wrap:anywhere]">
         <RouterLink
@@ -58,6 +51,6 @@ const columns = computed(() => [
       <TimeText v-if="row.lastSuccessAt" :at="row.lastSuccessAt" class="text-muted" />
       <span v-else class="text-muted">–</span>
     </template>
-  </DataTable>
+  </ListPage>
   <CreateWebhookDialog v-if="isCreating" @close="isCreating = false" />
 </template>

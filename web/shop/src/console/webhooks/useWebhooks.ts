@@ -1,8 +1,8 @@
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { VariablesOf } from '@/graphql/tada'
-import { usePagedList } from '@/graphql/usePagedList'
+import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { DeliveriesQuery, DeliveryQuery, EventTypesQuery, WebhookQuery, WebhooksQuery } from './documents'
 import type { Delivery } from './webhooks'
 
@@ -10,10 +10,7 @@ const EVERY_MS = 5_000
 /** The log is where a merchant waits for a delivery's result. */
 const LOG_EVERY_MS = 2_000
 
-export function useWebhooks() {
-  const { data, error, fetching, refresh } = usePolledQuery({ query: WebhooksQuery, variables: {} }, EVERY_MS)
-  return { webhooks: computed(() => data.value?.webhooks ?? []), error, fetching, refresh }
-}
+export const useWebhooks = () => useList(usePolledQuery({ query: WebhooksQuery }, EVERY_MS), (data) => data.webhooks)
 
 /** `webhook` is undefined while it loads, and null if there is none. */
 export function useWebhook(id: () => string) {
@@ -23,12 +20,8 @@ export function useWebhook(id: () => string) {
 }
 
 export function useEventTypes() {
-  const { data, error, executeQuery } = useQuery({ query: EventTypesQuery, variables: {} })
-  return {
-    eventTypes: computed(() => data.value?.webhookEventTypes ?? []),
-    error,
-    retry: () => executeQuery({ requestPolicy: 'network-only' }),
-  }
+  const { data, ...query } = useFreshQuery({ query: EventTypesQuery, requestPolicy: 'cache-first' })
+  return { ...query, eventTypes: computed(() => data.value?.webhookEventTypes ?? []) }
 }
 
 /** Keeps a delivery up to date, starting from its known state. */
@@ -39,7 +32,5 @@ export function useDelivery(known: () => Delivery) {
 }
 
 export function useDeliveries(variables: () => VariablesOf<typeof DeliveriesQuery>) {
-  const { data, error, fetching, refresh } = usePolledQuery({ query: DeliveriesQuery, variables: computed(variables) }, LOG_EVERY_MS)
-  const { nodes: deliveries, next } = usePagedList(() => data.value?.webhookDeliveries)
-  return { deliveries, next, error, fetching, refresh }
+  return useList(usePolledQuery({ query: DeliveriesQuery, variables }, LOG_EVERY_MS), (data) => data.webhookDeliveries)
 }

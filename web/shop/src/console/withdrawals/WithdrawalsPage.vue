@@ -2,24 +2,18 @@
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
-import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
-import { usePagedList } from '@/graphql/usePagedList'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import DataTable from '../parts/lists/DataTable.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
-import PageHead from '../parts/layout/PageHead.vue'
-import PageTurner from '../parts/lists/PageTurner.vue'
+import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useList } from '../parts/lists/useList'
 import { CompleteWithdrawalMutation, WithdrawalsQuery } from './documents'
 
 /** The withdrawals that shoppers sent through the form. */
-type Row = ResultOf<typeof WithdrawalsQuery>['withdrawals']['edges'][number]['node']
-
 const EVERY_MS = 10_000
 
 const { can } = useSession()
@@ -27,10 +21,8 @@ const { t } = useI18n()
 const { dateTime } = useFormat()
 const { filters, paging, withChanges } = useFilters('status')
 const status = computed(() => (filters.value.status === 'DONE' ? 'DONE' : 'OPEN'))
-const variables = computed(() => ({ status: status.value, after: paging.after }) as const)
-const { data, error, fetching, refresh } = usePolledQuery({ query: WithdrawalsQuery, variables }, EVERY_MS)
-const { nodes: rows, next } = usePagedList(() => data.value?.withdrawals)
-const keyOf = ({ id }: Row) => id
+const variables = () => ({ status: status.value, after: paging.after }) as const
+const list = useList(usePolledQuery({ query: WithdrawalsQuery, variables }, EVERY_MS), (data) => data.withdrawals)
 
 const tabs = computed(() =>
   ['OPEN', 'DONE'].map((value) => ({
@@ -43,23 +35,23 @@ const columns = computed(() =>
   ['sender', 'order', 'received', 'status'].map((id) => ({ id, header: t(`consoleWithdrawals.${id}`) })),
 )
 
-const completing = shallowRef<Row | null>(null)
+const completing = shallowRef<(typeof list.rows)[number] | null>(null)
 const completion = useAction(CompleteWithdrawalMutation)
 </script>
 
 <template>
-  <PageHead :title="$t('consoleWithdrawals.title')" :text="$t('consoleWithdrawals.lead')" />
-  <FilterTabs :tabs="tabs" :current="status" :label="$t('consoleWithdrawals.status')" class="mb-4" />
-  <FaultNotice v-if="error && rows.length === 0" :fault="error" @retry="refresh" />
-  <DataTable
-    v-else
-    :rows="rows"
+  <ListPage
+    :title="$t('consoleWithdrawals.title')"
+    :text="$t('consoleWithdrawals.lead')"
+    :list="list"
+    :paging="paging"
     :columns="columns"
-    :label="$t('consoleWithdrawals.title')"
-    :row-key="keyOf"
-    :fetching="fetching"
     :empty="{ title: $t('consoleWithdrawals.empty') }"
+    keep-rows-on-error
   >
+    <template #above>
+      <FilterTabs :tabs="tabs" :current="status" :label="$t('consoleWithdrawals.status')" class="mb-4" />
+    </template>
     <template #sender="{ row }">
       <span class="block font-medium text-highlighted">{{ row.name }}</span>
       <RouterLink
@@ -98,8 +90,7 @@ const completion = useAction(CompleteWithdrawalMutation)
       </UButton>
       <template v-else>{{ $t('consoleWithdrawals.OPEN') }}</template>
     </template>
-  </DataTable>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
   <FormDialog
     v-if="completing"
     :title="$t('consoleWithdrawals.completeOf', { number: completing.orderNumber })"
@@ -107,7 +98,7 @@ const completion = useAction(CompleteWithdrawalMutation)
     :confirm="$t('consoleWithdrawals.complete')"
     :action="completion"
     :submit="() => completing && completion.run({ id: completing.id })"
-    @done="refresh"
+    @done="list.refresh"
     @close="completing = null"
   />
 </template>

@@ -1,17 +1,15 @@
 <script setup lang="ts" generic="Item extends { id: string }">
-import type { CombinedError } from '@urql/core'
 import { refDebounced } from '@vueuse/core'
 import { computed, ref, useId, watch } from 'vue'
 import { useFaultText } from '@/ui/useErrorText'
+import type { List } from '../lists/useList'
 
 /** A combobox over a server's search results. Nuxt UI's InputMenu would add its styles to the storefront's style sheet. */
 const props = defineProps<{
   name: string
   label: string
   placeholder: string
-  items: readonly Item[]
-  fetching: boolean
-  fault?: CombinedError
+  results: Omit<List<Item>, 'refresh'>
   maxlength?: number
   /** Whether a text shows results. By default, all but the empty one do. */
   opensFor?: (text: string) => boolean
@@ -28,9 +26,9 @@ const faultText = useFaultText()
 const isInUse = ref(false)
 const active = ref(0)
 const isOpen = computed(() => isInUse.value && (props.opensFor ?? Boolean)(text.value.trim()))
-const isBusy = computed(() => props.fetching || search.value !== text.value.trim())
+const isBusy = computed(() => props.results.fetching || search.value !== text.value.trim())
 /** Never the results of an earlier text, which a quick Enter would pick. */
-const options = computed(() => (isOpen.value && !isBusy.value ? props.items : []))
+const options = computed(() => (isOpen.value && !isBusy.value ? props.results.rows : []))
 
 watch(refDebounced(text, SEARCH_DELAY_MS), (settled) => (search.value = settled.trim()))
 watch(text, () => (active.value = 0))
@@ -112,7 +110,9 @@ function pick(item?: Item) {
       </ul>
       <div role="status">
         <p v-if="options.length === 0" class="p-3 text-muted">
-          {{ isBusy ? $t('console.loading') : fault ? faultText(fault) : $t('consoleDrafts.noResults') }}
+          {{
+            isBusy ? $t('console.loading') : results.error ? faultText(results.error) : $t('consoleDrafts.noResults')
+          }}
         </p>
       </div>
     </div>

@@ -1,7 +1,8 @@
 <script setup lang="ts" generic="Row extends object">
 import { computed } from 'vue'
 import type { TableColumn } from '@nuxt/ui'
-import type { Column, Sorting } from './table'
+import EmptyList from './EmptyList.vue'
+import type { Column, Empty, Selection, Sorting } from './table'
 
 /**
  * A table whose cells are slots: `#name="{ row }"`. The server sorts, and a header only requests an order. Skeleton
@@ -11,11 +12,15 @@ const props = defineProps<{
   rows: readonly Row[]
   columns: readonly Column[]
   label: string
-  rowKey: (row: Row) => string
+  /** A row's `id` by default. */
+  rowKey?: (row: Row) => string
   fetching?: boolean
   sorting?: Sorting | null
-  empty: { title: string; text?: string }
+  empty?: Empty
+  selection?: Selection<Row>
 }>()
+/** The keys of the selected rows, which may include those of other pages. */
+const selected = defineModel<readonly string[]>('selected')
 const emit = defineEmits<{ sort: [sorting: Sorting] }>()
 defineSlots<{ [column: string]: (scope: { row: Row }) => unknown }>()
 
@@ -33,8 +38,11 @@ const STYLE = {
   empty: 'py-0 text-left',
 }
 
+const keyOf = (row: Row) => props.rowKey?.(row) ?? (row as { id: string }).id
+const shownColumns = computed(() => props.columns.filter(({ hidden }) => !hidden))
+
 const tableColumns = computed(() =>
-  props.columns.map((column): TableColumn<Row> => {
+  shownColumns.value.map((column): TableColumn<Row> => {
     const align = column.numeric ? 'text-right figures' : 'text-left'
     const classes = `${align} ${column.class ?? ''}`
     const shown = { id: column.id, header: column.header, meta: { class: { th: classes, td: classes } } }
@@ -61,6 +69,15 @@ function arrow(column: Column) {
   if (!isSorted(column)) return 'i-lucide-chevrons-up-down'
   return props.sorting === column.descending ? 'i-lucide-arrow-down' : 'i-lucide-arrow-up'
 }
+
+const isSelected = (row: Row) => selected.value?.includes(keyOf(row)) ?? false
+const pageSelection = computed(() => props.rows.every(isSelected) || (props.rows.some(isSelected) && 'indeterminate'))
+
+function select(rows: readonly Row[], isOn: boolean) {
+  const keys = rows.map(keyOf)
+  const others = (selected.value ?? []).filter((key) => !keys.includes(key))
+  selected.value = isOn ? [...others, ...keys] : others
+}
 </script>
 
 <template>
@@ -69,11 +86,7 @@ function arrow(column: Column) {
     <ul v-if="fetching && rows.length === 0" aria-hidden="true" class="space-y-3 pt-2">
       <li v-for="index in SKELETON_ROWS" :key="index"><USkeleton class="h-8 w-full" /></li>
     </ul>
-    <div v-else-if="rows.length === 0" class="border-t border-default py-10">
-      <p class="font-semibold text-highlighted">{{ empty.title }}</p>
-      <p v-if="empty.text" class="mt-1 max-w-prose text-sm text-muted">{{ empty.text }}</p>
-      <slot name="none" :row="{} as Row" />
-    </div>
+    <EmptyList v-else-if="rows.length === 0" :empty="empty ?? ''" />
     <UTable
       v-else
       :data="[...rows]"
@@ -81,12 +94,19 @@ function arrow(column: Column) {
       :caption="label"
       :sorting="sorted"
       :sorting-options="{ manualSorting: true }"
-      :get-row-id="rowKey"
+      :get-row-id="keyOf"
       :ui="STYLE"
       :aria-busy="fetching"
     >
-      <template v-for="column in columns" :key="`head-${column.id}`" #[`${column.id}-header`]>
-        <slot v-if="$slots[`${column.id}-head`]" :name="`${column.id}-head`" :row="{} as Row" />
+      <template v-for="column in shownColumns" :key="`head-${column.id}`" #[`${column.id}-header`]>
+        <template v-if="selection && column.id === 'select'">
+          <span v-if="column.hideHeader" class="sr-only">{{ column.header }}</span>
+          <UCheckbox
+            :model-value="pageSelection"
+            :aria-label="selection.all"
+            @update:model-value="select(rows, $event === true)"
+          />
+        </template>
         <button
           v-else-if="column.sorts"
           type="button"
@@ -100,8 +120,16 @@ function arrow(column: Column) {
         </button>
         <span v-else :class="{ 'sr-only': column.hideHeader }">{{ column.header }}</span>
       </template>
-      <template v-for="column in columns" :key="`cell-${column.id}`" #[`${column.id}-cell`]="{ row }">
-        <slot :name="column.id" :row="row.original" />
+      <template v-for="column in shownColumns" :key="`cell-${column.id}`" #[`${column.id}-cell`]="{ row }">
+        <UCheckbox
+          v-if="selection && column.id === 'select'"
+          class="relative z-10"
+          :ui="{ base: 'overflow-visible relative after:absolute after:-inset-3', indicator: 'rounded-sm' }"
+          :model-value="isSelected(row.original)"
+          :aria-label="selection.one(row.original)"
+          @update:model-value="select([row.original], $event === true)"
+        />
+        <slot v-else :name="column.id" :row="row.original" />
       </template>
     </UTable>
   </div>

@@ -1,4 +1,5 @@
-import { computed } from 'vue'
+import { computed, proxyRefs } from 'vue'
+import type { Ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { LocationQueryRaw } from 'vue-router'
 
@@ -38,12 +39,27 @@ export function useFilters<Name extends string = never>(...names: Name[]) {
     pageAt: (after) => withChanges({ after } as Partial<Filters>),
   }
 
+  const change = (changes: Partial<Filters>) => router.push(withChanges(changes))
+  /** For typing, which should not fill the browser's history. */
+  const retype = (changes: Partial<Filters>) => router.replace(withChanges(changes))
+
+  function modelsOf(navigate: typeof change) {
+    const modelOf = (name: Name): Ref<string> =>
+      computed<string>({ get: () => filters.value[name], set: (value) => navigate({ [name]: value } as Partial<Filters>) })
+    return proxyRefs(Object.fromEntries(names.map((name) => [name, modelOf(name)]))) as Record<Name, string>
+  }
+
   return {
     filters,
     paging,
     withChanges,
-    change: (changes: Partial<Filters>) => router.push(withChanges(changes)),
-    /** For typing, which should not fill the browser's history. */
-    retype: (changes: Partial<Filters>) => router.replace(withChanges(changes)),
+    change,
+    retype,
+    /** The filters for `v-model`: setting one of `picked` is a `change`, and one of `typed` a `retype`. */
+    picked: modelsOf(change),
+    typed: modelsOf(retype),
+    /** The `FilterTabs` for the values of one filter. */
+    tabsOf: (name: Name, values: readonly string[], textOf: (value: string) => string) =>
+      values.map((value) => ({ value, text: textOf(value), to: withChanges({ [name]: value } as Partial<Filters>) })),
   }
 }

@@ -4,11 +4,8 @@ import { useI18n } from 'vue-i18n'
 import { onBeforeRouteUpdate, RouterLink } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
-import FaultNotice from '@/ui/FaultNotice.vue'
 import { useLeaveWarning } from '../../parts/forms/useLeaveWarning'
-import LoadingLines from '../../parts/layout/LoadingLines.vue'
-import PageHead from '../../parts/layout/PageHead.vue'
-import PageTurner from '../../parts/lists/PageTurner.vue'
+import ListPage from '../../parts/lists/ListPage.vue'
 import { useFilters } from '../../parts/lists/useFilters'
 import { useLocations } from '../../stock/useLocations'
 import { filterOf } from '../productFilter'
@@ -50,20 +47,21 @@ onBeforeRouteUpdate(useLeaveWarning(() => edited.value.length > 0))
 </script>
 
 <template>
-  <PageHead
+  <ListPage
     :title="$t('consoleProducts.grid.title')"
     :text="$t('consoleProducts.grid.text')"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
-  />
-  <p v-if="hasSeveral" class="mb-4 text-sm text-toned">
-    {{ $t('consoleProducts.grid.location', { name: locations[0]?.name }) }}
-    <RouterLink to="/console/stock" class="underline">{{ $t('consoleProducts.grid.otherLocations') }}</RouterLink>
-  </p>
-  <ProductFilters v-if="!filters.ids" />
-  <FaultNotice v-if="error" :fault="error" @retry="load" />
-  <LoadingLines v-else-if="fetching" :count="8" />
-  <p v-else-if="rows.length === 0" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.none') }}</p>
-  <template v-else>
+    :list="{ rows, next, error, fetching, refresh: load }"
+    :paging="paging"
+    :empty="$t('consoleProducts.none')"
+  >
+    <template #above>
+      <p v-if="hasSeveral" class="mb-4 text-sm text-toned">
+        {{ $t('consoleProducts.grid.location', { name: locations[0]?.name }) }}
+        <RouterLink to="/console/stock" class="underline">{{ $t('consoleProducts.grid.otherLocations') }}</RouterLink>
+      </p>
+      <ProductFilters v-if="!filters.ids" />
+    </template>
     <ul
       ref="grid"
       class="grid grid-cols-3 gap-x-2 sm:grid-cols-[minmax(0,1fr)_repeat(3,8rem)]"
@@ -104,6 +102,5 @@ onBeforeRouteUpdate(useLeaveWarning(() => edited.value.length > 0))
         </p>
       </div>
     </div>
-  </template>
-  <PageTurner :paging="paging" :next="next" />
+  </ListPage>
 </template>

@@ -14,7 +14,7 @@ import { useComponentSearch } from './useBundle'
 const props = defineProps<{ product: Product; saved: readonly Component[]; ownUnits: number }>()
 const action = useAction(SetBundleMutation)
 const search = ref('')
-const { found, error, fetching } = useComponentSearch(search)
+const found = useComponentSearch(search)
 const components = ref(props.saved.map((component) => ({ ...component })))
 
 function confirm() {
@@ -40,9 +40,7 @@ function confirm() {
       name="components"
       :label="$t('consoleDrafts.addProduct')"
       :placeholder="$t('consoleDrafts.productHint')"
-      :items="found.filter(({ id }) => id !== product.id)"
-      :fetching="fetching"
-      :fault="error"
+      :results="{ ...found, rows: found.rows.filter(({ id }) => id !== product.id) }"
       @pick="components = withUnit(components, $event)"
     >
       <ProductSummary :product="item" />

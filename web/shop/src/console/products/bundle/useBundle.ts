@@ -1,6 +1,8 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import type { Ref } from 'vue'
+import { useFreshQuery } from '../../parts/data/useFreshQuery'
+import { useList } from '../../parts/lists/useList'
 import { isBundle } from '../productForm'
 import { BundleQuery, ComponentSearchQuery } from './documents'
 
@@ -18,7 +20,6 @@ export function useBundle(id: () => string) {
 
 /** The variants that match a text and can be in a bundle. */
 export function useComponentSearch(q: Ref<string>) {
-  const { data, error, fetching } = useQuery({ query: ComponentSearchQuery, variables: computed(() => ({ q: q.value })), pause: computed(() => !q.value), requestPolicy: 'network-only' })
-  const found = computed(() => data.value?.products.edges.map(({ node }) => node).filter((node) => !node.giftCard && !node.download && !isBundle(node)) ?? [])
-  return { found, error, fetching }
+  const query = useFreshQuery({ query: ComponentSearchQuery, variables: () => ({ q: q.value }), pause: () => !q.value, requestPolicy: 'network-only' })
+  return useList(query, (data) => data.products.edges.map(({ node }) => node).filter((node) => !node.giftCard && !node.download && !isBundle(node)))
 }

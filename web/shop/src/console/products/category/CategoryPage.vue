@@ -10,7 +10,7 @@ import { useCategory } from './useCategory'
 
 const props = defineProps<{ id: string }>()
 const catalogLanguage = useCatalogLanguage()
-const { category, error, fetching, retry } = useCategory(() => props.id)
+const { category, error, fetching, refresh } = useCategory(() => props.id)
 usePageTitle(() => category.value?.name)
 </script>
 
@@ -38,7 +38,7 @@ usePageTitle(() => category.value?.name)
   <ReadOnlyUnless v-if="category" permission="CATALOGUE_WRITE">
     <CategoryEditor :key="category.id" :category="category" />
   </ReadOnlyUnless>
-  <FaultNotice v-else-if="error" :fault="error" @retry="retry" />
+  <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="fetching" :count="8" />
   <p v-else class="border-t border-default py-10 text-muted">{{ $t('console.errors.CATEGORY_NOT_FOUND') }}</p>
 </template>

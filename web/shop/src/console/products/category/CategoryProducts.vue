@@ -23,7 +23,7 @@ const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
 const isReadOnly = useLacks('CATALOGUE_WRITE')
 
-const { members, total, next, error, fetching, retry, more } = useMembers(props.category.id, () => {
+const { members, total, next, error, fetching, refresh, more } = useMembers(props.category.id, () => {
   if (order.value.sort !== 'MANUAL') return order.value.sort
   return props.category.sort === 'MANUAL' ? null : 'NEWEST'
 })
@@ -64,7 +64,7 @@ const shown = computed({
       <StatusTag v-if="statusOf(item) === 'draft'" status="draft" class="mr-3" />
       <MoneyText v-if="item.minPrice" :value="item.minPrice" class="mr-3 text-muted max-sm:hidden" />
     </SortableList>
-    <FaultNotice v-if="error" :fault="error" @retry="retry" />
+    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="fetching && shown.length === 0" :count="5" />
     <UButton
       v-else-if="next && shown.length < MAX_ORDERED"

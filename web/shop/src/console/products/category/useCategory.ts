@@ -1,6 +1,6 @@
-import { useQuery } from '@urql/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import { useFreshQuery } from '../../parts/data/useFreshQuery'
 import { splitErrors } from '../../parts/forms/problems'
 import { useProductTable } from '../useProducts'
 import type { ProductRow } from '../useProducts'
@@ -11,8 +11,8 @@ import { CategoryFormQuery, UpdateCategoryMutation } from './documents'
 const PAGE_SIZE = 50
 
 export function useCategory(id: () => string) {
-  const { data, error, fetching, executeQuery } = useQuery({ query: CategoryFormQuery, variables: computed(() => ({ id: id() })), requestPolicy: 'network-only' })
-  return { category: computed(() => data.value?.category), error, fetching, retry: () => executeQuery({ requestPolicy: 'network-only' }) }
+  const { data, ...query } = useFreshQuery({ query: CategoryFormQuery, variables: () => ({ id: id() }), requestPolicy: 'network-only' })
+  return { ...query, category: computed(() => data.value?.category) }
 }
 
 /** A category has no version, so the form sends only its changes and leaves those of others in place. */

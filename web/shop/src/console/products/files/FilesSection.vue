@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useQuery } from '@urql/vue'
 import { computed, reactive, ref, useTemplateRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useDownload } from '@/app/download'
@@ -8,6 +7,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { fileSize } from '@/ui/fileSize'
 import { useFormat } from '@/ui/useFormat'
+import { useFreshQuery } from '../../parts/data/useFreshQuery'
 import SectionHead from '../../parts/layout/SectionHead.vue'
 import IconButton from '../../parts/lists/IconButton.vue'
 import { useFormPart } from '../useFormParts'
@@ -20,13 +20,8 @@ const props = defineProps<{ id?: string; forSeveral: boolean; shipped: boolean; 
 const emit = defineEmits<{ untrack: [] }>()
 const { can } = useSession()
 const { region, dateTime } = useFormat()
-const { data, error, executeQuery } = useQuery({
-  query: ProductFilesQuery,
-  variables: computed(() => ({ id: props.id ?? '' })),
-  pause: computed(() => !props.id),
-  requestPolicy: 'cache-and-network',
-})
-const reload = () => executeQuery({ requestPolicy: 'network-only' })
+const variables = () => ({ id: props.id ?? '' })
+const { data, error, refresh } = useFreshQuery({ query: ProductFilesQuery, variables, pause: () => !props.id })
 const { upload, stop, progress, userErrors, fault } = useFileUpload()
 const { download, pending: downloading, failure: downloadFailure } = useDownload()
 const removal = useAction(DeleteProductFileMutation)
@@ -65,7 +60,7 @@ useFormPart({
       if (!entry.failure) chosen.delete(entry)
       if (entry.failure === 'interrupted') break
     }
-    await reload()
+    await refresh()
   },
   discard: () => [chosen, deleted].forEach((changes) => changes.clear()),
 })
@@ -96,7 +91,7 @@ useFormPart({
     <p class="text-muted">
       {{ $t('consoleProducts.files.help') }} {{ forSeveral ? $t('consoleProducts.files.each') : '' }}
     </p>
-    <FaultNotice v-if="error" :fault="error" @retry="reload" />
+    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <template v-if="files.length + chosen.size > 0">
       <ul
         class="divide-y divide-(--ui-border-muted) border-y border-default *:flex *:flex-wrap *:items-center *:gap-1 *:py-2"

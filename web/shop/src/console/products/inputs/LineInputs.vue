@@ -1,19 +1,18 @@
 <script setup lang="ts">
-import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import FieldControl from '@/fields/FieldControl.vue'
 import { fieldProblem } from '@/fields/fieldValue'
 import type { MetadataItem } from '@/ui/metadata'
+import { useFreshQuery } from '../../parts/data/useFreshQuery'
 import { InputsQuery } from './documents'
 
 /** The controls for a product's inputs on a line that staff enter. The slot gets the line's other metadata. */
 const props = defineProps<{ productId?: string | null }>()
 const entries = defineModel<MetadataItem[]>({ required: true })
-const { data } = useQuery({
+const { data } = useFreshQuery({
   query: InputsQuery,
   variables: { id: props.productId ?? '' },
   pause: !props.productId,
-  requestPolicy: 'cache-and-network',
 })
 const inputs = computed(() => data.value?.product?.group?.inputs ?? [])
 
