@@ -5,6 +5,7 @@ import TextField from '@/ui/TextField.vue'
 import type { Progress } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors } from '../parts/forms/problems'
+import { useFields } from '../parts/forms/useFields'
 import CheckField from '../settings/CheckField.vue'
 import { isEndpointUrl } from '../webhooks/webhooks'
 import { hasTestMode, mayHide } from './useApps'
@@ -24,6 +25,7 @@ const form = reactive({
   allowOnFailure: props.app?.allowOnFailure ?? false,
   hidesMethods: props.app?.hidesMethods ?? false,
 })
+const field = useFields(form, 'consoleApps')
 // An app refuses every request until it has its secret, which would stop a live shop's checkout.
 const startsEnabled = ref(!live)
 
@@ -55,7 +57,7 @@ function confirm() {
     :action="action"
     :submit="confirm"
   >
-    <TextField v-model="form.name" name="name" :label="$t('consoleApps.name')" maxlength="60" autocomplete="off" />
+    <TextField v-bind="field('name')" maxlength="60" autocomplete="off" />
     <UFormField :label="$t('consoleApps.url')" :error="isUrlInvalid ? $t('consoleWebhooks.form.wrongUrl') : undefined">
       <UInput v-model="form.url" size="lg" inputmode="url" maxlength="2000" autocomplete="off" class="w-full" />
     </UFormField>
@@ -80,22 +82,18 @@ function confirm() {
     <div class="space-y-4 border-t border-default pt-4 empty:hidden">
       <CheckField
         v-if="form.capabilities.includes('SHIPPING_RATES')"
-        v-model="form.hidesMethods"
-        name="hidesMethods"
+        v-bind="field('hidesMethods')"
         :label="$t('consoleApps.form.hidesMethods')"
       />
       <CheckField
         v-if="form.capabilities.includes('CHECKOUT_RULES') || mayHide(form)"
-        v-model="form.allowOnFailure"
-        name="allowOnFailure"
+        v-bind="field('allowOnFailure')"
         :label="$t('consoleApps.form.allowOnFailure')"
         :help="mayHide(form) ? $t('consoleApps.form.hidingFailure') : undefined"
       />
       <CheckField
         v-if="hasTestMode(form)"
-        v-model="form.testMode"
-        name="testMode"
-        :label="$t('consoleApps.testMode')"
+        v-bind="field('testMode')"
         :help="$t(`consoleApps.form.${form.capabilities.includes('PAYMENT') ? 'testModeHelp' : 'testLabelsHelp'}`)"
       />
       <CheckField

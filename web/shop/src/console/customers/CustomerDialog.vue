@@ -5,6 +5,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import TextField from '@/ui/TextField.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import TagsField from '../parts/forms/TagsField.vue'
+import { useFields } from '../parts/forms/useFields'
 import { changesOf, formOf } from './customerForm'
 import { CreateCustomerMutation, UpdateCustomerMutation } from './documents'
 import type { Customer } from './useCustomers'
@@ -19,6 +20,7 @@ const { userErrors } = action
 
 const before = formOf(props.customer)
 const form = reactive(formOf(props.customer))
+const field = useFields(form, 'consoleCustomers')
 const changes = computed(() => changesOf(before, form))
 
 async function confirm() {
@@ -41,19 +43,12 @@ async function confirm() {
     :action="action"
     :submit="confirm"
   >
-    <TextField v-model="form.name" name="name" :label="$t('consoleCustomers.name')" maxlength="200" />
-    <TextField
-      v-if="!isStaff"
-      v-model="form.email"
-      name="email"
-      :label="$t('consoleCustomers.email')"
-      inputmode="email"
-      autocapitalize="off"
-    />
+    <TextField v-bind="field('name')" maxlength="200" />
+    <TextField v-if="!isStaff" v-bind="field('email')" inputmode="email" autocapitalize="off" />
     <p v-if="customer && changes.email" role="alert" class="text-sm text-warning">
       {{ $t('consoleCustomers.emailWarning') }}
     </p>
-    <TextField v-model="form.phone" name="phone" :label="$t('consoleCustomers.phone')" type="tel" maxlength="40" />
+    <TextField v-bind="field('phone')" type="tel" maxlength="40" />
     <TagsField v-model="form.tags" />
     <UFormField :label="$t('consoleCustomers.note')">
       <UTextarea v-model="form.note" maxlength="5000" class="w-full" />

@@ -7,6 +7,7 @@ import TextField from '@/ui/TextField.vue'
 import LocationSelect from '../afterSale/LocationSelect.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { splitErrors, useProblemTexts } from '../parts/forms/problems'
+import { useFields } from '../parts/forms/useFields'
 import { CreateShippingMethodMutation, UpdateShippingMethodMutation } from './documents'
 import { methodFormOf, methodInputOf, methodProblemsOf } from './methodForm'
 import type { Method } from './methodForm'
@@ -36,6 +37,7 @@ const action = computed(() => (id.value ? update : creation))
 const { textOf } = useZonePlaces(() => props.zone)
 
 const form = reactive(methodFormOf(props.method, locale.value))
+const field = useFields(form, 'consoleDestinations.method')
 const surcharges = ref(surchargeFormOf(props.method?.surcharges, locale.value))
 const state = computed(() => ({ ...form, ...amountsOf(surcharges.value), regions: '', excludedRegions: '' }))
 const currency = computed(() => props.zone.shipping.currencyCode)
@@ -139,45 +141,23 @@ async function submit() {
       :items="kinds"
       orientation="horizontal"
     />
-    <TextField
-      v-model="form.name"
-      name="name"
-      :label="$t('consoleDestinations.method.name')"
-      :optional="isDefault"
-      autocomplete="off"
-    />
+    <TextField v-bind="field('name')" :optional="isDefault" autocomplete="off" />
     <div class="grid items-start gap-3 sm:grid-cols-2">
       <TextField
-        v-model="form.price"
-        name="price"
+        v-bind="field('price')"
         :label="$t('consoleDestinations.method.priceIn', { currency })"
         inputmode="decimal"
         autocomplete="off"
       />
       <TextField
-        v-model="form.freeFrom"
-        name="freeFrom"
+        v-bind="field('freeFrom')"
         :label="$t('consoleDestinations.freeFrom')"
         optional
         inputmode="decimal"
         autocomplete="off"
       />
-      <TextField
-        v-model="form.minDays"
-        name="minDays"
-        :label="$t('consoleDestinations.method.minDays')"
-        optional
-        inputmode="numeric"
-        autocomplete="off"
-      />
-      <TextField
-        v-model="form.maxDays"
-        name="maxDays"
-        :label="$t('consoleDestinations.method.maxDays')"
-        optional
-        inputmode="numeric"
-        autocomplete="off"
-      />
+      <TextField v-bind="field('minDays')" optional inputmode="numeric" autocomplete="off" />
+      <TextField v-bind="field('maxDays')" optional inputmode="numeric" autocomplete="off" />
     </div>
     <UFormField
       name="description"

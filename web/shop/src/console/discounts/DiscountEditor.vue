@@ -8,6 +8,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import { useProblemTexts } from '../parts/forms/problems'
+import { useFields } from '../parts/forms/useFields'
 import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
 import FormSection from '../products/FormSection.vue'
 import { stateOf } from '../products/useProductRules'
@@ -26,6 +27,7 @@ const toast = useToast()
 const { shop } = useShop()
 const translate = useProblemTexts('consoleDiscounts')
 const { form, isDirty, save, pending, errors, fault } = useDiscountEditor(() => props.discount)
+const field = useFields(form, 'consoleDiscounts.fields', 'consoleDiscounts.help')
 const advanced = useTemplateRef('advanced')
 
 const state = computed(() => {
@@ -94,14 +96,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
               </UButton>
             </div>
           </UFormField>
-          <TextField
-            v-model="form.name"
-            name="name"
-            :label="$t('consoleDiscounts.fields.name')"
-            :help="$t('consoleDiscounts.help.name')"
-            optional
-            autocomplete="off"
-          />
+          <TextField v-bind="field('name')" optional autocomplete="off" />
         </FormSection>
         <DiscountValue v-model:form="form" />
         <template v-if="form.kind === 'amount' || form.minSubtotal">
@@ -116,62 +111,27 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
         <FormSection :title="$t('consoleDiscounts.sections.minimums')">
           <div class="grid gap-4 sm:grid-cols-2">
             <TextField
-              v-model="form.minSubtotal"
-              name="minSubtotal"
+              v-bind="field('minSubtotal')"
               :label="$t('consoleDiscounts.fields.minSubtotal', { currency: form.currencyCode })"
               optional
               inputmode="decimal"
               autocomplete="off"
             />
-            <TextField
-              v-model="form.minQuantity"
-              name="minQuantity"
-              :label="$t('consoleDiscounts.fields.minQuantity')"
-              optional
-              inputmode="numeric"
-              autocomplete="off"
-            />
+            <TextField v-bind="field('minQuantity')" optional inputmode="numeric" autocomplete="off" />
           </div>
           <p v-if="form.scope === 'some'" class="text-sm text-muted">{{ $t('consoleDiscounts.help.minimums') }}</p>
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.dates')">
           <div class="grid gap-4 sm:grid-cols-2">
-            <TextField
-              v-model="form.startsOn"
-              name="startsOn"
-              type="date"
-              :label="$t('consoleDiscounts.fields.startsOn')"
-              optional
-            />
-            <TextField
-              v-model="form.endsOn"
-              name="endsOn"
-              type="date"
-              :label="$t('consoleDiscounts.fields.endsOn')"
-              optional
-            />
+            <TextField v-bind="field('startsOn')" type="date" optional />
+            <TextField v-bind="field('endsOn')" type="date" optional />
           </div>
           <p class="text-sm text-muted">{{ $t('consoleDiscounts.help.dates', { zone: shop.timeZone }) }}</p>
         </FormSection>
         <FormSection :title="$t('consoleDiscounts.sections.limits')">
           <div class="grid gap-4 sm:grid-cols-2">
-            <TextField
-              v-model="form.usageLimit"
-              name="usageLimit"
-              :label="$t('consoleDiscounts.fields.usageLimit')"
-              optional
-              inputmode="numeric"
-              autocomplete="off"
-            />
-            <TextField
-              v-model="form.perCustomerLimit"
-              name="perCustomerLimit"
-              :label="$t('consoleDiscounts.fields.perCustomerLimit')"
-              :help="$t('consoleDiscounts.help.perCustomerLimit')"
-              optional
-              inputmode="numeric"
-              autocomplete="off"
-            />
+            <TextField v-bind="field('usageLimit')" optional inputmode="numeric" autocomplete="off" />
+            <TextField v-bind="field('perCustomerLimit')" optional inputmode="numeric" autocomplete="off" />
           </div>
           <CountriesField v-model="form.countryCodes" name="countryCodes" />
         </FormSection>
@@ -191,13 +151,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
               {{ $t('consoleDiscounts.advanced') }}
             </summary>
             <div class="mt-3 max-w-sm">
-              <TextField
-                v-model="form.priority"
-                name="priority"
-                :label="$t('consoleDiscounts.fields.priority')"
-                :help="$t('consoleDiscounts.help.priority')"
-                autocomplete="off"
-              />
+              <TextField v-bind="field('priority')" autocomplete="off" />
             </div>
           </details>
         </FormSection>

@@ -9,6 +9,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
 import { typedIn } from '../parts/forms/numbers'
+import { useFields } from '../parts/forms/useFields'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import type { DraftFormState } from './useDraftForm'
 import type { Preview } from './useDrafts'
@@ -16,6 +17,7 @@ import type { Preview } from './useDrafts'
 /** A draft's discounts, currency and shipping, and the totals that follow. */
 const props = defineProps<{ editor: DraftFormState; preview: Preview }>()
 const { form, currency, currencies } = toRefs(props.editor)
+const field = useFields(form, 'consoleDrafts')
 const { t, locale } = useI18n()
 const { money, currencySymbol } = useFormat()
 const { nameOf } = useShippingText()
@@ -60,7 +62,7 @@ const methods = computed(() => [
         @update:model-value="form.currencyCode = $event"
       />
       <div class="grid grid-cols-[minmax(0,1fr)_auto] gap-2">
-        <TextField v-model="form.discount" name="discount" :label="$t('consoleDrafts.discount')" inputmode="decimal" />
+        <TextField v-bind="field('discount')" inputmode="decimal" />
         <SelectField
           v-model="form.discountKind"
           :label="$t('consoleDrafts.discountKind')"
@@ -70,13 +72,7 @@ const methods = computed(() => [
           class="mt-6"
         />
       </div>
-      <TextField
-        v-model="form.discountName"
-        name="discountName"
-        :label="$t('consoleDrafts.discountName')"
-        :placeholder="$t('consoleDrafts.discountHint')"
-        maxlength="100"
-      />
+      <TextField v-bind="field('discountName')" :placeholder="$t('consoleDrafts.discountHint')" maxlength="100" />
       <SelectField
         v-if="preview.prices?.requiresShipping !== false"
         v-model="form.shippingMethodId"
@@ -86,9 +82,7 @@ const methods = computed(() => [
       />
       <TextField
         v-if="preview.prices?.requiresShipping !== false || form.shippingPrice"
-        v-model="form.shippingPrice"
-        name="shippingPrice"
-        :label="$t('consoleDrafts.shippingPrice')"
+        v-bind="field('shippingPrice')"
         :placeholder="typedIn(locale, preview.prices?.shippingTotal.amount)"
         inputmode="decimal"
       />

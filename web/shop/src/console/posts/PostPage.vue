@@ -17,6 +17,7 @@ import { slugOf } from '../pages/usePageEditor'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
+import { useFields } from '../parts/forms/useFields'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import PageHead from '../parts/layout/PageHead.vue'
 import { localMinute, readLocalMinute } from '../parts/time/localTime'
@@ -50,6 +51,7 @@ const form = reactive({
   publishedAt: '',
   status: 'published',
 })
+const field = useFields(form, 'consolePosts')
 const statuses = computed(() => ['published', 'draft'].map((value) => ({ value, text: t(`consolePages.${value}`) })))
 let original = JSON.stringify(form)
 useLeaveWarning(() => JSON.stringify(form) !== original)
@@ -102,9 +104,9 @@ const save = ({ status, ...texts }: typeof form) =>
       class="max-w-3xl"
       @submit="finish(save(form), 'saved')"
     >
-      <TextField v-model="form.title" name="title" :label="$t('consolePages.fields.title')" />
+      <TextField v-bind="field('title')" :label="$t('consolePages.fields.title')" />
       <MarkdownField v-model="form.markdown" name="markdown" :label="$t('consolePages.fields.markdown')" />
-      <TextField v-model="form.excerpt" name="excerpt" :label="$t('consolePosts.excerpt')" maxlength="1000" optional />
+      <TextField v-bind="field('excerpt')" maxlength="1000" optional />
       <ImageField
         v-model="form.imageUrl"
         name="imageUrl"
@@ -112,24 +114,21 @@ const save = ({ status, ...texts }: typeof form) =>
         :help="$t('consolePosts.imageHelp')"
       />
       <div class="grid gap-5 sm:grid-cols-2">
-        <TextField v-model="form.blog" name="blog" :label="$t('consolePosts.blog')" :readonly="Boolean(slug)" />
+        <TextField v-bind="field('blog')" :readonly="Boolean(slug)" />
         <TextField
-          v-model="form.slug"
-          name="slug"
+          v-bind="field('slug')"
           :label="$t('consolePages.fields.slug')"
           :help="`/blogs/${form.blog}/${form.slug}`"
           :readonly="Boolean(slug)"
         />
         <SelectField v-model="form.status" :label="$t('consolePages.status')" :options="statuses" large />
         <TextField
-          v-model="form.publishedAt"
-          name="publishedAt"
+          v-bind="field('publishedAt', 'date')"
           type="datetime-local"
-          :label="$t('consolePosts.date')"
           :help="$t('consolePosts.dateHelp', { zone: shop.timeZone })"
           optional
         />
-        <TextField v-model="form.author" name="author" :label="$t('consolePosts.author')" maxlength="100" optional />
+        <TextField v-bind="field('author')" maxlength="100" optional />
       </div>
       <ActionErrors domain="consolePosts" :errors="generalErrors(userErrors)" :fault="fault" />
       <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>

@@ -6,6 +6,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import GroupDialog from '../customerGroups/GroupDialog.vue'
 import { useCustomerGroups } from '../customerGroups/useCustomerGroups'
+import { useFields } from '../parts/forms/useFields'
 import FormSection from '../products/FormSection.vue'
 import CountriesField from '../settings/CountriesField.vue'
 import type { PriceListForm, Purpose } from './priceListForm'
@@ -13,6 +14,7 @@ import type { PriceListForm, Purpose } from './priceListForm'
 /** The fields for when, where and for whom a list applies. Unused ones are behind a button. */
 const props = defineProps<{ purpose?: Purpose }>()
 const form = defineModel<PriceListForm>('form', { required: true })
+const field = useFields(form, 'consolePriceLists.fields', 'consolePriceLists.help')
 const { t } = useI18n()
 const { can } = useSession()
 const { options, refresh } = useCustomerGroups()
@@ -40,20 +42,8 @@ function choose(groupId: string) {
 <template>
   <FormSection :title="$t('consolePriceLists.conditions')">
     <div v-if="shows.dates" class="grid items-start gap-x-4 gap-y-2 sm:grid-cols-2">
-      <TextField
-        v-model="form.startsAt"
-        name="startsAt"
-        type="datetime-local"
-        :label="$t('consolePriceLists.fields.startsAt')"
-        optional
-      />
-      <TextField
-        v-model="form.endsAt"
-        name="endsAt"
-        type="datetime-local"
-        :label="$t('consolePriceLists.fields.endsAt')"
-        optional
-      />
+      <TextField v-bind="field('startsAt')" type="datetime-local" optional />
+      <TextField v-bind="field('endsAt')" type="datetime-local" optional />
       <p class="col-span-full text-sm text-muted">{{ $t('consolePriceLists.help.dates', { zone: form.timeZone }) }}</p>
     </div>
     <CountriesField v-if="shows.countries" v-model="form.countryCodes" name="countryCodes" />
@@ -70,10 +60,8 @@ function choose(groupId: string) {
         </UButton>
       </UFormField>
       <TextField
-        v-model="form.minQuantity"
-        name="minQuantity"
+        v-bind="field('minQuantity')"
         :label="$t('consoleDiscounts.fields.minQuantity')"
-        :help="$t('consolePriceLists.help.minQuantity')"
         optional
         inputmode="numeric"
         autocomplete="off"

@@ -4,6 +4,8 @@ import { useI18n } from 'vue-i18n'
 import { WORLD } from '@/checkout/address/countries'
 import CountrySelect from '@/checkout/address/CountrySelect.vue'
 import SelectField from '@/ui/SelectField.vue'
+import TextField from '@/ui/TextField.vue'
+import { useFields } from '../parts/forms/useFields'
 import FormSection from './FormSection.vue'
 import { CONTENT_UNITS, GIFT_CARD_TAX_CLASS, STOCK_POLICIES } from './productForm'
 import type { ProductForm } from './productForm'
@@ -15,6 +17,7 @@ import { useCurrencies, useTaxClasses } from './useProducts'
  */
 const props = defineProps<{ forSeveral?: boolean; unstocked?: boolean; bundle?: boolean; proposedSku?: string }>()
 const form = defineModel<ProductForm>('form', { required: true })
+const field = useFields(form, 'consoleProducts.fields', 'consoleProducts.help')
 
 const { t } = useI18n()
 const { currencies, ownCurrency } = useCurrencies()
@@ -70,13 +73,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         </UFormField>
         <SelectField v-model="form.currencyCode" :label="$t('consoleProducts.currency')" :options="currencyOptions" />
       </div>
-      <UFormField
-        name="compareAtPrice"
-        :label="$t('consoleProducts.fields.compareAtPrice')"
-        :help="$t('consoleProducts.help.compareAtPrice')"
-      >
-        <UInput v-model="form.compareAtPrice" inputmode="decimal" class="w-full" autocomplete="off" />
-      </UFormField>
+      <TextField v-bind="field('compareAtPrice')" inputmode="decimal" autocomplete="off" size="md" />
       <div class="grid grid-cols-[1fr_6rem] gap-2">
         <UFormField
           name="netContent"
@@ -103,14 +100,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           <option v-for="taxClass in taxClasses" :key="taxClass" :value="taxClass" />
         </datalist>
       </UFormField>
-      <UFormField
-        v-if="!isGiftCard"
-        name="cost"
-        :label="$t('consoleProducts.fields.cost')"
-        :help="$t('consoleProducts.help.cost')"
-      >
-        <UInput v-model="form.cost" inputmode="decimal" class="w-full" autocomplete="off" />
-      </UFormField>
+      <TextField v-if="!isGiftCard" v-bind="field('cost')" inputmode="decimal" autocomplete="off" size="md" />
       <UCheckbox
         v-if="!bundle"
         :model-value="isGiftCard"
@@ -123,16 +113,16 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
   </FormSection>
   <FormSection :title="$t('consoleProducts.sections.inventory')">
     <div class="grid gap-4 sm:grid-cols-2">
-      <UFormField
-        name="sku"
+      <TextField
+        v-bind="field('sku')"
         :label="$t('consoleProducts.sku')"
         :help="proposedSku === undefined ? undefined : $t(`consoleProducts.help.${forSeveral ? 'baseSku' : 'newSku'}`)"
-      >
-        <UInput v-model="form.sku" :placeholder="proposedSku" class="w-full" autocomplete="off" spellcheck="false" />
-      </UFormField>
-      <UFormField v-if="!forSeveral" name="barcode" :label="$t('consoleProducts.fields.barcode')">
-        <UInput v-model="form.barcode" class="w-full" autocomplete="off" spellcheck="false" />
-      </UFormField>
+        :placeholder="proposedSku"
+        autocomplete="off"
+        spellcheck="false"
+        size="md"
+      />
+      <TextField v-if="!forSeveral" v-bind="field('barcode')" autocomplete="off" spellcheck="false" size="md" />
       <UFormField v-if="!bundle" name="stockPolicy">
         <SelectField
           :model-value="form.stockPolicy"
@@ -142,17 +132,14 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         />
       </UFormField>
       <slot name="quantity" />
-      <UFormField name="weightGrams" :label="$t('consoleProducts.fields.weightGrams')">
-        <UInput v-model="form.weightGrams" inputmode="numeric" class="w-full" autocomplete="off" />
-      </UFormField>
-      <UFormField
+      <TextField v-bind="field('weightGrams')" inputmode="numeric" autocomplete="off" size="md" />
+      <TextField
         v-if="form.requiresShipping"
-        name="shippingClass"
-        :label="$t('consoleProducts.fields.shippingClass')"
-        :help="$t('consoleProducts.help.shippingClass')"
-      >
-        <UInput v-model="form.shippingClass" class="w-full" autocomplete="off" spellcheck="false" />
-      </UFormField>
+        v-bind="field('shippingClass')"
+        autocomplete="off"
+        spellcheck="false"
+        size="md"
+      />
       <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">
         <UCheckbox
           :model-value="form.requiresShipping"
@@ -166,9 +153,7 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
           {{ $t('consoleProducts.sections.customs') }}
         </summary>
         <div v-if="showsCustoms" class="mt-2 grid gap-4 sm:grid-cols-2">
-          <UFormField name="tariffCode" :label="$t('consoleProducts.fields.tariffCode')">
-            <UInput v-model="form.tariffCode" class="w-full" autocomplete="off" />
-          </UFormField>
+          <TextField v-bind="field('tariffCode')" autocomplete="off" size="md" />
           <UFormField name="originCountry" :label="$t('consoleProducts.fields.originCountry')">
             <CountrySelect v-model="form.originCountry" :countries="WORLD"><option value="" /></CountrySelect>
           </UFormField>

@@ -4,11 +4,14 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
+import TextAreaField from '../parts/forms/TextAreaField.vue'
+import { useFields } from '../parts/forms/useFields'
 import type { Settings, SettingsForm } from './settingsForm'
 
 /** `saved` says whether invoices are issued now; edits in the form do not count yet. */
 const props = defineProps<{ saved: Settings['invoices'] }>()
 const form = defineModel<SettingsForm>('form', { required: true })
+const field = useFields(form, 'consoleSettings.fields', 'consoleSettings.help')
 const { t } = useI18n()
 
 const timings = computed(() =>
@@ -40,24 +43,8 @@ const state = computed(() => {
     />
   </UFormField>
   <div class="grid gap-5 sm:grid-cols-2">
-    <TextField
-      v-model="form['invoices.invoicePrefix']"
-      name="invoices.invoicePrefix"
-      :label="$t('consoleSettings.fields.invoicePrefix')"
-      :help="$t('consoleSettings.help.invoicePrefix')"
-    />
-    <TextField
-      v-model="form['invoices.creditNotePrefix']"
-      name="invoices.creditNotePrefix"
-      :label="$t('consoleSettings.fields.creditNotePrefix')"
-      :help="$t('consoleSettings.help.creditNotePrefix')"
-    />
+    <TextField v-bind="field('invoices.invoicePrefix')" />
+    <TextField v-bind="field('invoices.creditNotePrefix')" />
   </div>
-  <UFormField
-    name="invoices.footer"
-    :label="$t('consoleSettings.fields.footer')"
-    :help="$t('consoleSettings.help.footer')"
-  >
-    <UTextarea v-model="form['invoices.footer']" :rows="3" class="w-full" />
-  </UFormField>
+  <TextAreaField v-bind="field('invoices.footer')" :rows="3" />
 </template>

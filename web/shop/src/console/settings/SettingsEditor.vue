@@ -9,6 +9,8 @@ import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
+import TextAreaField from '../parts/forms/TextAreaField.vue'
+import { useFields } from '../parts/forms/useFields'
 import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
 import CheckField from './CheckField.vue'
 import FilterFields from './FilterFields.vue'
@@ -32,6 +34,7 @@ const { form, changeCount, errors, pending, fault, save, discard } = useSettings
   () => props.settings,
   () => emit('stale'),
 )
+const field = useFields(form, 'consoleSettings.fields', 'consoleSettings.help')
 
 const TAG_IDS = ['googleAnalyticsId', 'googleAdsId', 'metaPixelId', 'plausibleDomain'] as const
 const warnings = shallowRef<readonly string[]>([])
@@ -82,7 +85,7 @@ onBeforeRouteUpdate(mayLeave)
     @submit="submit"
   >
     <SettingsSection v-if="shows('general')" id="general">
-      <TextField v-model="form.name" name="name" :label="$t('consoleSettings.fields.name')" />
+      <TextField v-bind="field('name')" />
       <RegionFields v-model:form="form" />
     </SettingsSection>
 
@@ -92,9 +95,7 @@ onBeforeRouteUpdate(mayLeave)
     <SettingsSection v-if="shows('seller')" id="seller"><SellerFields v-model:form="form" /></SettingsSection>
 
     <SettingsSection v-if="shows('home')" id="home">
-      <UFormField name="home.text" :label="$t('consoleSettings.fields.text')" :help="$t('consoleSettings.help.text')">
-        <UTextarea v-model="form['home.text']" :rows="3" class="w-full" />
-      </UFormField>
+      <TextAreaField v-bind="field('home.text')" :rows="3" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('filters')" id="filters"><FilterFields v-model:form="form" /></SettingsSection>
@@ -111,69 +112,28 @@ onBeforeRouteUpdate(mayLeave)
     </SettingsSection>
 
     <SettingsSection v-if="shows('password')" id="password">
-      <CheckField
-        v-model="form['passwordPage.enabled']"
-        name="passwordPage.enabled"
-        :label="$t('consoleSettings.fields.passwordPage')"
-      />
-      <TextField
-        v-model="form['passwordPage.password']"
-        name="passwordPage.password"
-        :label="$t('consoleSettings.fields.password')"
-        :help="$t('consoleSettings.help.password')"
-        autocapitalize="off"
-        spellcheck="false"
-      />
-      <UFormField name="passwordPage.message" :label="$t('consoleSettings.fields.message')">
-        <UTextarea v-model="form['passwordPage.message']" :rows="3" class="w-full" />
-      </UFormField>
+      <CheckField v-bind="field('passwordPage.enabled', 'passwordPage')" />
+      <TextField v-bind="field('passwordPage.password')" autocapitalize="off" spellcheck="false" />
+      <TextAreaField v-bind="field('passwordPage.message')" :rows="3" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('stripe')" id="stripe">
-      <CheckField
-        v-model="form.stripeDashboardMethods"
-        name="stripeDashboardMethods"
-        :label="$t('consoleSettings.fields.stripeDashboardMethods')"
-        :help="$t('consoleSettings.help.stripeDashboardMethods')"
-      />
+      <CheckField v-bind="field('stripeDashboardMethods')" />
     </SettingsSection>
     <SettingsSection v-if="shows('manual')" id="manual"><PaymentFields v-model:form="form" /></SettingsSection>
     <SettingsSection v-if="shows('limits')" id="limits">
       <TextField
-        v-model="form.minimumOrderValue"
-        name="minimumOrderValue"
+        v-bind="field('minimumOrderValue')"
         :label="$t('consoleSettings.fields.minimumOrderValue', { currency: form.currency })"
-        :help="$t('consoleSettings.help.minimumOrderValue')"
         inputmode="decimal"
         class="max-w-32"
       />
       <MissingRateNotice v-if="form.minimumOrderValue" message="consoleSettings.payments.minimumWithoutRate" />
-      <TextField
-        v-model="form.maxOpenOrders"
-        name="maxOpenOrders"
-        :label="$t('consoleSettings.fields.maxOpenOrders')"
-        :help="$t('consoleSettings.help.maxOpenOrders')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
+      <TextField v-bind="field('maxOpenOrders')" inputmode="numeric" class="max-w-32" />
     </SettingsSection>
     <SettingsSection v-if="shows('stock')" id="stock">
-      <TextField
-        v-model="form.lowStockThreshold"
-        name="lowStockThreshold"
-        :label="$t('consoleSettings.fields.lowStockThreshold')"
-        :help="$t('consoleSettings.help.lowStockThreshold')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
-      <TextField
-        v-model="form.backorderDays"
-        name="backorderDays"
-        :label="$t('consoleSettings.fields.backorderDays')"
-        :help="$t('consoleSettings.help.backorderDays')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
+      <TextField v-bind="field('lowStockThreshold')" inputmode="numeric" class="max-w-32" />
+      <TextField v-bind="field('backorderDays')" inputmode="numeric" class="max-w-32" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('invoices')" id="invoices">
@@ -181,37 +141,15 @@ onBeforeRouteUpdate(mayLeave)
     </SettingsSection>
 
     <SettingsSection v-if="shows('business')" id="business">
-      <CheckField
-        v-model="form.reverseCharge"
-        name="reverseCharge"
-        :label="$t('consoleSettings.fields.reverseCharge')"
-        :help="$t('consoleSettings.help.reverseCharge')"
-      />
+      <CheckField v-bind="field('reverseCharge')" />
     </SettingsSection>
     <SettingsSection v-if="shows('returns')" id="returns">
-      <TextField
-        v-model="form['returns.days']"
-        name="returns.days"
-        :label="$t('consoleSettings.fields.returnDays')"
-        :help="$t('consoleSettings.help.returnDays')"
-        inputmode="numeric"
-        class="max-w-32"
-      />
-      <UFormField
-        name="returns.instructions"
-        :label="$t('consoleSettings.fields.returnInstructions')"
-        :help="$t('consoleSettings.help.returnInstructions')"
-      >
-        <UTextarea v-model="form['returns.instructions']" :rows="4" class="w-full" />
-      </UFormField>
+      <TextField v-bind="field('returns.days', 'returnDays')" inputmode="numeric" class="max-w-32" />
+      <TextAreaField v-bind="field('returns.instructions', 'returnInstructions')" :rows="4" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('reviews')" id="reviews">
-      <CheckField
-        v-model="form['reviews.enabled']"
-        name="reviews.enabled"
-        :label="$t('consoleReviews.settings.enabled')"
-      />
+      <CheckField v-bind="field('reviews.enabled')" :label="$t('consoleReviews.settings.enabled')" />
       <UFormField name="reviews.invite" :help="$t('consoleReviews.settings.inviteHelp')">
         <SelectField
           v-model="form['reviews.invite']"
@@ -223,8 +161,7 @@ onBeforeRouteUpdate(mayLeave)
         />
       </UFormField>
       <TextField
-        v-model="form['reviews.invitationDays']"
-        name="reviews.invitationDays"
+        v-bind="field('reviews.invitationDays')"
         :label="$t('consoleReviews.settings.days')"
         :help="$t('consoleReviews.settings.daysHelp')"
         inputmode="numeric"
@@ -233,33 +170,24 @@ onBeforeRouteUpdate(mayLeave)
     </SettingsSection>
 
     <SettingsSection v-if="shows('notifications')" id="notifications">
-      <TextField
-        v-model="form.notificationEmails"
-        name="notificationEmails"
-        :label="$t('consoleSettings.fields.notificationEmails')"
-        :help="$t('consoleSettings.help.notificationEmails')"
-        inputmode="email"
-      />
+      <TextField v-bind="field('notificationEmails')" inputmode="email" />
     </SettingsSection>
 
     <SettingsSection v-if="shows('reminders')" id="reminders">
       <CheckField
-        v-model="form['reminders.abandonedCheckout']"
-        name="reminders.abandonedCheckout"
+        v-bind="field('reminders.abandonedCheckout')"
         :label="$t('consoleReminders.checkout')"
         :help="$t('consoleReminders.checkoutHelp')"
       />
       <TextField
-        v-model="form['reminders.delayMinutes']"
-        name="reminders.delayMinutes"
+        v-bind="field('reminders.delayMinutes')"
         :label="$t('consoleReminders.delay')"
         :help="$t('consoleReminders.delayHelp')"
         inputmode="numeric"
         class="max-w-32"
       />
       <CheckField
-        v-model="form['reminders.backInStock']"
-        name="reminders.backInStock"
+        v-bind="field('reminders.backInStock')"
         :label="$t('consoleReminders.stock')"
         :help="$t('consoleReminders.stockHelp')"
       />
@@ -267,12 +195,7 @@ onBeforeRouteUpdate(mayLeave)
     </SettingsSection>
 
     <SettingsSection v-if="shows('legal')" id="legal">
-      <CheckField
-        v-model="form.withdrawalForm"
-        name="withdrawalForm"
-        :label="$t('consoleSettings.fields.withdrawalForm')"
-        :help="$t('consoleSettings.help.withdrawalForm')"
-      />
+      <CheckField v-bind="field('withdrawalForm')" />
     </SettingsSection>
 
     <div
