@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from './parts/buttons/SecondaryButton.vue'
 
 const route = useRoute()
 const { user, isStaff } = useSession()
@@ -22,7 +23,7 @@ const next = computed(() => (typeof route.query.next === 'string' ? route.query.
       <div class="mt-8 flex flex-wrap gap-3">
         <UButton v-if="isStaff" :to="{ name: 'console' }" size="lg">{{ $t('console.denied.start') }}</UButton>
         <UButton v-else :to="{ name: 'login', query: { next } }" size="lg">{{ $t('console.denied.login') }}</UButton>
-        <UButton :to="{ name: 'home' }" size="lg" color="neutral" variant="outline">{{ $t('console.toShop') }}</UButton>
+        <SecondaryButton :to="{ name: 'home' }" size="lg">{{ $t('console.toShop') }}</SecondaryButton>
       </div>
     </div>
   </main>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import EditOrderDialog from '../edits/EditOrderDialog.vue'
 import type { ConsoleOrder } from '../orders/useOrders'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import CreateReturnDialog from '../returns/CreateReturnDialog.vue'
 import RefundDialog from './RefundDialog.vue'
 import { refundKinds } from './refundKinds'
@@ -30,16 +31,9 @@ const listeners = { tried: () => emit('tried'), close: () => (asked.value = null
 
 <template>
   <div class="flex flex-wrap gap-2">
-    <UButton
-      v-for="action in possible"
-      :key="action"
-      color="neutral"
-      variant="outline"
-      size="sm"
-      @click="asked = action"
-    >
+    <SecondaryButton v-for="action in possible" :key="action" size="sm" @click="asked = action">
       {{ $t(`consoleAfterSale.actions.${action}`) }}
-    </UButton>
+    </SecondaryButton>
     <EditOrderDialog v-if="asked === 'edit'" :order="order" v-on="listeners" />
     <CreateReturnDialog v-else-if="asked === 'return'" :order="order" v-on="listeners" />
     <RefundDialog v-else-if="asked" :order="order" :payment-refund="paymentRefund" v-on="listeners" />

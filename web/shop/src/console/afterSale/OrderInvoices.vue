@@ -10,6 +10,7 @@ import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { isSold } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { IssueInvoiceMutation } from './documents'
@@ -69,21 +70,19 @@ async function issue() {
           {{ $t('consoleAfterSale.invoices.corrects', { number: invoice.correctsNumber }) }}
         </span>
         <span class="ml-auto flex gap-2">
-          <UButton
+          <SecondaryButton
             v-for="{ format, url } in filesOf(invoice)"
             :key="format"
             :aria-label="
               $t('consoleAfterSale.invoices.download', { name: nameOf(invoice), format: format.toUpperCase() })
             "
             :loading="downloading === url"
-            color="neutral"
-            variant="outline"
             size="sm"
             icon="i-lucide-download"
             @click="download(url, `${invoice.number}.${format}`)"
           >
             {{ $t(`consoleAfterSale.invoices.${format}`) }}
-          </UButton>
+          </SecondaryButton>
         </span>
       </li>
     </ul>
@@ -97,15 +96,13 @@ async function issue() {
       >
         {{ $t('consoleAfterSale.invoices.settings') }}
       </RouterLink>
-      <UButton
+      <SecondaryButton
         v-else-if="invoicing && (missing === 'none' || missing === 'onShipment') && can('ORDERS_WRITE')"
-        color="neutral"
-        variant="outline"
         size="sm"
         @click="isAsking = true"
       >
         {{ $t('consoleAfterSale.invoices.issue.action') }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <FormDialog
       v-if="isAsking"

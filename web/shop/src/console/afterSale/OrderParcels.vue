@@ -11,6 +11,7 @@ import VoidLabel from '../labels/VoidLabel.vue'
 import { LABEL_COLUMNS, parcelLabelRow } from '../orders/bulk/packing'
 import { hasBalance } from '../orders/outcomes'
 import type { ConsoleOrder, ConsoleParcel } from '../orders/useOrders'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { writeCarrierCsv } from '../parts/files/csv'
 import { save } from '../parts/files/download'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
@@ -83,48 +84,36 @@ function exportLabel(parcel: ConsoleParcel) {
         </p>
         <div v-if="!parcel.cancelledAt" class="flex flex-wrap gap-2 pt-1">
           <PrintLabels v-if="label && isPrintable(label)" :labels="[label]" size="sm" />
-          <UButton
+          <SecondaryButton
             :to="{ name: 'console-packing-slip', params: { id: order.id }, query: { parcel: parcel.number } }"
             :aria-label="$t('consoleAfterSale.parcels.slip', { n: parcel.number })"
-            color="neutral"
-            variant="outline"
             size="sm"
             icon="i-lucide-printer"
           >
             {{ $t('consoleOrders.slip.title') }}
-          </UButton>
-          <UButton
+          </SecondaryButton>
+          <SecondaryButton
             v-if="parcel.amountToCollect && hasBalance(order) && !order.shippingMethod?.pickup && !label"
-            color="neutral"
-            variant="outline"
             size="sm"
             @click="exportLabel(parcel)"
           >
             {{ $t('consoleOrders.labels.action') }}
-          </UButton>
-          <UButton
+          </SecondaryButton>
+          <SecondaryButton
             v-if="isChangeable && !order.shippingMethod?.pickup"
-            color="neutral"
-            variant="outline"
             size="sm"
             @click="asked = { parcel, mode: 'track' }"
           >
             {{ $t('consoleOrders.acts.track.action') }}
-          </UButton>
+          </SecondaryButton>
           <VoidLabel
             v-if="isChangeable && label?.status === 'BOUGHT' && !parcel.deliveryStatus"
             :id="label.id"
             @tried="emit('tried')"
           />
-          <UButton
-            v-if="isChangeable"
-            color="neutral"
-            variant="outline"
-            size="sm"
-            @click="asked = { parcel, mode: 'cancel' }"
-          >
+          <SecondaryButton v-if="isChangeable" size="sm" @click="asked = { parcel, mode: 'cancel' }">
             {{ $t('consoleAfterSale.parcels.cancel.action') }}
-          </UButton>
+          </SecondaryButton>
         </div>
       </li>
     </ul>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -82,16 +83,14 @@ const columns = computed(() => [
       <span class="text-muted">{{ row.expiresAt ? dateTime(row.expiresAt) : $t('consoleApiKeys.never') }}</span>
     </template>
     <template #actions="{ row }">
-      <UButton
+      <SecondaryButton
         v-if="statusOf(row) === 'active'"
-        color="neutral"
-        variant="outline"
         size="sm"
         :aria-label="$t('consoleApiKeys.revoke.actionOf', { name: row.name })"
         @click="revoking = row"
       >
         {{ $t('consoleApiKeys.revoke.action') }}
-      </UButton>
+      </SecondaryButton>
     </template>
   </ListPage>
   <p class="mt-6 text-sm text-toned">

@@ -5,6 +5,7 @@ import PanelLink from '@/account/apps/PanelLink.vue'
 import PanelRows from '@/account/apps/PanelRows.vue'
 import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { usePanel } from './usePanel'
@@ -56,9 +57,9 @@ async function run({ actionId }: PanelAction) {
       <template v-else-if="isUnavailable">
         <p class="text-muted">{{ $t('consoleApps.panel.unavailable') }}</p>
         <div class="flex flex-wrap items-center gap-x-4 gap-y-2">
-          <UButton color="neutral" variant="outline" size="sm" :loading="fetching" @click="reload">
+          <SecondaryButton size="sm" :loading="fetching" @click="reload">
             {{ $t('ui.retry') }}
-          </UButton>
+          </SecondaryButton>
           <RouterLink
             v-if="user?.role === 'ADMIN'"
             :to="{ name: 'console-app', params: { id: target.appId } }"
@@ -72,18 +73,16 @@ async function run({ actionId }: PanelAction) {
         <p v-if="panel.text" class="text-toned">{{ panel.text }}</p>
         <PanelRows :rows="panel.rows" />
         <div v-if="panel.actions.length > 0" class="flex flex-wrap gap-2">
-          <UButton
+          <SecondaryButton
             v-for="action in panel.actions"
             :key="action.actionId"
-            color="neutral"
-            variant="outline"
             size="sm"
             :disabled="pending"
             :loading="pending && action.actionId === chosen?.actionId"
             @click="choose(action, $event)"
           >
             {{ action.label }}
-          </UButton>
+          </SecondaryButton>
         </div>
       </template>
       <ActionErrors v-if="!isConfirming" :errors="userErrors" :fault="fault" domain="console" />

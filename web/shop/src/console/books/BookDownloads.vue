@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { pathOf, useBookDownload } from './useBookDownload'
 
 /** The files of a period. */
@@ -23,10 +24,8 @@ const { start, pending, receivedBytes, failureText } = useBookDownload()
         <p class="font-medium text-highlighted">{{ $t(`consoleBooks.files.${file.id}.title`) }}</p>
         <p class="text-muted">{{ $t(`consoleBooks.files.${file.id}.text`) }}</p>
       </div>
-      <UButton
+      <SecondaryButton
         icon="i-lucide-download"
-        color="neutral"
-        variant="outline"
         class="shrink-0"
         :aria-label="
           $t('consoleBooks.downloads.action', {
@@ -39,7 +38,7 @@ const { start, pending, receivedBytes, failureText } = useBookDownload()
         @click="start(file, { from, to })"
       >
         {{ file.type.toUpperCase() }}
-      </UButton>
+      </SecondaryButton>
     </li>
   </ul>
   <p role="status" class="mt-3 text-sm text-muted">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { save } from '../parts/files/download'
 import { bucketForm, bucketInput, bucketValidity, isMoved } from './bucketForm'
 import ConnectionField from './ConnectionField.vue'
@@ -65,15 +66,9 @@ function download({ fileName, file }: { fileName: string; file: string }) {
     <template v-if="key">
       <p class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.keepKey') }}</p>
       <p v-if="saved.url" class="text-sm text-toned">{{ $t('consoleConnections.BACKUPS.earlierKey') }}</p>
-      <UButton
-        color="neutral"
-        variant="outline"
-        size="lg"
-        :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'"
-        @click="download(key)"
-      >
+      <SecondaryButton size="lg" :icon="isDownloaded ? 'i-lucide-check' : 'i-lucide-download'" @click="download(key)">
         {{ $t('consoleConnections.BACKUPS.download') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <OwnPasswordField v-else-if="keyOnly" v-model="form.password" />
     <template v-else>

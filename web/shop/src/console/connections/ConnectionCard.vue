@@ -4,6 +4,8 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import type { Setup } from '../setup/useSetup'
 import BackupNote from '../status/BackupNote.vue'
 import BackupDialog from './BackupDialog.vue'
@@ -86,21 +88,19 @@ function finish(text: 'connected' | 'disconnected') {
       {{ $t(`consoleConnections.locks.${lock}`) }}
     </p>
     <div v-if="mayChange || mayTest" class="flex flex-wrap gap-2">
-      <UButton v-if="mayChange" color="neutral" variant="outline" @click="dialog = 'connect'">
+      <SecondaryButton v-if="mayChange" @click="dialog = 'connect'">
         {{ isWorking ? $t('consoleConnections.change') : connectText }}
-      </UButton>
+      </SecondaryButton>
       <ConnectionTest v-if="mayTest" :key="connection?.savedAt ?? ''" :kind="kind" />
-      <UButton v-if="mayChange && hasSavedBucket" color="neutral" variant="outline" @click="dialog = 'key'">
+      <SecondaryButton v-if="mayChange && hasSavedBucket" @click="dialog = 'key'">
         {{ textOf('replaceKey') }}
-      </UButton>
-      <UButton
+      </SecondaryButton>
+      <QuietButton
         v-if="mayChange && connection?.source === 'CONSOLE' && !connection.disconnecting"
-        color="neutral"
-        variant="ghost"
         @click="dialog = 'disconnect'"
       >
         {{ $t('consoleConnections.disconnect') }}
-      </UButton>
+      </QuietButton>
     </div>
 
     <DisconnectDialog

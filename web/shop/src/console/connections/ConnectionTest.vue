@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useConnectionTest } from './useConnections'
 import type { ConnectionKind } from './useConnections'
 
@@ -11,9 +12,9 @@ const { run, result, userErrors, fault, pending } = useConnectionTest(props.kind
 </script>
 
 <template>
-  <UButton color="neutral" variant="outline" :loading="pending" @click="run()">
+  <SecondaryButton :loading="pending" @click="run()">
     {{ $t(`consoleConnections.${kind}.test`) }}
-  </UButton>
+  </SecondaryButton>
   <p
     role="status"
     class="text-sm wrap-anywhere"

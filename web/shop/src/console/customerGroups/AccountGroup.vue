@@ -4,6 +4,7 @@ import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { SetCustomerGroupMutation } from './documents'
@@ -28,16 +29,9 @@ const save = () => props.accountId && action.run({ accountId: props.accountId, g
     <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
     <template v-else-if="groupId !== undefined">
       <p class="text-sm wrap-anywhere">{{ nameOf(groupId) ?? $t('console.none') }}</p>
-      <UButton
-        v-if="can('CUSTOMERS_WRITE')"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        class="mt-3"
-        @click="chosen = groupId"
-      >
+      <SecondaryButton v-if="can('CUSTOMERS_WRITE')" size="sm" class="mt-3" @click="chosen = groupId">
         {{ $t('consoleCustomerGroups.change') }}
-      </UButton>
+      </SecondaryButton>
       <FormDialog
         v-if="chosen !== undefined"
         :title="$t('consoleCustomerGroups.change')"

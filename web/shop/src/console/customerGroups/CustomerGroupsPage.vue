@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -44,9 +45,9 @@ const deleting = shallowRef<CustomerGroup>()
     :empty="{ title: $t('consoleCustomerGroups.empty.title'), text: $t('consoleCustomerGroups.empty.text') }"
   >
     <template #buttons>
-      <UButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }" color="neutral" variant="outline">
+      <SecondaryButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }">
         {{ $t('consolePriceLists.title') }}
-      </UButton>
+      </SecondaryButton>
       <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">
         {{ $t('consoleCustomerGroups.new') }}
       </UButton>

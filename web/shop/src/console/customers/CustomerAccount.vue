@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import MetadataSection from '../metadata/MetadataSection.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import EmailDialog from './EmailDialog.vue'
@@ -34,12 +35,12 @@ const dialog = ref<'email' | 'role' | null>(null)
       <dd>{{ $t(account.emailVerified ? 'console.yes' : 'console.no') }}</dd>
     </DetailList>
     <div v-if="isAdmin" class="mt-3 flex flex-wrap gap-2">
-      <UButton color="neutral" variant="outline" size="sm" @click="dialog = 'role'">
+      <SecondaryButton size="sm" @click="dialog = 'role'">
         {{ $t('consoleCustomers.change.action') }}
-      </UButton>
-      <UButton v-if="isStaff" color="neutral" variant="outline" size="sm" @click="dialog = 'email'">
+      </SecondaryButton>
+      <SecondaryButton v-if="isStaff" size="sm" @click="dialog = 'email'">
         {{ $t('consoleCustomers.correct.action') }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <EmailDialog v-if="dialog === 'email'" :account="account" @done="$emit('emailChanged')" @close="dialog = null" />
     <RoleDialog v-if="dialog === 'role'" :account="account" @close="dialog = null" />

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import { isSameAddress, toForm } from '@/checkout/address/address'
 import AddressLines from '@/checkout/address/AddressLines.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import AddressDialog from './AddressDialog.vue'
 import type { CustomerDetails } from './useCustomers'
@@ -30,15 +31,13 @@ const editing = ref<number | null>(null)
         {{ $t('consoleCustomers.address.edit') }}
       </UButton>
     </div>
-    <UButton
+    <SecondaryButton
       v-if="can('CUSTOMERS_WRITE') && saved.length < MAX_SAVED"
-      color="neutral"
-      variant="outline"
       size="sm"
       @click="editing = saved.length"
     >
       {{ $t('consoleCustomers.address.add') }}
-    </UButton>
+    </SecondaryButton>
     <AddressDialog v-if="editing !== null" :customer="customer" :at="editing" @close="editing = null" />
   </section>
 </template>

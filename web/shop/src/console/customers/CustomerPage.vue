@@ -8,6 +8,7 @@ import { useFormat } from '@/ui/useFormat'
 import AppPanels from '../apps/AppPanels.vue'
 import AccountGroup from '../customerGroups/AccountGroup.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -43,15 +44,9 @@ const show = (id: string) =>
     :title="name || $t('consoleCustomers.customer')"
     :up="{ to: { name: 'console-customers' }, text: $t('console.customers') }"
   >
-    <UButton
-      v-if="customer && can('CUSTOMERS_WRITE')"
-      color="neutral"
-      variant="outline"
-      icon="i-lucide-pencil"
-      @click="isEditing = true"
-    >
+    <SecondaryButton v-if="customer && can('CUSTOMERS_WRITE')" icon="i-lucide-pencil" @click="isEditing = true">
       {{ $t('consoleCustomers.edit') }}
-    </UButton>
+    </SecondaryButton>
     <UButton
       v-if="customer && can('ORDERS_WRITE')"
       :to="{ name: 'console-draft-new', query: { customer: customer.id } }"

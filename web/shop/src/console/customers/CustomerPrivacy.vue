@@ -7,6 +7,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { save } from '../parts/files/download'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -47,9 +48,9 @@ async function erase() {
   <section v-if="can('ORDERS_READ') || can('CUSTOMERS_WRITE')">
     <SectionHead :title="$t('consoleCustomers.data')" />
     <div class="flex flex-wrap gap-2">
-      <UButton v-if="can('ORDERS_READ')" color="neutral" variant="outline" size="sm" loading-auto @click="download">
+      <SecondaryButton v-if="can('ORDERS_READ')" size="sm" loading-auto @click="download">
         {{ $t('consoleCustomers.download') }}
-      </UButton>
+      </SecondaryButton>
       <UButton v-if="can('CUSTOMERS_WRITE')" color="error" variant="outline" size="sm" @click="isErasing = true">
         {{ $t('consoleCustomers.erase.action') }}
       </UButton>

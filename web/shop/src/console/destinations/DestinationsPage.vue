@@ -5,6 +5,8 @@ import { WORLD } from '@/checkout/address/countries'
 import { taxKindOf } from '@/checkout/shipping/destinations'
 import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -90,9 +92,9 @@ function finish(zoneWarnings: string[] = []) {
 
 <template>
   <PageHead :title="$t('console.destinations')" :text="$t('consoleDestinations.lead')">
-    <UButton to="/console/taxes" color="neutral" variant="outline" icon="i-lucide-percent">
+    <SecondaryButton to="/console/taxes" icon="i-lucide-percent">
       {{ $t('consoleDestinations.toTaxes') }}
-    </UButton>
+    </SecondaryButton>
     <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" :disabled="!data" @click="set(null)">
       {{ $t('consoleDestinations.new') }}
     </UButton>
@@ -128,18 +130,14 @@ function finish(zoneWarnings: string[] = []) {
           </p>
         </div>
         <div v-if="can('SETTINGS_WRITE')" class="flex shrink-0">
-          <UButton
+          <QuietButton
             icon="i-lucide-pencil"
-            color="neutral"
-            variant="ghost"
             size="sm"
             :aria-label="$t('consoleDestinations.changeOf', labelOf(row))"
             @click="set(row)"
           />
-          <UButton
+          <QuietButton
             icon="i-lucide-trash-2"
-            color="neutral"
-            variant="ghost"
             size="sm"
             :aria-label="$t('consoleDestinations.removeOf', labelOf(row))"
             @click="removing = row"

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import TextField from '@/ui/TextField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import type { SurchargeForm } from './surchargeForm'
 
 /** A method's prices per item and shipping class. */
@@ -39,10 +41,8 @@ const form = defineModel<SurchargeForm>({ required: true })
         inputmode="decimal"
         autocomplete="off"
       />
-      <UButton
+      <QuietButton
         icon="i-lucide-x"
-        color="neutral"
-        variant="ghost"
         size="lg"
         :aria-label="
           $t('console.list.remove', { name: row.shippingClass || $t('consoleDestinations.surcharges.noClass') })
@@ -50,14 +50,9 @@ const form = defineModel<SurchargeForm>({ required: true })
         @click="form.classes.splice(at, 1)"
       />
     </div>
-    <UButton
-      color="neutral"
-      variant="outline"
-      size="sm"
-      @click="form.classes.push({ shippingClass: '', price: '', itemPrice: '' })"
-    >
+    <SecondaryButton size="sm" @click="form.classes.push({ shippingClass: '', price: '', itemPrice: '' })">
       {{ $t('consoleDestinations.surcharges.add') }}
-    </UButton>
+    </SecondaryButton>
     <UCheckbox
       v-if="form.classes.length > 1"
       v-model="form.highestClassOnly"

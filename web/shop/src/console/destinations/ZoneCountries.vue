@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { WORLD, countryOptions } from '@/checkout/address/countries'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import { readTaxRate } from '../parts/forms/numbers'
 import type { DestinationForm } from './destinationForm'
@@ -77,7 +78,7 @@ function remove(removed: string) {
         class="min-w-0"
         @focusout="add"
       />
-      <UButton color="neutral" variant="outline" @click="add">{{ $t('consoleSettings.countries.add') }}</UButton>
+      <SecondaryButton @click="add">{{ $t('consoleSettings.countries.add') }}</SecondaryButton>
     </div>
     <UCheckbox
       v-model="form.hasOneRate"

@@ -5,6 +5,8 @@ import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { DeleteShippingMethodMutation } from './documents'
 import MethodDialog from './MethodDialog.vue'
@@ -54,19 +56,15 @@ const nameOf = (method: Method) => method.name ?? t('consoleDestinations.method.
         }}
       </span>
       <div v-if="can('SETTINGS_WRITE')" class="-my-1 flex w-14 shrink-0">
-        <UButton
+        <QuietButton
           icon="i-lucide-pencil"
-          color="neutral"
-          variant="ghost"
           size="sm"
           :aria-label="$t('consoleDestinations.method.editOf', { name: nameOf(method) })"
           @click="editing = method"
         />
-        <UButton
+        <QuietButton
           v-if="!method.isDefault"
           icon="i-lucide-trash-2"
-          color="neutral"
-          variant="ghost"
           size="sm"
           :aria-label="$t('consoleDestinations.method.deleteOf', { name: nameOf(method) })"
           @click="deleting = method"
@@ -76,16 +74,9 @@ const nameOf = (method: Method) => method.name ?? t('consoleDestinations.method.
   </ul>
   <PlaceGaps :methods="methods" :text-of="textOf" />
   <p v-if="isFull" class="text-sm text-muted">{{ $t('consoleDestinations.method.full', { max: MAX_METHODS }) }}</p>
-  <UButton
-    v-else-if="can('SETTINGS_WRITE')"
-    icon="i-lucide-plus"
-    color="neutral"
-    variant="outline"
-    size="sm"
-    @click="editing = null"
-  >
+  <SecondaryButton v-else-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" size="sm" @click="editing = null">
     {{ $t('consoleDestinations.method.add') }}
-  </UButton>
+  </SecondaryButton>
   <MethodDialog
     v-if="editing !== undefined"
     :zone

@@ -7,6 +7,8 @@ import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useProblemTexts } from '../parts/forms/problems'
 import { useFields } from '../parts/forms/useFields'
 import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
@@ -91,9 +93,9 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
                 autocapitalize="characters"
                 spellcheck="false"
               />
-              <UButton color="neutral" variant="outline" @click="form.code = randomCode()">
+              <SecondaryButton @click="form.code = randomCode()">
                 {{ $t('consoleDiscounts.randomCode') }}
-              </UButton>
+              </SecondaryButton>
             </div>
           </UFormField>
           <TextField v-bind="field('name')" optional autocomplete="off" />
@@ -162,9 +164,9 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consoleProducts.lea
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <div class="flex gap-3">
         <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
-        <UButton :to="{ name: 'console-discounts' }" color="neutral" variant="ghost">
+        <QuietButton :to="{ name: 'console-discounts' }">
           {{ $t('console.cancel') }}
-        </UButton>
+        </QuietButton>
       </div>
     </div>
   </FieldForm>

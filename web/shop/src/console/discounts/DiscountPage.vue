@@ -7,6 +7,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -42,9 +43,9 @@ const asked = ref<'enable' | 'disable' | null>(null)
 <template>
   <PageHead :title="title" :up="{ to: { name: 'console-discounts' }, text: $t('consoleDiscounts.title') }">
     <template #beside><DiscountStatus v-if="discount" :status="discount.status" /></template>
-    <UButton v-if="discount && can('DISCOUNTS_WRITE')" color="neutral" variant="outline" @click="asked = offered">
+    <SecondaryButton v-if="discount && can('DISCOUNTS_WRITE')" @click="asked = offered">
       {{ $t(`consoleDiscounts.${offered}.action`) }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <div v-if="discount" :key="discount.id" class="space-y-6">
     <section :aria-label="$t('consoleDiscounts.performance')">

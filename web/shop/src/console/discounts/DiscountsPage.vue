@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import RowLink from '../parts/lists/RowLink.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
@@ -48,9 +49,9 @@ const usageOf = ({ usageCount, usageLimit }: Discount) =>
     :empty="empty"
   >
     <template #buttons>
-      <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }" color="neutral" variant="outline">
+      <SecondaryButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-price-list-new' }">
         {{ $t('consolePriceLists.new.sale.title') }}
-      </UButton>
+      </SecondaryButton>
       <UButton v-if="can('DISCOUNTS_WRITE')" :to="{ name: 'console-discount-new' }" icon="i-lucide-plus">
         {{ $t('consoleDiscounts.new') }}
       </UButton>

@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { writeCsv } from '../parts/files/csv'
 import { save } from '../parts/files/download'
@@ -91,9 +92,9 @@ const download = () =>
       {{ total > 0 ? $t('consoleDiscounts.codes.progress', { done: number(codes.length), total: number(total) }) : '' }}
     </p>
     <template #buttons>
-      <UButton color="neutral" variant="ghost" @click="close">
+      <QuietButton @click="close">
         {{ $t(codes.length > 0 && !isRunning ? 'console.close' : 'console.cancel') }}
-      </UButton>
+      </QuietButton>
       <UButton v-if="codes.length > 0 && !isRunning" icon="i-lucide-download" @click="download">
         {{ $t('consoleDiscounts.codes.downloadNew') }}
       </UButton>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { writeCsv } from '../parts/files/csv'
 import { save } from '../parts/files/download'
 import FormSection from '../products/FormSection.vue'
@@ -32,25 +33,17 @@ async function download() {
       }}
     </p>
     <div class="flex flex-wrap items-center gap-2">
-      <UButton
-        v-if="can('DISCOUNTS_WRITE')"
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-plus"
-        @click="isGenerating = true"
-      >
+      <SecondaryButton v-if="can('DISCOUNTS_WRITE')" icon="i-lucide-plus" @click="isGenerating = true">
         {{ $t('consoleDiscounts.codes.generate') }}
-      </UButton>
-      <UButton
+      </SecondaryButton>
+      <SecondaryButton
         v-if="discount.generatedCodeCount > 0"
-        color="neutral"
-        variant="outline"
         icon="i-lucide-download"
         :loading="count !== null"
         @click="download"
       >
         {{ $t('consoleDiscounts.codes.downloadAll') }}
-      </UButton>
+      </SecondaryButton>
       <p role="status" class="text-sm text-muted">
         {{
           count === null

@@ -11,6 +11,7 @@ import TextField from '@/ui/TextField.vue'
 import { useCustomers } from '../customers/useCustomers'
 import type { Customer } from '../customers/useCustomers'
 import FieldValueControl from '../fields/FieldValueControl.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import EmailLanguage from '../parts/forms/EmailLanguage.vue'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
@@ -92,9 +93,9 @@ function pick(customer: Customer) {
       />
       <div v-if="known && !isEditing" class="flex items-start justify-between gap-3 text-sm">
         <AddressLines :address="known" />
-        <UButton color="neutral" variant="outline" size="sm" @click="isEditing = true">
+        <SecondaryButton size="sm" @click="isEditing = true">
           {{ $t('consoleCustomers.address.edit') }}
-        </UButton>
+        </SecondaryButton>
       </div>
       <AddressInputs v-else :billed="isOnlyBilled" :address="shipping" :reach="everywhere" />
     </fieldset>

@@ -7,6 +7,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useSendsEmail } from '@/account/useSendsEmail'
 import FieldForm from '@/ui/FieldForm.vue'
 import type { Customer } from '../customers/useCustomers'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import CompleteDialog from './CompleteDialog.vue'
 import DeleteDraft from './DeleteDraft.vue'
@@ -80,16 +81,9 @@ async function submit() {
         />
         <div class="flex flex-wrap justify-end gap-2">
           <DeleteDraft v-if="saved" :id="saved.id" @deleted="leave({ name: 'console-drafts' })" />
-          <UButton
-            type="submit"
-            color="neutral"
-            variant="outline"
-            size="lg"
-            :loading="pending && intent === 'save'"
-            @click="intent = 'save'"
-          >
+          <SecondaryButton type="submit" size="lg" :loading="pending && intent === 'save'" @click="intent = 'save'">
             {{ $t('consoleDrafts.save') }}
-          </UButton>
+          </SecondaryButton>
           <UButton type="submit" size="lg" :loading="pending && intent === 'complete'" @click="intent = 'complete'">
             {{ $t('consoleDrafts.complete.action') }}
           </UButton>

@@ -6,6 +6,8 @@ import { useAction } from '@/graphql/useAction'
 import { isZero } from '@/ui/money'
 import TextField from '@/ui/TextField.vue'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import DraftErrors from './DraftErrors.vue'
 
 /** The gift cards that pay for a draft, and the amount that is left. `typed` is a code that is not applied yet. */
@@ -45,17 +47,15 @@ async function add() {
         autocomplete="off"
         @keydown.enter.prevent="add"
       />
-      <UButton color="neutral" variant="outline" size="lg" :loading="pending" @click="add">
+      <SecondaryButton size="lg" :loading="pending" @click="add">
         {{ $t('consoleDrafts.complete.apply') }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <DraftErrors :errors="userErrors" :fault="fault" :lines="[]" />
     <p v-for="({ lastCharacters, amount }, at) in split.shares" :key="at" class="flex items-center gap-2">
       <span class="flex-1">{{ $t('consoleDrafts.complete.card', { last: lastCharacters }) }}</span>
       {{ money(amount) }}
-      <UButton
-        color="neutral"
-        variant="ghost"
+      <QuietButton
         icon="i-lucide-x"
         :aria-label="$t('consoleDrafts.remove', { name: lastCharacters })"
         @click="cards = cards.toSpliced(at, 1)"

@@ -6,6 +6,8 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import type { Money } from '@/ui/useFormat'
 import MetadataRows from '../metadata/MetadataRows.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { typedIn } from '../parts/forms/numbers'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import LineInputs from '../products/inputs/LineInputs.vue'
@@ -101,9 +103,7 @@ async function addCustom() {
         </div>
         <div class="mt-6.5 ml-auto flex min-w-28 items-center justify-end gap-1 text-sm font-medium text-highlighted">
           <MoneyText v-if="total" :value="total" />
-          <UButton
-            color="neutral"
-            variant="ghost"
+          <QuietButton
             icon="i-lucide-x"
             :aria-label="$t('consoleDrafts.remove', { name: line.name })"
             @click="lines = lines.filter(({ key }) => key !== line.key)"
@@ -146,8 +146,8 @@ async function addCustom() {
         </p>
       </div>
     </div>
-    <UButton color="neutral" variant="outline" icon="i-lucide-plus" class="mt-3" @click="addCustom">
+    <SecondaryButton icon="i-lucide-plus" class="mt-3" @click="addCustom">
       {{ $t('consoleDrafts.addCustom') }}
-    </UButton>
+    </SecondaryButton>
   </section>
 </template>

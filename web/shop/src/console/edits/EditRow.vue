@@ -8,6 +8,7 @@ import { isShort } from '../drafts/draftForm'
 import type { DraftProduct } from '../drafts/draftForm'
 import ProductSummary from '../drafts/ProductSummary.vue'
 import MetadataRows from '../metadata/MetadataRows.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import LineInputs from '../products/inputs/LineInputs.vue'
 import { priceOf, quantityOf } from './editForm'
@@ -71,26 +72,22 @@ function keepOpen(event: KeyboardEvent) {
         <MetadataList :entries="row.item.metadata" />
       </div>
     </div>
-    <UButton
+    <SecondaryButton
       v-if="swappable"
-      color="neutral"
-      variant="outline"
       icon="i-lucide-arrow-left-right"
       :aria-expanded="isSwapping"
       @click="isSwapping = !isSwapping"
     >
       {{ $t(`consoleEdits.${returned ? 'replace' : 'swap'}`) }}
-    </UButton>
-    <UButton
+    </SecondaryButton>
+    <SecondaryButton
       v-if="row.product"
-      color="neutral"
-      variant="outline"
       icon="i-lucide-pencil"
       :aria-expanded="isDetailed"
       @click="isDetailed = !isDetailed"
     >
       {{ $t('consoleEdits.details') }}
-    </UButton>
+    </SecondaryButton>
     <template v-if="!returned">
       <UInput
         :model-value="row.typed"

@@ -12,6 +12,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import PageHead from '../parts/layout/PageHead.vue'
 import { EmailTextsQuery, RenderEmailMutation, SaveEmailTextsMutation } from './documents'
@@ -122,9 +123,9 @@ watchDebounced(form, () => can('SETTINGS_WRITE') && render(), { debounce: 500, i
           </UFormField>
           <ActionErrors domain="consoleEmails" :errors="errors" :fault="fault ?? renderFault" />
           <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>
-          <UButton color="neutral" variant="outline" :disabled="fetching" @click="render({ send: true })">
+          <SecondaryButton :disabled="fetching" @click="render({ send: true })">
             {{ $t('consoleEmails.send') }}
-          </UButton>
+          </SecondaryButton>
         </form>
       </ReadOnlyUnless>
     </div>

@@ -7,6 +7,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import ConsoleLink from '../parts/access/ConsoleLink.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -58,9 +59,9 @@ const columns = computed(() => [
   <PageHead :title="title" :up="{ to: { name: 'console-gift-cards' }, text: $t('consoleGiftCards.title') }">
     <template #beside><GiftCardStatus v-if="card" :card="card" /></template>
     <!-- Keyed by position, so that the focus stays on the button that disables and enables. -->
-    <UButton v-for="(action, index) in actions" :key="index" color="neutral" variant="outline" @click="asked = action">
+    <SecondaryButton v-for="(action, index) in actions" :key="index" @click="asked = action">
       {{ $t(`consoleGiftCards.${action}.action`) }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" @retry="refresh" />
   <LoadingLines v-else-if="fetching" :count="5" />

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useMutation } from '@urql/vue'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { SendImportedGiftCardsMutation, UnsentGiftCardsQuery } from './documents'
@@ -25,9 +26,9 @@ async function send() {
   <div v-if="unsent.withEmail + unsent.withoutEmail" class="mb-5 space-y-2 border-l-2 border-warning pl-3 text-sm">
     <p v-if="unsent.withEmail">{{ $t('consoleGiftCards.unsent.withEmail', unsent.withEmail) }}</p>
     <p v-if="unsent.withoutEmail">{{ $t('consoleGiftCards.unsent.withoutEmail', unsent.withoutEmail) }}</p>
-    <UButton v-if="unsent.withEmail && can('REFUNDS_WRITE')" color="neutral" variant="outline" @click="isAsking = true">
+    <SecondaryButton v-if="unsent.withEmail && can('REFUNDS_WRITE')" @click="isAsking = true">
       {{ $t('consoleGiftCards.unsent.action') }}
-    </UButton>
+    </SecondaryButton>
   </div>
   <FormDialog
     v-if="isAsking"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -37,7 +38,7 @@ const tabs = computed(() => [
         : undefined
     "
   >
-    <UButton v-if="mayOpen(MOVE)" :to="MOVE" color="neutral" variant="outline">{{ $t('consoleMove.title') }}</UButton>
+    <SecondaryButton v-if="mayOpen(MOVE)" :to="MOVE">{{ $t('consoleMove.title') }}</SecondaryButton>
   </PageHead>
   <FilterTabs
     v-if="!filters.customer"

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { save } from '../parts/files/download'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useReading } from '../parts/data/useReading'
@@ -41,9 +42,9 @@ async function download() {
     <SectionHead :title="$t('consoleImports.export.title')" />
     <p class="max-w-prose text-sm text-muted">{{ $t('consoleImports.export.text') }}</p>
     <div class="mt-3 flex flex-wrap items-center gap-3">
-      <UButton color="neutral" variant="outline" icon="i-lucide-download" :loading="count !== null" @click="download">
+      <SecondaryButton icon="i-lucide-download" :loading="count !== null" @click="download">
         {{ $t('consoleImports.export.action') }}
-      </UButton>
+      </SecondaryButton>
       <p role="status" class="text-sm text-muted">
         {{ count ? $t('consoleImports.variants', { n: number(count) }, count) : '' }}
       </p>

@@ -7,6 +7,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import ColumnMapping from './ColumnMapping.vue'
 import ImportLines from './ImportLines.vue'
@@ -54,7 +55,7 @@ async function discard() {
   <LoadingLines v-else-if="fetching" :count="4" />
   <div v-else-if="!job" class="space-y-4">
     <p class="text-muted">{{ $t('consoleImports.errors.IMPORT_NOT_FOUND') }}</p>
-    <UButton :to="home" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
+    <SecondaryButton :to="home">{{ $t('consoleImports.another') }}</SecondaryButton>
   </div>
   <div v-else class="space-y-6">
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
@@ -97,23 +98,16 @@ async function discard() {
       <UButton v-if="job.status === 'READY'" :disabled="pending || !result?.total" @click="start({ id })">
         {{ startText }}
       </UButton>
-      <UButton
-        v-if="isStarted"
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-square"
-        :disabled="pending"
-        @click="cancel({ id })"
-      >
+      <SecondaryButton v-if="isStarted" icon="i-lucide-square" :disabled="pending" @click="cancel({ id })">
         {{ $t('consoleImports.stop') }}
-      </UButton>
+      </SecondaryButton>
       <template v-else-if="job.status === 'COMPLETED' || job.status === 'CANCELLED'">
         <UButton :to="{ name: KIND_PAGES[kind] }">{{ $t(`consoleImports.records.${kind}.view`) }}</UButton>
-        <UButton :to="home" color="neutral" variant="outline">{{ $t('consoleImports.another') }}</UButton>
+        <SecondaryButton :to="home">{{ $t('consoleImports.another') }}</SecondaryButton>
       </template>
-      <UButton v-else color="neutral" variant="outline" :disabled="pending" @click="discard">
+      <SecondaryButton v-else :disabled="pending" @click="discard">
         {{ $t('consoleImports.discard') }}
-      </UButton>
+      </SecondaryButton>
     </div>
 
     <ImportLines v-if="result" :id="id" :key="job.status" :summary="result" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import ExportSection from './ExportSection.vue'
@@ -27,14 +28,9 @@ const forCount = computed(() => filters.value.for === 'count')
     :text="filters.import ? undefined : $t('consoleImports.lead')"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
   >
-    <UButton
-      v-if="!filters.import && can('CATALOGUE_WRITE')"
-      :to="{ name: 'console-move' }"
-      color="neutral"
-      variant="outline"
-    >
+    <SecondaryButton v-if="!filters.import && can('CATALOGUE_WRITE')" :to="{ name: 'console-move' }">
       {{ $t('consoleMove.title') }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <ImportJob
     v-if="filters.import"

@@ -8,6 +8,7 @@ import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -70,9 +71,9 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
     :empty="{ title: $t(isFiltered ? 'consoleInvoices.noResults' : 'consoleInvoices.empty') }"
   >
     <template #buttons>
-      <UButton v-if="can('SETTINGS_READ')" to="/console/settings/invoices" color="neutral" variant="outline">
+      <SecondaryButton v-if="can('SETTINGS_READ')" to="/console/settings/invoices">
         {{ $t('consoleInvoices.settings') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template #above>
       <p
@@ -113,11 +114,9 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
     <template #total="{ row }"><MoneyText :value="signed(row, 'total')" /></template>
     <template #files="{ row }">
       <div class="flex gap-2">
-        <UButton
+        <SecondaryButton
           v-for="{ format, path, name } in filesOf(row)"
           :key="format"
-          color="neutral"
-          variant="outline"
           size="sm"
           :aria-label="$t('consoleInvoices.download', { format, number: row.number })"
           :loading="pending === path"
@@ -125,7 +124,7 @@ const filesOf = ({ number, pdfUrl, xmlUrl }: Row) => [
           @click="download(path, name)"
         >
           {{ format }}
-        </UButton>
+        </SecondaryButton>
       </div>
     </template>
   </ListPage>

@@ -8,6 +8,8 @@ import OrderReport from '../orders/bulk/OrderReport.vue'
 import { weightGrams, whyNoLabel, whyNotShipped } from '../orders/bulk/packing'
 import type { OrderToShip } from '../orders/bulk/packing'
 import { isShippable } from '../orders/outcomes'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import type { Tone } from '../parts/values/tones'
 import CorrectAddress from './CorrectAddress.vue'
@@ -124,17 +126,15 @@ function close() {
       @close="correctingId = null"
     />
     <template #buttons>
-      <UButton color="neutral" variant="ghost" :disabled="pending" @click="close">
+      <QuietButton :disabled="pending" @click="close">
         {{ $t(labels.size > 0 ? 'console.done' : 'console.cancel') }}
-      </UButton>
-      <UButton
+      </QuietButton>
+      <SecondaryButton
         v-if="isDone && printable.length > 0"
         :to="{ name: 'console-orders-print', query: { list: 'parcels' } }"
-        color="neutral"
-        variant="outline"
       >
         {{ $t('consoleOrders.print.slips') }}
-      </UButton>
+      </SecondaryButton>
       <PrintLabels :labels="printable" :primary="isDone" />
       <UButton v-if="toBuy.length > 0" :loading="pending" :disabled="locationId === undefined" @click="buyAll">
         {{ $t('consoleLabels.buy.confirm', toBuy.length) }}

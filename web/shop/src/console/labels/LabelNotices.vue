@@ -3,6 +3,7 @@ import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import type { ConsoleOrder } from '../orders/useOrders'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { DismissLabelProblemMutation } from './documents'
 import { isInProgress, noticesOf } from './labels'
 import VoidLabel from './VoidLabel.vue'
@@ -29,16 +30,9 @@ const dismiss = (id: string) => run({ id }).then(() => emit('tried'))
     </p>
     <template v-if="can('ORDERS_WRITE')">
       <VoidLabel v-if="kind === 'UNUSED' && label.status === 'BOUGHT'" :id="label.id" @tried="emit('tried')" />
-      <UButton
-        v-if="label.needsAttention"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        :loading="pending"
-        @click="dismiss(label.id)"
-      >
+      <SecondaryButton v-if="label.needsAttention" size="sm" :loading="pending" @click="dismiss(label.id)">
         {{ $t('consoleLabels.dismiss') }}
-      </UButton>
+      </SecondaryButton>
     </template>
   </div>
   <ActionErrors domain="console" :errors="userErrors" :fault="fault" />

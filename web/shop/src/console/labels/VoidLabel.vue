@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { VoidLabelMutation } from './documents'
 
@@ -11,9 +12,9 @@ const isAsking = ref(false)
 </script>
 
 <template>
-  <UButton color="neutral" variant="outline" size="sm" @click="isAsking = true">
+  <SecondaryButton size="sm" @click="isAsking = true">
     {{ $t('consoleLabels.void.action') }}
-  </UButton>
+  </SecondaryButton>
   <FormDialog
     v-if="isAsking"
     :title="$t('consoleLabels.void.title')"

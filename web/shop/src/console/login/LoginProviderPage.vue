@@ -4,6 +4,8 @@ import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ConnectionTag from '../connections/ConnectionTag.vue'
 import OwnPasswordField from '../connections/OwnPasswordField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import DetailList from '../parts/layout/DetailList.vue'
@@ -53,12 +55,12 @@ function close() {
       <p v-if="state === 'unreadable'" class="text-toned">{{ $t('consoleConnections.notes.unreadable') }}</p>
       <p v-if="!data.connections.editable" class="text-muted">{{ $t('consoleConnections.locks.off') }}</p>
       <div v-else class="flex flex-wrap gap-2">
-        <UButton color="neutral" variant="outline" @click="dialog = 'connect'">
+        <SecondaryButton @click="dialog = 'connect'">
           {{ $t(state === 'connected' ? 'consoleConnections.change' : 'consoleLogin.connect') }}
-        </UButton>
-        <UButton v-if="state !== 'none'" color="neutral" variant="ghost" @click="dialog = 'disconnect'">
+        </SecondaryButton>
+        <QuietButton v-if="state !== 'none'" @click="dialog = 'disconnect'">
           {{ $t('consoleConnections.disconnect') }}
-        </UButton>
+        </QuietButton>
       </div>
     </section>
     <ul class="list-disc space-y-1.5 pl-5 text-muted">

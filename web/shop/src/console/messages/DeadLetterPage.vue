@@ -2,6 +2,7 @@
 import { computed, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import { useTimes } from '../parts/time/useTimes'
 import CorrelationLink from './CorrelationLink.vue'
@@ -42,9 +43,9 @@ const batches = computed(() => [{ service: props.service, ids: [props.id] }])
       <UButton icon="i-lucide-rotate-cw" @click="disposal = 'replay'">
         {{ $t('consoleMessages.replay.action') }}
       </UButton>
-      <UButton color="neutral" variant="outline" icon="i-lucide-trash-2" @click="disposal = 'discard'">
+      <SecondaryButton icon="i-lucide-trash-2" @click="disposal = 'discard'">
         {{ $t('consoleMessages.discard.action') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template v-if="deadLetter">
       <dt>{{ $t('consoleMessages.queue') }}</dt>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import ActList from '../parts/audit/ActList.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import RowLink from '../parts/lists/RowLink.vue'
@@ -102,17 +103,11 @@ function finish() {
           <UButton icon="i-lucide-rotate-cw" :disabled="!mayDispose" @click="disposal = 'replay'">
             {{ named.length > 0 ? $t('consoleMessages.replay.some', named.length) : $t('consoleMessages.replay.all') }}
           </UButton>
-          <UButton
-            color="neutral"
-            variant="outline"
-            icon="i-lucide-trash-2"
-            :disabled="!mayDispose"
-            @click="disposal = 'discard'"
-          >
+          <SecondaryButton icon="i-lucide-trash-2" :disabled="!mayDispose" @click="disposal = 'discard'">
             {{
               named.length > 0 ? $t('consoleMessages.discard.some', named.length) : $t('consoleMessages.discard.all')
             }}
-          </UButton>
+          </SecondaryButton>
         </div>
       </div>
 

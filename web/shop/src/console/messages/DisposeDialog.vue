@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import type { Batch } from './rounds'
 import { useDisposal } from './useDisposal'
@@ -89,20 +91,13 @@ const close = () => (isRunning.value ? stop() : emit('close'))
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
     <template #buttons>
-      <UButton
-        v-if="isRunning"
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-square"
-        :loading="state === 'stopping'"
-        @click="stop"
-      >
+      <SecondaryButton v-if="isRunning" icon="i-lucide-square" :loading="state === 'stopping'" @click="stop">
         {{ $t('consoleMessages.stop') }}
-      </UButton>
+      </SecondaryButton>
       <template v-else-if="state === 'done'">
-        <UButton :to="{ name: 'console-audit' }" color="neutral" variant="ghost">
+        <QuietButton :to="{ name: 'console-audit' }">
           {{ $t('consoleMessages.toAudit') }}
-        </UButton>
+        </QuietButton>
         <UButton @click="emit('close')">{{ $t('console.close') }}</UButton>
       </template>
     </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import { useTimes } from '../parts/time/useTimes'
 import CorrelationLink from './CorrelationLink.vue'
@@ -39,9 +40,9 @@ const asked = shallowRef<'retry' | 'discard' | null>(null)
       <UButton icon="i-lucide-rotate-cw" @click="asked = 'retry'">
         {{ $t('consoleMessages.outbox.retry.action') }}
       </UButton>
-      <UButton color="neutral" variant="outline" icon="i-lucide-trash-2" @click="asked = 'discard'">
+      <SecondaryButton icon="i-lucide-trash-2" @click="asked = 'discard'">
         {{ $t('consoleMessages.outbox.discard.action') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template v-if="event">
       <dt>{{ $t('consoleMessages.service') }}</dt>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import UnsentTag from './UnsentTag.vue'
 import type { UnsentEvent } from './useMessages'
@@ -28,12 +30,12 @@ const { can } = useSession()
       <span class="text-muted">{{ $t('consoleOrders.event.attempts', event.attempts) }}</span>
       <TimeText :at="event.recordedAt" class="text-muted" />
       <span v-if="event.failed && can('SYSTEM_WRITE')" class="ml-auto flex gap-1">
-        <UButton size="sm" color="neutral" variant="outline" icon="i-lucide-rotate-cw" @click="emit('retry', event)">
+        <SecondaryButton size="sm" icon="i-lucide-rotate-cw" @click="emit('retry', event)">
           {{ $t('consoleMessages.outbox.retry.action') }}
-        </UButton>
-        <UButton size="sm" color="neutral" variant="ghost" icon="i-lucide-trash-2" @click="emit('discard', event)">
+        </SecondaryButton>
+        <QuietButton size="sm" icon="i-lucide-trash-2" @click="emit('discard', event)">
           {{ $t('consoleMessages.outbox.discard.action') }}
-        </UButton>
+        </QuietButton>
       </span>
       <p v-if="event.lastError" lang="en" class="basis-full text-error [overflow-wrap:anywhere]">
         {{ event.lastError }}

@@ -2,6 +2,8 @@
 import { computed, nextTick, useTemplateRef } from 'vue'
 import { useFormat } from '@/ui/useFormat'
 import type { MetadataItem } from '@/ui/metadata'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { LIMITS, problemOf } from './metadataForm'
 
 /** The inputs for one list of metadata. */
@@ -46,9 +48,7 @@ function remove(index: number) {
           :maxrows="6"
           autoresize
         />
-        <UButton
-          color="neutral"
-          variant="ghost"
+        <QuietButton
           icon="i-lucide-trash-2"
           :aria-label="$t('consoleMetadata.remove', { n: index + 1 })"
           @click="remove(index)"
@@ -62,16 +62,8 @@ function remove(index: number) {
           : ''
       }}
     </p>
-    <UButton
-      color="neutral"
-      variant="outline"
-      size="sm"
-      icon="i-lucide-plus"
-      class="mt-1"
-      :disabled="rows.length >= LIMITS.entries"
-      @click="add"
-    >
+    <SecondaryButton size="sm" icon="i-lucide-plus" class="mt-1" :disabled="rows.length >= LIMITS.entries" @click="add">
       {{ $t('consoleMetadata.add') }}
-    </UButton>
+    </SecondaryButton>
   </fieldset>
 </template>

@@ -7,6 +7,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import type { MetadataItem } from '@/ui/metadata'
 import { useFieldDefinitions } from '../fields/useFieldDefinitions'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import MetadataDialog from './MetadataDialog.vue'
@@ -65,9 +66,9 @@ function onSaved() {
       {{ $t('consoleMetadata.addFirst') }}
     </button>
     <SectionHead v-else :title="$t(definitions.length > 0 ? 'consoleFields.section' : 'consoleMetadata.title')">
-      <UButton v-if="mayEdit" color="neutral" variant="outline" size="sm" @click="isEditing = true">
+      <SecondaryButton v-if="mayEdit" size="sm" @click="isEditing = true">
         {{ $t('consoleMetadata.edit') }}
-      </UButton>
+      </SecondaryButton>
     </SectionHead>
     <div v-if="lists && !isUnused" class="space-y-3 text-sm">
       <div v-for="list in filled" :key="list">

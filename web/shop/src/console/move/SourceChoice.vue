@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 </script>
 
@@ -7,16 +9,14 @@ import SectionHead from '../parts/layout/SectionHead.vue'
     <SectionHead :title="$t('consoleMove.question')" />
     <p class="mb-3 text-sm text-muted">{{ $t('consoleMove.lead') }}</p>
     <div class="flex flex-wrap gap-2">
-      <UButton
+      <SecondaryButton
         v-for="from in ['Shopify', 'WooCommerce']"
         :key="from"
         :to="{ name: 'console-move', query: { from } }"
-        color="neutral"
-        variant="outline"
       >
         {{ $t('consoleMove.from', { source: from }) }}
-      </UButton>
-      <UButton :to="{ name: 'console-import' }" color="neutral" variant="ghost">{{ $t('consoleMove.other') }}</UButton>
+      </SecondaryButton>
+      <QuietButton :to="{ name: 'console-import' }">{{ $t('consoleMove.other') }}</QuietButton>
     </div>
   </section>
 </template>

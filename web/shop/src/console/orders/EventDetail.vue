@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import JsonView from '../parts/values/JsonView.vue'
@@ -25,14 +26,7 @@ const cause = computed(() => props.events.find((event) => event.eventId === prop
           {{ $t('consoleOrders.event.recorded', { service: event.service, at: clock(event.recordedAt) }) }}
         </p>
       </div>
-      <UButton
-        color="neutral"
-        variant="ghost"
-        size="sm"
-        icon="i-lucide-x"
-        :aria-label="$t('console.close')"
-        @click="emit('close')"
-      />
+      <QuietButton size="sm" icon="i-lucide-x" :aria-label="$t('console.close')" @click="emit('close')" />
     </div>
 
     <ul class="mt-4 divide-y divide-(--ui-border-muted) border-y border-default text-sm">

@@ -7,6 +7,7 @@ import { isZero } from '@/ui/money'
 import { useSession } from '@/account/useSession'
 import AppPanels from '../apps/AppPanels.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useTimes } from '../parts/time/useTimes'
 import { AddressDialog } from './addressDialog'
@@ -98,16 +99,14 @@ const isProtected = computed(() => {
           <h3 class="mt-3 text-sm text-muted">{{ $t('consoleOrders.billingAddress') }}</h3>
           <AddressLines :address="order.billingAddress" class="text-sm text-toned" />
         </template>
-        <UButton
+        <SecondaryButton
           v-if="(order.cancellable || isShippable(order)) && can('ORDERS_WRITE')"
-          color="neutral"
-          variant="outline"
           size="sm"
           class="mt-3"
           @click="isCorrecting = true"
         >
           {{ $t('consoleOrders.correctAddress') }}
-        </UButton>
+        </SecondaryButton>
         <AddressDialog
           v-if="isCorrecting"
           v-model:open="isCorrecting"

@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
 import DayFilter from './DayFilter.vue'
@@ -52,15 +53,9 @@ watch(activeCount, (count) => (isOpen.value ||= count > 0), { immediate: true })
         class="flex-1 sm:max-w-96"
         @update:model-value="(q) => retype(q ? { ...NO_FILTERS, q } : { q })"
       />
-      <UButton
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-list-filter"
-        :aria-expanded="isOpen"
-        @click="isOpen = !isOpen"
-      >
+      <SecondaryButton icon="i-lucide-list-filter" :aria-expanded="isOpen" @click="isOpen = !isOpen">
         {{ $t('consoleOrders.filters.action', activeCount) }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <div v-if="isOpen" class="mt-3 grid grid-cols-2 items-center gap-2 sm:flex sm:flex-wrap">
       <SelectField

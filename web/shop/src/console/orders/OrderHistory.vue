@@ -7,6 +7,8 @@ import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
 import { AddOrderNoteMutation, DeleteOrderNoteMutation } from '../afterSale/documents'
 import EditLines from '../edits/EditLines.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { ResendOrderEmailMutation } from './documents'
@@ -55,16 +57,9 @@ async function add() {
         <UTextarea v-model="text" :rows="2" maxlength="2000" class="w-full" />
       </UFormField>
       <ActionErrors domain="console" :errors="addition.userErrors.value" :fault="addition.fault.value" />
-      <UButton
-        type="submit"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        :disabled="text.trim() === ''"
-        :loading="addition.pending.value"
-      >
+      <SecondaryButton type="submit" size="sm" :disabled="text.trim() === ''" :loading="addition.pending.value">
         {{ $t('consoleAfterSale.notes.add') }}
-      </UButton>
+      </SecondaryButton>
     </form>
     <ol class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
       <li v-for="(row, index) in rows" :key="rows.length - index" class="flex items-start justify-between gap-4 py-2.5">
@@ -82,22 +77,18 @@ async function add() {
           <time :datetime="row.at" class="text-xs text-muted">{{ dateTime(row.at) }}</time>
         </div>
         <div v-if="can('ORDERS_WRITE')" class="shrink-0">
-          <UButton
+          <SecondaryButton
             v-if="row.emailId"
             :aria-describedby="`history-${index}`"
-            color="neutral"
-            variant="outline"
             size="sm"
             @click="resending = row.emailId"
           >
             {{ $t('consoleOrders.history.resend.action') }}
-          </UButton>
-          <UButton
+          </SecondaryButton>
+          <QuietButton
             v-else-if="row.noteId"
             :aria-label="$t('consoleAfterSale.notes.delete.action')"
             :aria-describedby="`history-${index}`"
-            color="neutral"
-            variant="ghost"
             size="sm"
             icon="i-lucide-trash-2"
             @click="deleting = row.noteId"

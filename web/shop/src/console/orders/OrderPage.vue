@@ -12,6 +12,7 @@ import OrderRefunds from '../afterSale/OrderRefunds.vue'
 import OrderGiftCards from '../giftCards/OrderGiftCards.vue'
 import LabelNotices from '../labels/LabelNotices.vue'
 import { useLabelApp } from '../labels/useLabels'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import OrderReturns from '../returns/OrderReturns.vue'
@@ -62,15 +63,13 @@ usePageTitle(() => title.value)
       />
       <TestTag v-if="order?.test" />
     </template>
-    <UButton
+    <QuietButton
       v-if="order && isShippable(order)"
       :to="{ name: 'console-packing-slip', params: { id } }"
-      color="neutral"
-      variant="ghost"
       icon="i-lucide-printer"
     >
       {{ $t('consoleOrders.slip.title') }}
-    </UButton>
+    </QuietButton>
     <MarkPaid v-if="order && can('ORDERS_WRITE')" :order="order" @tried="changed" />
     <OrderActions
       v-if="order"
@@ -103,15 +102,9 @@ usePageTitle(() => title.value)
         <OrderParcels :order="order" @tried="changed" />
         <OrderRefunds :order="order" />
         <OrderPayments :payments="order.payments" :order-method="order.paymentMethod" @tried="changed">
-          <UButton
-            v-if="mayBeTrial(order) && can('REFUNDS_WRITE')"
-            color="neutral"
-            variant="ghost"
-            size="sm"
-            @click="isMarking = true"
-          >
+          <QuietButton v-if="mayBeTrial(order) && can('REFUNDS_WRITE')" size="sm" @click="isMarking = true">
             {{ $t('consoleOrders.markTest.action') }}
-          </UButton>
+          </QuietButton>
           <MarkTestDialog v-if="isMarking" :order-id="order.id" @tried="changed" @close="isMarking = false" />
         </OrderPayments>
         <OrderGiftCards :order="order" />

@@ -5,6 +5,7 @@ import MoneyText from '@/ui/MoneyText.vue'
 import { useSession } from '@/account/useSession'
 import PaymentRefundForm from '../afterSale/PaymentRefundForm.vue'
 import { usePaymentRefund } from '../afterSale/usePaymentRefund'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import TimeText from '../parts/time/TimeText.vue'
@@ -59,17 +60,15 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
           <MoneyText :value="payment.amount" class="text-highlighted" />
           <span class="text-muted">{{ methodOf(payment, orderMethod) }}</span>
           <TimeText :at="payment.createdAt" class="text-muted" />
-          <UButton
+          <SecondaryButton
             v-if="payment.refundDue && can('REFUNDS_WRITE')"
             class="ml-auto"
-            color="neutral"
-            variant="outline"
             size="sm"
             icon="i-lucide-undo-2"
             @click="recording = payment"
           >
             {{ $t('consoleOrders.refund.record') }}
-          </UButton>
+          </SecondaryButton>
         </div>
         <p v-if="payment.failureCode" class="mt-1 text-muted">
           {{ nameOf(payment.failureCode) }}

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import TagList from '../parts/values/TagList.vue'
@@ -29,15 +30,9 @@ function save() {
 <template>
   <section v-if="tags.length > 0 || can('ORDERS_WRITE')">
     <SectionHead :title="$t('console.tags.label')">
-      <UButton
-        v-if="can('ORDERS_WRITE')"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        @click="edit = { before: [...tags], after: [...tags] }"
-      >
+      <SecondaryButton v-if="can('ORDERS_WRITE')" size="sm" @click="edit = { before: [...tags], after: [...tags] }">
         {{ $t('consoleOrders.tags.edit') }}
-      </UButton>
+      </SecondaryButton>
     </SectionHead>
     <TagList :tags="tags" />
     <FormDialog

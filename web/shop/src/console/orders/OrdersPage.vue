@@ -3,6 +3,7 @@ import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import AttentionCount from '../parts/values/AttentionCount.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -48,15 +49,9 @@ const list = useTemplateRef('list')
 <template>
   <PageHead :title="$t('console.orders')">
     <OrderExport v-if="isFilterable && !isSearchRefused" :key="JSON.stringify(filter)" :filter="filter" />
-    <UButton
-      v-if="can('ORDERS_WRITE')"
-      color="neutral"
-      variant="ghost"
-      icon="i-lucide-upload"
-      @click="isImporting = true"
-    >
+    <QuietButton v-if="can('ORDERS_WRITE')" icon="i-lucide-upload" @click="isImporting = true">
       {{ $t('consoleOrders.import.action') }}
-    </UButton>
+    </QuietButton>
     <UButton v-if="mayOpen(NEW_ORDER)" :to="NEW_ORDER">{{ $t('consoleOrders.create') }}</UButton>
   </PageHead>
   <RouterLink

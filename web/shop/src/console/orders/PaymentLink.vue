@@ -6,6 +6,7 @@ import { useSession } from '@/account/useSession'
 import { PaymentOptionsQuery } from '@/checkout/documents'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { PayOrderBalanceMutation } from '../payments/documents'
 import { hasBalance } from './outcomes'
 import type { ConsoleOrder } from './useOrders'
@@ -35,16 +36,14 @@ async function copyOrCreate() {
 </script>
 
 <template>
-  <UButton
+  <SecondaryButton
     v-if="order.paymentUrl || method"
-    color="neutral"
-    variant="outline"
     size="sm"
     :icon="copied ? 'i-lucide-check' : order.paymentUrl ? 'i-lucide-copy' : 'i-lucide-link'"
     :loading="pending"
     @click="copyOrCreate"
   >
     {{ $t(copied ? 'console.copied' : `consoleOrders.awaiting.${order.paymentUrl ? 'copy' : 'create'}`) }}
-  </UButton>
+  </SecondaryButton>
   <ActionErrors domain="console" :errors="userErrors" :fault="fault" class="w-full" />
 </template>

@@ -3,6 +3,7 @@ import { computed, shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import { isZero, sumOf } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { hasBalance, isToCollect } from './outcomes'
 import PaymentLink from './PaymentLink.vue'
 import type { ConsoleOrder } from './useOrders'
@@ -49,15 +50,13 @@ const awaited = computed(() => {
         })
       }}
     </p>
-    <UButton
+    <SecondaryButton
       v-if="hasBalance(order) && !order.paymentProcessing && can('REFUNDS_WRITE')"
-      color="neutral"
-      variant="outline"
       size="sm"
       @click="waiving = order.balanceDue"
     >
       {{ $t('consoleOrders.waive.action') }}
-    </UButton>
+    </SecondaryButton>
     <PaymentLink v-if="!order.paymentProcessing" :order="order" @tried="emit('tried')" />
   </div>
   <WaiveDialog v-if="waiving" :order-id="order.id" :due="waiving" @tried="emit('tried')" @close="waiving = null" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useLocalStorage } from '@vueuse/core'
 import { computed } from 'vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import ProblemList from '../status/ProblemList.vue'
 import { useProblems } from '../status/useStatus'
@@ -25,7 +26,7 @@ function hideAdvice() {
     <section v-if="shown.length > 0" class="mb-10">
       <SectionHead :title="$t(urgentCount > 0 ? 'consoleStatus.attention' : 'consoleStatus.recommended')">
         <p v-if="urgentCount > 0" class="text-sm text-muted">{{ $t('consoleStatus.clears') }}</p>
-        <UButton v-else color="neutral" variant="ghost" @click="hideAdvice()">{{ $t('consoleStatus.hide') }}</UButton>
+        <QuietButton v-else @click="hideAdvice()">{{ $t('consoleStatus.hide') }}</QuietButton>
       </SectionHead>
       <ProblemList :problems="shown" />
     </section>

@@ -3,6 +3,7 @@ import { useClientHandle } from '@urql/vue'
 import { ref } from 'vue'
 import { ExperimentFailure } from '@/demo/actors'
 import { placeSampleOrders } from '@/demo/samples/orders'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 
 /** Offers to fill the demo's console with orders. */
 defineProps<{ offered: boolean }>()
@@ -33,8 +34,8 @@ async function add() {
   >
     <p v-if="failure" role="alert" class="text-error">{{ $t('consoleOverview.samples.failed', { code: failure }) }}</p>
     <p v-else class="text-muted">{{ $t('consoleOverview.samples.text') }}</p>
-    <UButton color="neutral" variant="outline" :loading="pending" @click="add">
+    <SecondaryButton :loading="pending" @click="add">
       {{ $t('consoleOverview.samples.add') }}
-    </UButton>
+    </SecondaryButton>
   </div>
 </template>

@@ -11,6 +11,8 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -59,26 +61,15 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
       :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }"
     >
       <template v-if="slug && state === 'ready'" #default>
-        <UButton :to="`/pages/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">
+        <QuietButton :to="`/pages/${slug}`" icon="i-lucide-store">
           {{ $t('consoleProducts.inShop') }}
-        </UButton>
-        <UButton
-          :to="{ name: 'console-storefront', query: { page: slug } }"
-          color="neutral"
-          variant="outline"
-          icon="i-lucide-panel-top"
-        >
+        </QuietButton>
+        <SecondaryButton :to="{ name: 'console-storefront', query: { page: slug } }" icon="i-lucide-panel-top">
           {{ $t('consoleStorefront.sections') }}
-        </UButton>
-        <UButton
-          v-if="can('SETTINGS_WRITE')"
-          color="neutral"
-          variant="outline"
-          icon="i-lucide-trash-2"
-          @click="isDeleting = true"
-        >
+        </SecondaryButton>
+        <SecondaryButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-trash-2" @click="isDeleting = true">
           {{ $t('consolePages.delete') }}
-        </UButton>
+        </SecondaryButton>
       </template>
     </PageHead>
     <ReadOnlyUnless v-if="state === 'ready'" permission="SETTINGS_WRITE">
@@ -107,7 +98,7 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
         <ActionErrors domain="console" :errors="generalErrors(userErrors)" :fault="fault ?? readFault" />
         <div v-if="isConflict" class="flex flex-wrap gap-3">
           <UButton @click="finish(editor.overwrite, 'saved')">{{ $t('consolePages.keepMine') }}</UButton>
-          <UButton color="neutral" variant="outline" @click="load">{{ $t('consolePages.loadTheirs') }}</UButton>
+          <SecondaryButton @click="load">{{ $t('consolePages.loadTheirs') }}</SecondaryButton>
         </div>
         <UButton v-else type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
       </FieldForm>

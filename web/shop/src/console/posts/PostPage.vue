@@ -15,6 +15,8 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { slugOf } from '../pages/usePageEditor'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
 import { useFields } from '../parts/forms/useFields'
@@ -91,9 +93,9 @@ const save = ({ status, ...texts }: typeof form) =>
     :title="$t(slug ? 'consolePosts.edit' : 'consolePosts.new')"
     :up="{ to: { name: 'console-posts' }, text: $t('consolePosts.title') }"
   >
-    <UButton v-if="post" :to="`/blogs/${blog}/${slug}`" color="neutral" variant="ghost" icon="i-lucide-store">
+    <QuietButton v-if="post" :to="`/blogs/${blog}/${slug}`" icon="i-lucide-store">
       {{ $t('consoleProducts.inShop') }}
-    </UButton>
+    </QuietButton>
   </PageHead>
   <ReadOnlyUnless v-if="post || !slug" permission="SETTINGS_WRITE">
     <FieldForm
@@ -132,9 +134,9 @@ const save = ({ status, ...texts }: typeof form) =>
       </div>
       <ActionErrors domain="consolePosts" :errors="generalErrors(userErrors)" :fault="fault" />
       <UButton type="submit" :loading="pending" class="mr-3">{{ $t('console.save') }}</UButton>
-      <UButton v-if="post" color="neutral" variant="outline" @click="isDeleting = true">
+      <SecondaryButton v-if="post" @click="isDeleting = true">
         {{ $t('consolePosts.delete') }}
-      </UButton>
+      </SecondaryButton>
     </FieldForm>
   </ReadOnlyUnless>
   <FaultNotice v-else-if="error" :fault="error" @retry="executeQuery()" />

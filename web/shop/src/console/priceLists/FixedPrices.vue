@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import { typedIn } from '../parts/forms/numbers'
 import SearchPicker from '../parts/forms/SearchPicker.vue'
@@ -86,18 +87,12 @@ async function add({ id, sku, name, basePrice }: (typeof variants.rows)[number])
       </li>
     </ul>
     <div v-if="next || cursors.length > 0" class="flex gap-2">
-      <UButton color="neutral" variant="outline" size="sm" :disabled="cursors.length === 0" @click="cursors.pop()">
+      <SecondaryButton size="sm" :disabled="cursors.length === 0" @click="cursors.pop()">
         {{ $t('console.previousPage') }}
-      </UButton>
-      <UButton
-        color="neutral"
-        variant="outline"
-        size="sm"
-        :disabled="!next"
-        @click="next && !fetching && cursors.push(next)"
-      >
+      </SecondaryButton>
+      <SecondaryButton size="sm" :disabled="!next" @click="next && !fetching && cursors.push(next)">
         {{ $t('console.nextPage') }}
-      </UButton>
+      </SecondaryButton>
     </div>
   </FormSection>
 </template>

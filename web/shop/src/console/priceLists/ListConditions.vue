@@ -6,6 +6,7 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import GroupDialog from '../customerGroups/GroupDialog.vue'
 import { useCustomerGroups } from '../customerGroups/useCustomerGroups'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useFields } from '../parts/forms/useFields'
 import FormSection from '../products/FormSection.vue'
 import CountriesField from '../settings/CountriesField.vue'
@@ -69,16 +70,9 @@ function choose(groupId: string) {
     </div>
     <div class="flex flex-wrap gap-2 empty:hidden">
       <template v-for="(isShown, name) in shows" :key="name">
-        <UButton
-          v-if="!isShown"
-          color="neutral"
-          variant="outline"
-          size="sm"
-          icon="i-lucide-plus"
-          @click="shows[name] = true"
-        >
+        <SecondaryButton v-if="!isShown" size="sm" icon="i-lucide-plus" @click="shows[name] = true">
           {{ $t(`consolePriceLists.limit.${name}`) }}
-        </UButton>
+        </SecondaryButton>
       </template>
     </div>
     <GroupDialog v-if="isAddingGroup" :group="null" @saved="choose" @close="isAddingGroup = false" />

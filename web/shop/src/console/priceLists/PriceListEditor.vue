@@ -7,6 +7,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import { useProblemTexts } from '../parts/forms/problems'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import { stateOf } from '../products/useProductRules'
@@ -103,9 +104,9 @@ async function submit() {
       <ActionErrors domain="console" :errors="errors.general" :fault="fault" />
       <div class="flex gap-3">
         <UButton type="submit" :loading="pending">{{ $t('console.save') }}</UButton>
-        <UButton :to="{ name: 'console-price-lists' }" color="neutral" variant="ghost">
+        <QuietButton :to="{ name: 'console-price-lists' }">
           {{ $t('console.cancel') }}
-        </UButton>
+        </QuietButton>
       </div>
     </div>
   </FieldForm>

@@ -10,6 +10,8 @@ import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import DiscountStatus from '../discounts/DiscountStatus.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -61,26 +63,19 @@ async function remove() {
     :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }"
   >
     <template #beside><DiscountStatus v-if="list" :status="list.status" /></template>
-    <UButton
-      v-if="list"
-      color="neutral"
-      variant="ghost"
-      icon="i-lucide-download"
-      :loading="isExporting"
-      @click="download(list)"
-    >
+    <QuietButton v-if="list" icon="i-lucide-download" :loading="isExporting" @click="download(list)">
       {{ $t('consolePriceLists.export') }}
-    </UButton>
+    </QuietButton>
     <template v-if="list && can('CATALOGUE_WRITE')">
-      <UButton color="neutral" variant="ghost" icon="i-lucide-upload" @click="dialog = 'import'">
+      <QuietButton icon="i-lucide-upload" @click="dialog = 'import'">
         {{ $t('consolePriceLists.import.title') }}
-      </UButton>
-      <UButton :to="{ name: 'console-price-list-new', query: { from: id } }" color="neutral" variant="outline">
+      </QuietButton>
+      <SecondaryButton :to="{ name: 'console-price-list-new', query: { from: id } }">
         {{ $t('consolePriceLists.duplicate') }}
-      </UButton>
-      <UButton color="neutral" variant="outline" @click="dialog = 'delete'">
+      </SecondaryButton>
+      <SecondaryButton @click="dialog = 'delete'">
         {{ $t('consolePriceLists.delete.action') }}
-      </UButton>
+      </SecondaryButton>
     </template>
   </PageHead>
   <div role="status">

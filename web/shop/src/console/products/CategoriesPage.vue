@@ -8,6 +8,7 @@ import { fieldErrors } from '@/graphql/errors'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useLacks } from '../parts/access/useLacks'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useErrorText } from '@/ui/useErrorText'
@@ -90,11 +91,9 @@ async function create() {
       >
         <template #name="{ row }">
           <div class="flex items-center gap-1" :style="{ paddingLeft: `${row.ancestorIds.length * 1.25}rem` }">
-            <UButton
+            <QuietButton
               v-if="row.hasChildren"
               :icon="collapsed.has(row.id) ? 'i-lucide-chevron-right' : 'i-lucide-chevron-down'"
-              color="neutral"
-              variant="ghost"
               size="xs"
               class="relative z-10"
               :aria-expanded="!collapsed.has(row.id)"
@@ -120,10 +119,8 @@ async function create() {
         </template>
         <template #actions="{ row }">
           <div class="relative z-10 flex">
-            <UButton
+            <QuietButton
               icon="i-lucide-trash-2"
-              color="neutral"
-              variant="ghost"
               size="sm"
               :aria-label="$t('consoleProducts.delete.of', { name: row.path })"
               @click="deleting = row"

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useCategoryTree } from './useProducts'
 
 /** A product's categories, and a searchable list to choose them from. */
@@ -22,26 +24,22 @@ const matches = computed(() =>
     <ul v-if="chosen.length > 0" class="flex flex-wrap gap-1.5">
       <li v-for="id in chosen" :key="id" class="flex items-center rounded bg-elevated pl-2 text-highlighted">
         <span :lang="catalogLanguage" class="[overflow-wrap:anywhere]">{{ pathOf(id) }}</span>
-        <UButton
+        <QuietButton
           size="xs"
-          color="neutral"
-          variant="ghost"
           icon="i-lucide-x"
           :aria-label="$t('consoleProducts.categories.remove', { name: pathOf(id) })"
           @click="chosen = chosen.filter((other) => other !== id)"
         />
       </li>
     </ul>
-    <UButton
-      color="neutral"
-      variant="outline"
+    <SecondaryButton
       size="sm"
       :trailing-icon="isOpen ? 'i-lucide-chevron-up' : 'i-lucide-chevron-down'"
       :aria-expanded="isOpen"
       @click="isOpen = !isOpen"
     >
       {{ $t('consoleProducts.categories.choose') }}
-    </UButton>
+    </SecondaryButton>
     <div v-if="isOpen" class="rounded-md border border-accented">
       <input
         v-model="search"

@@ -2,6 +2,7 @@
 import { computed, onMounted, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { conflictOf, formOf, mergeOnto } from './productForm'
 import type { Field, Product, ProductForm, Scope } from './productForm'
 import { useCategoryTree, useProduct } from './useProducts'
@@ -83,9 +84,9 @@ const take = (next: 'theirs' | 'both') => {
       </dl>
       <div class="mt-4 flex flex-wrap gap-2">
         <UButton size="sm" @click="take('both')">{{ $t('consoleProducts.conflict.merge') }}</UButton>
-        <UButton size="sm" color="neutral" variant="outline" @click="take('theirs')">
+        <SecondaryButton size="sm" @click="take('theirs')">
           {{ $t('consoleProducts.conflict.theirs') }}
-        </UButton>
+        </SecondaryButton>
       </div>
     </template>
     <USkeleton v-else class="mt-3 h-12 w-full" />

@@ -7,6 +7,8 @@ import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import AppPanels from '../apps/AppPanels.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
@@ -50,36 +52,26 @@ const isDirty = ref(false)
       <StatusTag v-if="product" :status="statusOf(product.group)" :unlisted="product.unlisted" class="text-sm" />
     </template>
     <template v-if="product" #default>
-      <UButton :to="`/products/${product.id}`" color="neutral" variant="ghost" icon="i-lucide-store">
+      <QuietButton :to="`/products/${product.id}`" icon="i-lucide-store">
         {{ $t('consoleProducts.inShop') }}
-      </UButton>
-      <UButton
+      </QuietButton>
+      <QuietButton
         v-if="shop.languages.length > 1"
         :to="{ name: 'console-translations', query: { q: product.group.id } }"
-        color="neutral"
-        variant="ghost"
       >
         {{ $t('consoleProducts.translate') }}
-      </UButton>
-      <UButton
+      </QuietButton>
+      <SecondaryButton
         v-if="can('CATALOGUE_WRITE')"
-        color="neutral"
-        variant="outline"
         icon="i-lucide-copy"
         :disabled="isDirty"
         @click="isDuplicating = true"
       >
         {{ $t('consoleProducts.duplicate.action') }}
-      </UButton>
-      <UButton
-        v-if="can('CATALOGUE_WRITE')"
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-trash-2"
-        @click="isDeleting = true"
-      >
+      </SecondaryButton>
+      <SecondaryButton v-if="can('CATALOGUE_WRITE')" icon="i-lucide-trash-2" @click="isDeleting = true">
         {{ $t('consoleProducts.delete.action') }}
-      </UButton>
+      </SecondaryButton>
     </template>
   </PageHead>
   <FaultNotice v-if="error && !product" :fault="error" @retry="reload" />

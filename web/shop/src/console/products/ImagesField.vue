@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import ProductImage from '@/ui/ProductImage.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import ImageUpload from './ImageUpload.vue'
 import { useUploads } from './useUploads'
 
@@ -54,27 +55,21 @@ function drop(event: DragEvent) {
         <div class="mt-1 flex items-center">
           <span v-if="index === 0" class="text-xs font-medium text-muted">{{ $t('consoleProducts.images.main') }}</span>
           <template v-else>
-            <UButton
+            <QuietButton
               size="xs"
-              color="neutral"
-              variant="ghost"
               icon="i-lucide-arrow-left-to-line"
               :aria-label="$t('consoleProducts.images.toFront', { n: index + 1 })"
               @click="move(index, 0)"
             />
-            <UButton
+            <QuietButton
               size="xs"
-              color="neutral"
-              variant="ghost"
               icon="i-lucide-arrow-left"
               :aria-label="$t('consoleProducts.images.forward', { n: index + 1 })"
               @click="move(index, index - 1)"
             />
           </template>
-          <UButton
+          <QuietButton
             size="xs"
-            color="neutral"
-            variant="ghost"
             icon="i-lucide-x"
             class="ml-auto"
             :aria-label="$t('consoleProducts.images.remove', { n: index + 1 })"
@@ -85,16 +80,9 @@ function drop(event: DragEvent) {
       <li v-for="index in uploading" :key="`upload-${index}`"><USkeleton class="aspect-square w-full" /></li>
       <li><ImageUpload multiple @choose="add" /></li>
     </ul>
-    <UButton
-      v-if="shown.length < images.length"
-      class="mt-2"
-      color="neutral"
-      variant="ghost"
-      size="sm"
-      @click="showsAll = true"
-    >
+    <QuietButton v-if="shown.length < images.length" class="mt-2" size="sm" @click="showsAll = true">
       {{ $t('consoleProducts.images.showAll', { n: images.length }) }}
-    </UButton>
+    </QuietButton>
     <p class="sr-only" role="status">{{ uploading > 0 ? $t('consoleProducts.images.uploading') : '' }}</p>
     <div v-if="failures.length > 0" role="alert" class="mt-3 space-y-1 text-sm text-error">
       <p v-for="(failure, index) in failures" :key="index">{{ failure }}</p>

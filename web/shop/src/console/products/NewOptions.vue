@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { MAX_OPTIONS } from './variants'
 import type { NewOption } from './variants'
 
@@ -36,22 +38,18 @@ const VALUE_SEPARATOR = /[\n\t]/
         />
       </UFormField>
     </div>
-    <UButton
+    <QuietButton
       class="mt-6"
-      color="neutral"
-      variant="ghost"
       icon="i-lucide-trash-2"
       :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })"
       @click="options.splice(index, 1)"
     />
   </div>
-  <UButton
+  <SecondaryButton
     v-if="options.length < MAX_OPTIONS"
-    color="neutral"
-    variant="outline"
     icon="i-lucide-plus"
     @click="options.push({ name: '', values: [] })"
   >
     {{ $t(options.length === 0 ? 'consoleProducts.options.addFirst' : 'consoleProducts.options.addAnother') }}
-  </UButton>
+  </SecondaryButton>
 </template>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { UpdateProductGroupMutation } from './documents'
 import type { Group } from './productForm'
@@ -69,35 +71,24 @@ async function save() {
           <UInput v-model="option.value" maxlength="255" class="w-full" autocomplete="off" />
         </UFormField>
       </div>
-      <UButton
+      <QuietButton
         v-if="options.length > 1"
         class="mt-6"
-        color="neutral"
-        variant="ghost"
         icon="i-lucide-arrow-up"
         :disabled="index === 0"
         :aria-label="$t('consoleProducts.options.moveUp', { n: index + 1 })"
         @click="moveUp(index)"
       />
-      <UButton
+      <QuietButton
         class="mt-6"
-        color="neutral"
-        variant="ghost"
         icon="i-lucide-trash-2"
         :aria-label="$t('consoleProducts.options.remove', { n: index + 1 })"
         @click="options.splice(index, 1)"
       />
     </div>
-    <UButton
-      v-if="options.length < MAX_OPTIONS"
-      color="neutral"
-      variant="outline"
-      size="sm"
-      icon="i-lucide-plus"
-      @click="add"
-    >
+    <SecondaryButton v-if="options.length < MAX_OPTIONS" size="sm" icon="i-lucide-plus" @click="add">
       {{ $t('consoleProducts.options.addAnother') }}
-    </UButton>
+    </SecondaryButton>
     <p v-if="!areDistinct" role="alert" class="text-sm text-error">{{ $t('consoleProducts.options.duplicates') }}</p>
   </FormDialog>
 </template>

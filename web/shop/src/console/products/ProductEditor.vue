@@ -11,6 +11,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import MetadataSection from '../metadata/MetadataSection.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import BundleSection from './bundle/BundleSection.vue'
@@ -189,9 +190,9 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
           :description="product.name"
           @after:leave="cells.reload"
         >
-          <UButton color="neutral" variant="outline" icon="i-lucide-history">
+          <SecondaryButton icon="i-lucide-history">
             {{ $t('consoleProducts.form.stock') }}
-          </UButton>
+          </SecondaryButton>
           <template #body><StockPanel :id="product.id" /></template>
         </UModal>
         <slot :cells="cells" :refresh="refresh" />

@@ -3,6 +3,7 @@ import { useQuery } from '@urql/vue'
 import { refDebounced } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import { ProductTableQuery } from './documents'
 
 /** Chosen products, and a search that adds more. The ids are those of products with all their variants. */
@@ -39,10 +40,8 @@ const hasNoMatch = computed(() => !pause.value && !fetching.value && matches.val
     <ul v-if="chosen.length > 0" class="flex flex-wrap gap-1.5">
       <li v-for="{ id, name } in chosen" :key="id" class="flex items-center rounded bg-elevated pl-2 text-highlighted">
         <span class="wrap-anywhere">{{ name }}</span>
-        <UButton
+        <QuietButton
           size="xs"
-          color="neutral"
-          variant="ghost"
           icon="i-lucide-x"
           :aria-label="$t('consoleSettings.products.remove', { name })"
           @click="emit('remove', id)"

@@ -2,6 +2,8 @@
 import { computed, ref, watch } from 'vue'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -55,23 +57,12 @@ function finish() {
     "
   >
     <template v-if="!isShopEmpty" #default>
-      <UButton
-        :to="{ name: 'console-import', hash: '#export' }"
-        color="neutral"
-        variant="ghost"
-        icon="i-lucide-download"
-      >
+      <QuietButton :to="{ name: 'console-import', hash: '#export' }" icon="i-lucide-download">
         {{ $t('consoleProducts.export') }}
-      </UButton>
-      <UButton
-        v-if="can('CATALOGUE_WRITE')"
-        :to="{ name: 'console-import' }"
-        color="neutral"
-        variant="ghost"
-        icon="i-lucide-upload"
-      >
+      </QuietButton>
+      <QuietButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" icon="i-lucide-upload">
         {{ $t('consoleProducts.importAction') }}
-      </UButton>
+      </QuietButton>
       <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" icon="i-lucide-plus">
         {{ $t('consoleProducts.new') }}
       </UButton>
@@ -85,15 +76,9 @@ function finish() {
       <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" icon="i-lucide-upload">
         {{ $t('consoleProducts.empty.import') }}
       </UButton>
-      <UButton
-        v-if="can('CATALOGUE_WRITE')"
-        :to="{ name: 'console-product-new' }"
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-plus"
-      >
+      <SecondaryButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" icon="i-lucide-plus">
         {{ $t('consoleProducts.new') }}
-      </UButton>
+      </SecondaryButton>
     </div>
   </section>
   <template v-else>

@@ -6,6 +6,8 @@ import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import DataTable from '../parts/lists/DataTable.vue'
 import LocationSelect from './LocationSelect.vue'
 import type { Group } from './productForm'
@@ -166,11 +168,9 @@ const columns = computed(() => [
       </VariantCell>
     </template>
     <template #actions="{ row }">
-      <UButton
+      <QuietButton
         v-if="variants.length > 1"
         icon="i-lucide-trash-2"
-        color="neutral"
-        variant="ghost"
         size="sm"
         :aria-label="$t('consoleProducts.delete.of', { name: titleOf(row.options) })"
         @click="emit('delete', row)"
@@ -178,11 +178,9 @@ const columns = computed(() => [
     </template>
   </DataTable>
   <nav v-if="lastPage > 0" class="mt-3 flex items-center gap-2 text-sm" :aria-label="$t('console.pagesOfList')">
-    <UButton
+    <SecondaryButton
       v-for="{ step, icon, label } in TURNS"
       :key="step"
-      color="neutral"
-      variant="outline"
       size="sm"
       :icon="icon"
       :disabled="page + step < 0 || page + step > lastPage"

@@ -3,6 +3,8 @@ import { computed, ref, shallowRef } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import AddVariantDialog from './AddVariantDialog.vue'
 import PriceJobDialog from './bulk/PriceJobDialog.vue'
@@ -46,31 +48,29 @@ function finish() {
   <section v-if="hasOptions || can('CATALOGUE_WRITE')">
     <SectionHead :title="$t('consoleProducts.variants.title')" :count="hasOptions ? group.variantCount : undefined">
       <div v-if="hasOptions && can('CATALOGUE_WRITE')" class="flex flex-wrap gap-2">
-        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">
+        <QuietButton size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">
           {{ $t('consoleProducts.variants.assignImages') }}
-        </UButton>
-        <UButton color="neutral" variant="ghost" size="sm" @click="dialog = 'price'">
+        </QuietButton>
+        <QuietButton size="sm" @click="dialog = 'price'">
           {{ $t('consoleProducts.bulk.price.action') }}
-        </UButton>
-        <UButton color="neutral" variant="ghost" size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
+        </QuietButton>
+        <QuietButton size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
           {{ $t('consoleProducts.options.edit') }}
-        </UButton>
-        <UButton color="neutral" variant="outline" size="sm" icon="i-lucide-plus" @click="dialog = 'add'">
+        </QuietButton>
+        <SecondaryButton size="sm" icon="i-lucide-plus" @click="dialog = 'add'">
           {{ $t('consoleProducts.variants.add') }}
-        </UButton>
+        </SecondaryButton>
       </div>
     </SectionHead>
-    <UButton
+    <SecondaryButton
       v-if="!hasOptions"
-      color="neutral"
-      variant="outline"
       icon="i-lucide-plus"
       :disabled="hasUnsavedChanges"
       class="mb-3"
       @click="dialog = 'options'"
     >
       {{ $t('consoleProducts.options.addFirst') }}
-    </UButton>
+    </SecondaryButton>
     <p v-if="hasUnsavedChanges" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.options.saveFirst') }}</p>
     <template v-if="hasOptions">
       <dl

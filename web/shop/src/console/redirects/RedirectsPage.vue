@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -100,16 +101,14 @@ function finish() {
               <TimeText :at="lastRequestedAt" />
             </p>
           </div>
-          <UButton
+          <SecondaryButton
             v-if="can('CATALOGUE_WRITE')"
-            color="neutral"
-            variant="outline"
             size="sm"
             :aria-label="$t('consoleRedirects.missing.actionOf', { path })"
             @click="form?.startFrom(path)"
           >
             {{ $t('consoleRedirects.missing.action') }}
-          </UButton>
+          </SecondaryButton>
         </li>
       </ol>
     </section>

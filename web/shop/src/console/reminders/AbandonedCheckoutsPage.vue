@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -36,9 +37,9 @@ const columns = computed(() =>
     keep-rows-on-error
   >
     <template #buttons>
-      <UButton v-if="can('SETTINGS_READ')" to="/console/settings/email#reminders" color="neutral" variant="outline">
+      <SecondaryButton v-if="can('SETTINGS_READ')" to="/console/settings/email#reminders">
         {{ $t('consoleReminders.settings') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template #above>
       <dl v-if="summary" class="mb-6 flex flex-wrap gap-x-10 gap-y-3">

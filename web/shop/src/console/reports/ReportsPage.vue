@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useBookDownload } from '../books/useBookDownload'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -29,16 +30,14 @@ const tabs = computed(() =>
 
 <template>
   <PageHead :title="$t('consoleReports.title')" :text="$t('consoleReports.text')">
-    <UButton
+    <SecondaryButton
       icon="i-lucide-download"
-      color="neutral"
-      variant="outline"
       :loading="pending !== null"
       :disabled="dates.problem !== null"
       @click="start({ name: `sales-by-${slugOf(by)}`, type: 'csv' }, dates.period)"
     >
       {{ $t('console.export.action') }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <p v-if="failureText" role="alert" class="mb-4 text-sm text-error">{{ failureText }}</p>
   <DateRangePicker :dates="dates" compares class="mb-4" />

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ResultOf } from '@/graphql/tada'
 import MoneyText from '@/ui/MoneyText.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { save } from '../parts/files/download'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -52,9 +53,9 @@ function download() {
 
 <template>
   <PageHead :title="$t('consoleReports.tax')" :text="$t('consoleTaxes.report.text')">
-    <UButton icon="i-lucide-download" color="neutral" variant="outline" :disabled="!report" @click="download">
+    <SecondaryButton icon="i-lucide-download" :disabled="!report" @click="download">
       {{ $t('console.export.action') }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <DateRangePicker :dates="dates" class="mb-4" />
   <ListPage

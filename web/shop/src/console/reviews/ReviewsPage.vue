@@ -6,6 +6,8 @@ import { useAction } from '@/graphql/useAction'
 import { ReviewEntry } from '@/reviews/parts'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -46,9 +48,9 @@ async function publishPage() {
     :empty="$t('consoleReviews.none')"
   >
     <template #buttons>
-      <UButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews" color="neutral" variant="outline">
+      <SecondaryButton v-if="can('SETTINGS_READ')" to="/console/settings/reviews">
         {{ $t('consoleReviews.settings.open') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template #above>
       <FilterTabs
@@ -69,38 +71,26 @@ async function publishPage() {
             <UButton v-if="review.status !== 'PUBLISHED'" @click="publish({ id: review.id }).then(finish)">
               {{ $t('consoleReviews.publish') }}
             </UButton>
-            <UButton color="neutral" variant="outline" @click="dialog = { review, action: 'reply' }">
+            <SecondaryButton @click="dialog = { review, action: 'reply' }">
               {{ $t('consoleReviews.reply.title') }}
-            </UButton>
-            <UButton
-              v-if="review.status !== 'REJECTED'"
-              color="neutral"
-              variant="outline"
-              @click="dialog = { review, action: 'reject' }"
-            >
+            </SecondaryButton>
+            <SecondaryButton v-if="review.status !== 'REJECTED'" @click="dialog = { review, action: 'reject' }">
               {{ $t('consoleReviews.reject.title') }}
-            </UButton>
+            </SecondaryButton>
           </template>
-          <UButton
-            v-if="review.orderId && can('ORDERS_READ')"
-            :to="`/console/orders/${review.orderId}`"
-            color="neutral"
-            variant="ghost"
-          >
+          <QuietButton v-if="review.orderId && can('ORDERS_READ')" :to="`/console/orders/${review.orderId}`">
             {{ $t('consoleReviews.order') }}
-          </UButton>
+          </QuietButton>
         </div>
       </li>
     </ul>
-    <UButton
+    <SecondaryButton
       v-if="status === 'PENDING' && list.rows.length > 1 && can('CATALOGUE_WRITE')"
-      color="neutral"
-      variant="outline"
       :loading="pending"
       @click="publishPage"
     >
       {{ $t('consoleReviews.publishPage') }}
-    </UButton>
+    </SecondaryButton>
   </ListPage>
   <ReviewDialog v-if="dialog" v-bind="dialog" @close="finish" />
 </template>

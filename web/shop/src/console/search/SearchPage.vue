@@ -4,6 +4,7 @@ import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import TextField from '@/ui/TextField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
@@ -82,17 +83,15 @@ function save() {
               <TimeText :at="lastSearchedAt" />
             </p>
           </div>
-          <UButton
+          <SecondaryButton
             v-if="can('SETTINGS_WRITE')"
-            color="neutral"
-            variant="outline"
             size="sm"
             class="shrink-0"
             :aria-label="`${$t('consoleSearch.actions.add')}: ${text}`"
             @click="start('add', `${text}, `)"
           >
             {{ $t('consoleSearch.actions.add') }}
-          </UButton>
+          </SecondaryButton>
         </li>
       </ol>
     </section>

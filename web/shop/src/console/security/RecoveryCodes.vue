@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { save } from '../parts/files/download'
 import SectionHead from '../parts/layout/SectionHead.vue'
 
@@ -13,8 +14,8 @@ const download = () => save('recovery-codes.txt', 'text/plain', `${props.codes.j
     <ul class="grid gap-x-8 gap-y-1 font-mono text-sm text-highlighted sm:grid-cols-2">
       <li v-for="code in codes" :key="code">{{ code }}</li>
     </ul>
-    <UButton color="neutral" variant="outline" icon="i-lucide-download" @click="download">
+    <SecondaryButton icon="i-lucide-download" @click="download">
       {{ $t('consoleSecurity.codes.download') }}
-    </UButton>
+    </SecondaryButton>
   </section>
 </template>

@@ -2,6 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -30,7 +31,7 @@ function finish(codes: readonly string[]) {
     :text="$t('consoleSecurity.lead', { email: user?.email ?? '' })"
     class="wrap-anywhere"
   >
-    <UButton :to="{ name: 'account' }" color="neutral" variant="outline">{{ $t('consoleSecurity.toAccount') }}</UButton>
+    <SecondaryButton :to="{ name: 'account' }">{{ $t('consoleSecurity.toAccount') }}</SecondaryButton>
   </PageHead>
   <div class="max-w-2xl space-y-8">
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
@@ -50,12 +51,12 @@ function finish(codes: readonly string[]) {
       <template v-if="status.enabled">
         <p class="text-sm text-toned">{{ $t('consoleSecurity.codesLeft', status.recoveryCodesLeft) }}</p>
         <div class="flex flex-wrap gap-2">
-          <UButton color="neutral" variant="outline" @click="dialog = 'regenerate'">
+          <SecondaryButton @click="dialog = 'regenerate'">
             {{ $t('consoleSecurity.regenerate.action') }}
-          </UButton>
-          <UButton color="neutral" variant="outline" @click="dialog = 'disable'">
+          </SecondaryButton>
+          <SecondaryButton @click="dialog = 'disable'">
             {{ $t('consoleSecurity.disable.action') }}
-          </UButton>
+          </SecondaryButton>
         </div>
       </template>
       <UButton v-else @click="dialog = 'setup'">{{ $t('consoleSecurity.setup.action') }}</UButton>

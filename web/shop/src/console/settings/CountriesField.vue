@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { WORLD, countryOptions } from '@/checkout/address/countries'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 
 /** Chooses countries. The model is their codes, joined by commas. */
 defineProps<{ name: string }>()
@@ -37,23 +38,21 @@ function add() {
         class="min-w-0"
         @focusout="add"
       />
-      <UButton color="neutral" variant="outline" size="lg" @click="add">
+      <SecondaryButton size="lg" @click="add">
         {{ $t('consoleSettings.countries.add') }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <div v-if="codes.length > 0" class="mt-2 flex flex-wrap gap-2">
-      <UButton
+      <SecondaryButton
         v-for="{ value, text } in countryOptions(codes, locale)"
         :key="value"
-        color="neutral"
-        variant="outline"
         size="sm"
         trailing-icon="i-lucide-x"
         :aria-label="$t('console.list.remove', { name: text })"
         @click="joined = codes.filter((code) => code !== value).join()"
       >
         {{ text }}
-      </UButton>
+      </SecondaryButton>
     </div>
   </UFormField>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
 import ProductImage from '@/ui/ProductImage.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import ImageUpload from '../products/ImageUpload.vue'
 import { useUploads } from '../products/useUploads'
 
@@ -25,9 +26,9 @@ watch(url, () => {
       <div class="flex items-center gap-3">
         <ProductImage v-if="url" :src="url" :alt="label" class="size-24 rounded" />
         <ImageUpload v-else class="size-24" @choose="add" />
-        <UButton v-if="url" color="neutral" variant="outline" size="sm" @click="url = ''">
+        <SecondaryButton v-if="url" size="sm" @click="url = ''">
           {{ $t('consoleSettings.removeImage') }}
-        </UButton>
+        </SecondaryButton>
         <p role="status" class="text-muted">{{ uploading > 0 ? $t('consoleSettings.uploading') : '' }}</p>
       </div>
       <p v-for="failure in failures" :key="failure" role="alert" class="mt-2 text-error">{{ failure }}</p>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { LOCALES } from '@/app/i18n'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 
 /** Chooses the shop's languages. The model is their tags, joined by commas, with the default first. */
 const joined = defineModel<string>({ required: true })
@@ -47,7 +48,7 @@ const options = computed(() => {
     </div>
     <p class="mt-1 text-muted">{{ $t('consoleSettings.help.languages') }}</p>
   </fieldset>
-  <UButton v-if="chosen.length > 1" :to="{ name: 'console-translations' }" color="neutral" variant="outline">
+  <SecondaryButton v-if="chosen.length > 1" :to="{ name: 'console-translations' }">
     {{ $t('consoleSettings.translate') }}
-  </UButton>
+  </SecondaryButton>
 </template>

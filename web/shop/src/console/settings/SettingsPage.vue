@@ -6,6 +6,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import ConnectionSection from '../connections/ConnectionSection.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import { useMayOpen } from '../parts/access/useMayOpen'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import SettingsEditor from './SettingsEditor.vue'
@@ -26,9 +27,9 @@ usePageTitle(() => title.value)
 
 <template>
   <PageHead :title="title">
-    <UButton v-if="related" :to="pathOf(related)" :icon="related.icon" color="neutral" variant="outline">
+    <SecondaryButton v-if="related" :to="pathOf(related)" :icon="related.icon">
       {{ $t(titleOf(related)) }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <template v-for="(kinds, id) in CONNECTIONS" :key="id">
     <ConnectionSection v-if="sections.includes(id)" :id="id" :kinds="kinds" />

@@ -10,6 +10,7 @@ import ConnectionCard from '../connections/ConnectionCard.vue'
 import { KINDS_BY_STEP } from '../connections/connectionState'
 import { useConnections } from '../connections/useConnections'
 import SourceChoice from '../move/SourceChoice.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -70,7 +71,7 @@ function finish() {
       <SectionHead :title="$t('consoleSetup.demo.title')" />
       <p class="text-sm text-muted">{{ $t('consoleSetup.demo.text') }}</p>
       <OwnAdminNotice v-if="setup.callerIsDemo" :needs-own-admin="setup.needsOwnAdmin" />
-      <UButton color="neutral" variant="outline" @click="open('demo')">{{ $t('consoleSetup.demo.action') }}</UButton>
+      <SecondaryButton @click="open('demo')">{{ $t('consoleSetup.demo.action') }}</SecondaryButton>
     </section>
 
     <SourceChoice v-if="can('CATALOGUE_WRITE')" />
@@ -106,9 +107,9 @@ function finish() {
 
         <div v-if="LINKS[kind]" class="flex flex-wrap gap-2">
           <template v-for="(to, name) in LINKS[kind]" :key="name">
-            <UButton v-if="mayOpen(to)" :to="to" color="neutral" variant="outline">
+            <SecondaryButton v-if="mayOpen(to)" :to="to">
               {{ $t(`consoleSetup.links.${name}`) }}
-            </UButton>
+            </SecondaryButton>
           </template>
         </div>
       </li>

@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import PermissionList from '../parts/access/PermissionList.vue'
@@ -35,7 +36,6 @@ function close() {
 }
 
 const LIST = 'divide-y divide-(--ui-border-muted) border-y border-default'
-const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
 </script>
 
 <template>
@@ -54,18 +54,20 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
           {{ member.username }} · {{ member.role?.name ?? $t('consoleStaff.admin') }} ·
           {{ $t(member.twoFactorEnabled ? 'consoleStaff.twoFactorOn' : 'consoleStaff.twoFactorOff') }}
           <template v-if="mayManage(member)" #actions>
-            <UButton
+            <SecondaryButton
               v-if="member.twoFactorEnabled"
-              v-bind="BUTTON"
+              size="sm"
               @click="removal = { kind: 'resetTotp', id: member.id, name: member.email }"
             >
               {{ $t('consoleStaff.resetTotp.action') }}
-            </UButton>
+            </SecondaryButton>
             <template v-if="!member.isAdmin">
-              <UButton v-bind="BUTTON" @click="reassigning = member">{{ $t('consoleStaff.setRole.action') }}</UButton>
-              <UButton v-bind="BUTTON" @click="removal = { kind: 'remove', id: member.id, name: member.email }">
+              <SecondaryButton size="sm" @click="reassigning = member">
+                {{ $t('consoleStaff.setRole.action') }}
+              </SecondaryButton>
+              <SecondaryButton size="sm" @click="removal = { kind: 'remove', id: member.id, name: member.email }">
                 {{ $t('consoleStaff.remove.action') }}
-              </UButton>
+              </SecondaryButton>
             </template>
           </template>
         </StaffRow>
@@ -78,9 +80,9 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
         <StaffRow v-for="{ id, email, role, expiresAt } in invitations" :key="id" :name="email">
           {{ role.name }} · {{ $t('consoleStaff.validUntil', { at: dateTime(expiresAt) }) }}
           <template v-if="mayGrant(role)" #actions>
-            <UButton v-bind="BUTTON" @click="removal = { kind: 'revoke', id, name: email }">
+            <SecondaryButton size="sm" @click="removal = { kind: 'revoke', id, name: email }">
               {{ $t('consoleStaff.revoke.action') }}
-            </UButton>
+            </SecondaryButton>
           </template>
         </StaffRow>
       </ul>
@@ -88,23 +90,23 @@ const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
 
     <section :aria-label="$t('consoleStaff.roles')">
       <SectionHead :title="$t('consoleStaff.roles')" :count="roles.length">
-        <UButton v-if="can('SYSTEM_WRITE')" v-bind="BUTTON" icon="i-lucide-plus" @click="editing = 'new'">
+        <SecondaryButton v-if="can('SYSTEM_WRITE')" size="sm" icon="i-lucide-plus" @click="editing = 'new'">
           {{ $t('consoleStaff.editor.new') }}
-        </UButton>
+        </SecondaryButton>
       </SectionHead>
       <ul v-if="roles.length > 0" :class="LIST">
         <StaffRow v-for="role in roles" :key="role.id" :name="role.name">
           <PermissionList :permissions="role.permissions" />
           · {{ $t('consoleStaff.memberCount', role.memberCount) }}
           <template v-if="mayGrant(role)" #actions>
-            <UButton v-bind="BUTTON" @click="editing = role">{{ $t('consoleStaff.editor.edit') }}</UButton>
-            <UButton
+            <SecondaryButton size="sm" @click="editing = role">{{ $t('consoleStaff.editor.edit') }}</SecondaryButton>
+            <SecondaryButton
               v-if="role.memberCount === 0"
-              v-bind="BUTTON"
+              size="sm"
               @click="removal = { kind: 'deleteRole', id: role.id, name: role.name }"
             >
               {{ $t('consoleStaff.deleteRole.action') }}
-            </UButton>
+            </SecondaryButton>
           </template>
         </StaffRow>
       </ul>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { RouteLocationRaw } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useMayOpen } from '../parts/access/useMayOpen'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import EncryptDialog from './EncryptDialog.vue'
 import type { Problem } from './useStatus'
 
@@ -58,23 +59,12 @@ const isEncrypting = ref(false)
           </h3>
           <p class="mt-1 wrap-anywhere text-toned">{{ problem.advice }}</p>
         </div>
-        <UButton
-          v-if="problem.kind === 'secrets_unencrypted' && isAdmin"
-          color="neutral"
-          variant="outline"
-          @click="isEncrypting = true"
-        >
+        <SecondaryButton v-if="problem.kind === 'secrets_unencrypted' && isAdmin" @click="isEncrypting = true">
           {{ $t('consoleStatus.encrypt.action') }}
-        </UButton>
-        <UButton
-          v-else-if="link"
-          :to="link.to"
-          color="neutral"
-          variant="outline"
-          :aria-describedby="`problem-${problem.kind}`"
-        >
+        </SecondaryButton>
+        <SecondaryButton v-else-if="link" :to="link.to" :aria-describedby="`problem-${problem.kind}`">
           {{ $t(link.text) }}
-        </UButton>
+        </SecondaryButton>
         <pre
           v-if="detailed && problem.detail"
           lang="en"

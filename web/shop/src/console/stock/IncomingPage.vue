@@ -3,6 +3,8 @@ import { computed, ref, shallowRef } from 'vue'
 import { useSession } from '@/account/useSession'
 import { useShop } from '@/shop/useShop'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -66,15 +68,15 @@ function close() {
           </span>
         </h2>
         <template v-if="can('CATALOGUE_WRITE')">
-          <UButton color="neutral" variant="ghost" @click="action = { kind: 'change', entries }">
+          <QuietButton @click="action = { kind: 'change', entries }">
             {{ $t('consoleStock.change.action') }}
-          </UButton>
-          <UButton color="neutral" variant="ghost" @click="action = { kind: 'cancel', entries }">
+          </QuietButton>
+          <QuietButton @click="action = { kind: 'cancel', entries }">
             {{ $t('consoleStock.cancel.confirm') }}
-          </UButton>
-          <UButton color="neutral" variant="outline" @click="action = { kind: 'receive', entries }">
+          </QuietButton>
+          <SecondaryButton @click="action = { kind: 'receive', entries }">
             {{ $t('consoleStock.receive.confirm') }}
-          </UButton>
+          </SecondaryButton>
         </template>
       </div>
       <ul class="divide-y divide-(--ui-border-muted)">

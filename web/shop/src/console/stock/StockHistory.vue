@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ConsoleLink from '../parts/access/ConsoleLink.vue'
 import ActorName from '../parts/audit/ActorName.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import TimeText from '../parts/time/TimeText.vue'
 import { signed } from './count'
 import { useLocations } from './useLocations'
@@ -52,17 +53,11 @@ const actorOf = (stored: string) => (stored.includes(':') ? stored : `user:${sto
     </li>
   </ol>
   <div class="mt-2 flex gap-2">
-    <UButton v-if="cursors.length > 0" color="neutral" variant="ghost" size="sm" @click="cursors.pop()">
+    <QuietButton v-if="cursors.length > 0" size="sm" @click="cursors.pop()">
       {{ $t('consoleStock.history.newer') }}
-    </UButton>
-    <UButton
-      v-if="list.next"
-      color="neutral"
-      variant="ghost"
-      size="sm"
-      @click="list.fetching || cursors.push(list.next)"
-    >
+    </QuietButton>
+    <QuietButton v-if="list.next" size="sm" @click="list.fetching || cursors.push(list.next)">
       {{ $t('consoleStock.history.older') }}
-    </UButton>
+    </QuietButton>
   </div>
 </template>

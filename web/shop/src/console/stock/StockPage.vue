@@ -6,6 +6,7 @@ import { useSession } from '@/account/useSession'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -24,8 +25,6 @@ import TransferDialog from './TransferDialog.vue'
 import { useCount } from './useCount'
 import { useLocations } from './useLocations'
 import { useStockExport, useStockList } from './useStock'
-
-const QUIET = { color: 'neutral', variant: 'ghost' } as const
 
 const { t } = useI18n()
 const toast = useToast()
@@ -68,36 +67,33 @@ async function save(reason: string) {
     <p role="status" class="text-sm text-muted empty:sr-only">
       {{ file.pending.value ? $t('console.export.progress', { n: file.count.value }) : '' }}
     </p>
-    <UButton
-      v-bind="QUIET"
+    <QuietButton
       :icon="file.pending.value ? 'i-lucide-x' : 'i-lucide-download'"
       :disabled="isIncomplete"
       @click="file.pending.value ? file.cancel() : file.download()"
     >
       {{ $t(file.pending.value ? 'console.export.cancel' : 'console.export.action') }}
-    </UButton>
-    <UButton
+    </QuietButton>
+    <QuietButton
       v-if="can('CATALOGUE_WRITE')"
-      v-bind="QUIET"
       icon="i-lucide-upload"
       :to="{ name: 'console-import', query: { for: 'count' } }"
     >
       {{ $t('consoleStock.count.import') }}
-    </UButton>
-    <UButton v-bind="QUIET" icon="i-lucide-truck" :to="{ name: 'console-stock-incoming' }">
+    </QuietButton>
+    <QuietButton icon="i-lucide-truck" :to="{ name: 'console-stock-incoming' }">
       {{ $t('consoleStock.incoming') }}
-    </UButton>
-    <UButton v-if="hasSeveral" v-bind="QUIET" icon="i-lucide-map-pin" :to="{ name: 'console-stock-locations' }">
+    </QuietButton>
+    <QuietButton v-if="hasSeveral" icon="i-lucide-map-pin" :to="{ name: 'console-stock-locations' }">
       {{ $t('consoleStock.locations.title') }}
-    </UButton>
-    <UButton
+    </QuietButton>
+    <QuietButton
       v-if="location && can('CATALOGUE_WRITE')"
-      v-bind="QUIET"
       :icon="hasSeveral ? 'i-lucide-arrow-right-left' : 'i-lucide-map-pin'"
       @click="dialog = hasSeveral ? 'transfer' : 'location'"
     >
       {{ $t(hasSeveral ? 'consoleStock.transfer.action' : 'consoleStock.locations.add') }}
-    </UButton>
+    </QuietButton>
   </PageHead>
   <div role="status" class="space-y-3 not-empty:mb-4">
     <p v-if="isIncomplete" class="text-sm text-warning">{{ $t('console.errors.STOCK_NOT_READY') }}</p>
@@ -144,7 +140,7 @@ async function save(reason: string) {
     class="sticky bottom-0 z-10 mt-4 flex flex-wrap items-center gap-3 border-t border-default bg-default py-3"
   >
     <UButton @click="dialog = 'review'">{{ $t('consoleStock.count.review') }}</UButton>
-    <UButton v-bind="QUIET" @click="mayDiscard() && count.discard()">{{ $t('consoleProducts.discard') }}</UButton>
+    <QuietButton @click="mayDiscard() && count.discard()">{{ $t('consoleProducts.discard') }}</QuietButton>
     <p class="text-sm text-muted">{{ $t('consoleStock.count.unsaved', count.entries.value.length) }}</p>
   </div>
   <CountReview v-if="dialog === 'review'" :count="count" @save="save" @close="dialog = null" />

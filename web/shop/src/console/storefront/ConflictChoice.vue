@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+
 /** The two ways on after someone else has saved first. */
 defineEmits<{ keep: []; load: [] }>()
 </script>
@@ -6,8 +8,8 @@ defineEmits<{ keep: []; load: [] }>()
 <template>
   <div class="flex flex-wrap gap-2">
     <UButton size="sm" @click="$emit('keep')">{{ $t('consolePages.keepMine') }}</UButton>
-    <UButton size="sm" color="neutral" variant="outline" @click="$emit('load')">
+    <SecondaryButton size="sm" @click="$emit('load')">
       {{ $t('consolePages.loadTheirs') }}
-    </UButton>
+    </SecondaryButton>
   </div>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import SortableList from '../parts/lists/SortableList.vue'
 import { useLacks } from '../parts/access/useLacks'
@@ -68,16 +69,14 @@ function addTo(list: MenuEntry[]) {
         />
       </template>
     </SortableList>
-    <UButton
+    <SecondaryButton
       v-if="!nested"
       class="mt-2"
-      color="neutral"
-      variant="outline"
       icon="i-lucide-plus"
       :disabled="isFull(entries)"
       @click="addTo(entries)"
     >
       {{ $t('consoleStorefront.menus.add') }}
-    </UButton>
+    </SecondaryButton>
   </div>
 </template>

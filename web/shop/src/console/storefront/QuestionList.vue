@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import TextField from '@/ui/TextField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SortableList from '../parts/lists/SortableList.vue'
 import { focusFieldsOf, newId } from './nestedForm'
 import type { SectionForm } from './sectionForm'
@@ -40,15 +41,8 @@ function add() {
         </div>
       </template>
     </SortableList>
-    <UButton
-      color="neutral"
-      variant="outline"
-      size="sm"
-      icon="i-lucide-plus"
-      :disabled="questions.length >= MAX_QUESTIONS"
-      @click="add"
-    >
+    <SecondaryButton size="sm" icon="i-lucide-plus" :disabled="questions.length >= MAX_QUESTIONS" @click="add">
       {{ $t('consoleStorefront.faq.add') }}
-    </UButton>
+    </SecondaryButton>
   </div>
 </template>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSendsEmail } from '@/account/useSendsEmail'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import SortableList from '../parts/lists/SortableList.vue'
 import { useLacks } from '../parts/access/useLacks'
@@ -102,16 +103,9 @@ function add(kind: Kind) {
     {{ $t('consoleStorefront.full', { max: MAX_SECTIONS }) }}
   </p>
   <div v-else-if="!isReadOnly" class="mt-2 space-y-2">
-    <UButton
-      color="neutral"
-      variant="outline"
-      icon="i-lucide-plus"
-      block
-      :aria-expanded="isAdding"
-      @click="isAdding = !isAdding"
-    >
+    <SecondaryButton icon="i-lucide-plus" block :aria-expanded="isAdding" @click="isAdding = !isAdding">
       {{ $t('consoleStorefront.add') }}
-    </UButton>
+    </SecondaryButton>
     <div v-if="isAdding" role="group" :aria-label="$t('consoleStorefront.add')" class="grid grid-cols-2 gap-2">
       <button
         v-for="(icon, kind) in addable"

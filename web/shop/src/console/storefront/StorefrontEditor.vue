@@ -5,6 +5,8 @@ import { onBeforeRouteUpdate } from 'vue-router'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { useLacks } from '../parts/access/useLacks'
@@ -82,18 +84,18 @@ onBeforeRouteUpdate((to, from) => to.query.page === from.query.page || mayLeave(
         <div class="flex min-h-8 grow items-center gap-2 text-sm max-sm:w-full">
           <span class="size-2 shrink-0 rounded-full" :class="status === 'published' ? 'bg-success' : 'bg-warning'" />
           <p role="status" class="text-toned">{{ $t(`consoleStorefront.status.${status}`) }}</p>
-          <UButton v-if="isDirty" color="neutral" variant="ghost" class="ml-auto" @click="discard">
+          <QuietButton v-if="isDirty" class="ml-auto" @click="discard">
             {{ $t('consoleProducts.discard') }}
-          </UButton>
+          </QuietButton>
         </div>
-        <UButton color="neutral" variant="outline" class="mr-auto lg:hidden" @click="showsPreview = !showsPreview">
+        <SecondaryButton class="mr-auto lg:hidden" @click="showsPreview = !showsPreview">
           {{ $t(showsPreview ? 'consolePages.write' : 'consolePages.preview') }}
-        </UButton>
+        </SecondaryButton>
         <!-- Never disabled, so that they keep the focus. Enter in a field presses the first. -->
         <template v-if="!isReadOnly">
-          <UButton type="submit" color="neutral" variant="outline" @click="stage = 'draft'">
+          <SecondaryButton type="submit" @click="stage = 'draft'">
             {{ $t('consoleStorefront.saveDraft') }}
-          </UButton>
+          </SecondaryButton>
           <UButton type="submit" @click="stage = 'published'">{{ $t('consoleStorefront.publish') }}</UButton>
         </template>
       </div>

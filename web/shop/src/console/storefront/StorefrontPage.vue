@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -48,9 +49,9 @@ async function open(page: string) {
       class="w-44"
       @update:model-value="open"
     />
-    <UButton :to="shopPath" target="_blank" color="neutral" variant="ghost" icon="i-lucide-external-link">
+    <QuietButton :to="shopPath" target="_blank" icon="i-lucide-external-link">
       {{ $t('consoleProducts.inShop') }}
-    </UButton>
+    </QuietButton>
   </PageHead>
   <p v-if="isMissing" class="border-t border-default py-10 text-muted">{{ $t('console.errors.PAGE_NOT_FOUND') }}</p>
   <StorefrontEditor v-else-if="settings" :key="slug" :slug="slug" :settings="settings" />

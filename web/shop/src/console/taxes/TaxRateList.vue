@@ -5,6 +5,8 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import SelectField from '@/ui/SelectField.vue'
 import { useSession } from '@/account/useSession'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import { useFilters } from '../parts/lists/useFilters'
@@ -73,15 +75,9 @@ function finish(title: string, newWarnings: readonly string[] = []) {
       :options="countryChoices"
       class="mr-auto w-56"
     />
-    <UButton
-      v-if="can('SETTINGS_WRITE')"
-      icon="i-lucide-file-spreadsheet"
-      color="neutral"
-      variant="outline"
-      @click="open('import')"
-    >
+    <SecondaryButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-file-spreadsheet" @click="open('import')">
       {{ $t('consoleTaxes.import.open') }}
-    </UButton>
+    </SecondaryButton>
     <UButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-plus" @click="open('set')">
       {{ $t('consoleTaxes.new') }}
     </UButton>
@@ -114,18 +110,14 @@ function finish(title: string, newWarnings: readonly string[] = []) {
     </template>
     <template #actions="{ row }">
       <div class="flex">
-        <UButton
+        <QuietButton
           icon="i-lucide-pencil"
-          color="neutral"
-          variant="ghost"
           size="sm"
           :aria-label="$t('consoleTaxes.editOf', { rate: nameOf(row) })"
           @click="open('set', row)"
         />
-        <UButton
+        <QuietButton
           icon="i-lucide-trash-2"
-          color="neutral"
-          variant="ghost"
           size="sm"
           :aria-label="$t('consoleTaxes.removeOf', { rate: nameOf(row) })"
           @click="open('remove', row)"

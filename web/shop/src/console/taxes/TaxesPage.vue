@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import NetPricesSetting from './NetPricesSetting.vue'
 import TaxRateList from './TaxRateList.vue'
@@ -7,9 +8,9 @@ import VatSchemeSetting from './VatSchemeSetting.vue'
 
 <template>
   <PageHead :title="$t('consoleTaxes.title')" :text="$t('consoleTaxes.lead')">
-    <UButton to="/console/settings/checkout#business" color="neutral" variant="outline">
+    <SecondaryButton to="/console/settings/checkout#business">
       {{ $t('consoleSettings.sections.business.title') }}
-    </UButton>
+    </SecondaryButton>
   </PageHead>
   <VatSchemeSetting />
   <NetPricesSetting />

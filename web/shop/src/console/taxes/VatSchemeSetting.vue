@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { useVatScheme } from './useVatScheme'
 import type { VatScheme } from './useVatScheme'
@@ -23,16 +24,9 @@ async function confirm() {
       {{ $t('consoleTaxes.scheme.title') }}:
       <span class="font-medium text-highlighted">{{ $t(`consoleTaxes.scheme.${current}`) }}</span>
     </p>
-    <UButton
-      v-if="can('SETTINGS_WRITE')"
-      color="neutral"
-      variant="outline"
-      size="sm"
-      aria-describedby="vat-scheme"
-      @click="chosen = current"
-    >
+    <SecondaryButton v-if="can('SETTINGS_WRITE')" size="sm" aria-describedby="vat-scheme" @click="chosen = current">
       {{ $t('consoleTaxes.scheme.change') }}
-    </UButton>
+    </SecondaryButton>
     <FormDialog
       v-if="chosen"
       :title="$t('consoleTaxes.scheme.changeTitle')"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useFileDialog } from '@vueuse/core'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 
 /** A button that asks for one file. */
 const props = defineProps<{ accept: string }>()
@@ -10,5 +11,5 @@ onChange((files) => files?.[0] && emit('choose', files[0]))
 </script>
 
 <template>
-  <UButton color="neutral" variant="outline" icon="i-lucide-upload" @click="open()"><slot /></UButton>
+  <SecondaryButton icon="i-lucide-upload" @click="open()"><slot /></SecondaryButton>
 </template>

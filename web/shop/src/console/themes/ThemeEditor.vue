@@ -11,6 +11,8 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
 import { useLacks } from '../parts/access/useLacks'
+import QuietButton from '../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import FormSection from '../products/FormSection.vue'
 import CheckField from '../settings/CheckField.vue'
@@ -104,12 +106,12 @@ useLeaveWarning(() => isDirty.value)
             )
           }}
         </p>
-        <UButton v-if="isDirty" color="neutral" variant="ghost" @click="form = { ...saved }">
+        <QuietButton v-if="isDirty" @click="form = { ...saved }">
           {{ $t('consoleProducts.discard') }}
-        </UButton>
-        <UButton color="neutral" variant="outline" class="lg:hidden" @click="showsPreview = !showsPreview">
+        </QuietButton>
+        <SecondaryButton class="lg:hidden" @click="showsPreview = !showsPreview">
           {{ $t(showsPreview ? 'consolePages.write' : 'consolePages.preview') }}
-        </UButton>
+        </SecondaryButton>
         <UButton v-if="!isReadOnly" type="submit">{{ $t('consoleStorefront.publish') }}</UButton>
       </div>
       <p v-if="problem" role="alert" class="text-sm wrap-anywhere text-error">{{ problem }}</p>
@@ -175,15 +177,13 @@ useLeaveWarning(() => isDirty.value)
                 >
                   {{ $t(`consoleThemes.${name}`) }}
                 </FileButton>
-                <UButton
+                <QuietButton
                   v-if="form[name]"
-                  color="neutral"
-                  variant="ghost"
                   :aria-label="$t('consoleThemes.removeFont', { name: $t(`consoleThemes.${name}`) })"
                   @click="form[name] = ''"
                 >
                   {{ $t('consoleThemes.remove') }}
-                </UButton>
+                </QuietButton>
               </div>
               <p class="text-muted">{{ $t('consoleThemes.fontHelp') }}</p>
             </FormSection>
@@ -218,9 +218,9 @@ useLeaveWarning(() => isDirty.value)
               <FileButton accept=".json" class="mr-2" @choose="importTheme">
                 {{ $t('consoleThemes.import') }}
               </FileButton>
-              <UButton color="neutral" variant="outline" icon="i-lucide-download" @click="exportTheme">
+              <SecondaryButton icon="i-lucide-download" @click="exportTheme">
                 {{ $t('consoleThemes.export') }}
-              </UButton>
+              </SecondaryButton>
             </FormSection>
           </div>
         </ReadOnlyUnless>

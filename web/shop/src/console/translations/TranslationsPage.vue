@@ -10,6 +10,7 @@ import { LOCALES } from '@/app/i18n'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { save } from '../parts/files/download'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
@@ -109,12 +110,12 @@ async function exportAll() {
     clear-on-load
   >
     <template #buttons>
-      <UButton color="neutral" variant="outline" icon="i-lucide-download" loading-auto @click="exportAll">
+      <SecondaryButton icon="i-lucide-download" loading-auto @click="exportAll">
         {{ $t('consoleTranslations.export') }}
-      </UButton>
-      <UButton v-if="mayWrite" color="neutral" variant="outline" icon="i-lucide-upload" @click="importing = mayLeave()">
+      </SecondaryButton>
+      <SecondaryButton v-if="mayWrite" icon="i-lucide-upload" @click="importing = mayLeave()">
         {{ $t('consoleTranslations.import.open') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <template #above>
       <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />

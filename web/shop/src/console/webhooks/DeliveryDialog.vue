@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import CopyId from '../parts/values/CopyId.vue'
 import DetailList from '../parts/layout/DetailList.vue'
 import JsonView from '../parts/values/JsonView.vue'
@@ -78,16 +79,9 @@ async function replay() {
         <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
         <div v-if="canReplay" class="flex items-center justify-between gap-4">
           <p class="text-muted">{{ $t('consoleWebhooks.replay.help') }}</p>
-          <UButton
-            color="neutral"
-            variant="outline"
-            icon="i-lucide-rotate-cw"
-            class="shrink-0"
-            :loading="pending"
-            @click="replay"
-          >
+          <SecondaryButton icon="i-lucide-rotate-cw" class="shrink-0" :loading="pending" @click="replay">
             {{ $t('consoleWebhooks.replay.action') }}
-          </UButton>
+          </SecondaryButton>
         </div>
       </div>
     </template>

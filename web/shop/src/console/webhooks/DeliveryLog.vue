@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -74,15 +75,9 @@ function replayed() {
   <section>
     <SectionHead :title="$t('consoleWebhooks.log.title')">
       <div v-if="canManage && webhook.enabled" class="flex flex-wrap gap-2">
-        <UButton
-          v-if="webhook.failedCount > 0"
-          color="neutral"
-          variant="outline"
-          icon="i-lucide-rotate-cw"
-          @click="isReplayingFailed = true"
-        >
+        <SecondaryButton v-if="webhook.failedCount > 0" icon="i-lucide-rotate-cw" @click="isReplayingFailed = true">
           {{ $t('consoleWebhooks.replayFailed.action') }}
-        </UButton>
+        </SecondaryButton>
         <UButton icon="i-lucide-send" :loading="test.pending.value" @click="sendTest">
           {{ $t('consoleWebhooks.test') }}
         </UButton>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import type { Progress } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import EndpointSecret from './EndpointSecret.vue'
@@ -41,9 +42,9 @@ async function confirm() {
 </script>
 
 <template>
-  <UButton v-for="(name, index) in steps" :key="index" color="neutral" variant="outline" @click="step = name">
+  <SecondaryButton v-for="(name, index) in steps" :key="index" @click="step = name">
     {{ $t(`${texts}.${name}.action`) }}
-  </UButton>
+  </SecondaryButton>
   <slot v-if="step === 'edit'" name="edit" :close="close" />
   <FormDialog
     v-else-if="step"

@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -85,9 +86,9 @@ const completion = useAction(CompleteWithdrawalMutation)
       >
         {{ $t('consoleWithdrawals.toReturn') }}
       </UButton>
-      <UButton v-else-if="can('ORDERS_WRITE')" color="neutral" variant="outline" size="sm" @click="completing = row">
+      <SecondaryButton v-else-if="can('ORDERS_WRITE')" size="sm" @click="completing = row">
         {{ $t('consoleWithdrawals.complete') }}
-      </UButton>
+      </SecondaryButton>
       <template v-else>{{ $t('consoleWithdrawals.OPEN') }}</template>
     </template>
   </ListPage>

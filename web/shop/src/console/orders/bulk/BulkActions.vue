@@ -4,6 +4,7 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import { useSession } from '@/account/useSession'
 import BuyLabelsDialog from '../../labels/BuyLabelsDialog.vue'
 import { useLabelApp } from '../../labels/useLabels'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import { pagesOf, useLongRead } from '../../parts/data/useLongRead'
 import { useReading } from '../../parts/data/useReading'
 import type { OrderFilter } from '../orderFilter'
@@ -26,7 +27,6 @@ const labelApp = useLabelApp()
 const { collect, cancel, count, fault, pending } = useLongRead()
 watch(chosen, cancel)
 
-const BUTTON = { color: 'neutral', variant: 'outline', size: 'sm' } as const
 const dialog = ref<'buy' | 'reprint' | 'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
 const orders = shallowRef<readonly OrderToShip[]>([])
 
@@ -69,23 +69,31 @@ async function open(name: 'buy' | 'reprint' | 'ship' | 'deliver' | 'labels') {
       <UButton v-if="labelApp && can('ORDERS_WRITE')" size="sm" @click="open('buy')">
         {{ $t('consoleLabels.buy.title') }}
       </UButton>
-      <UButton v-if="labelApp" v-bind="BUTTON" @click="open('reprint')">
+      <SecondaryButton v-if="labelApp" size="sm" @click="open('reprint')">
         {{ $t('consoleLabels.reprint.title') }}
-      </UButton>
-      <UButton v-if="can('ORDERS_WRITE')" v-bind="labelApp ? BUTTON : {}" size="sm" @click="open('ship')">
+      </SecondaryButton>
+      <UButton
+        v-if="can('ORDERS_WRITE')"
+        :color="labelApp ? 'neutral' : 'primary'"
+        :variant="labelApp ? 'outline' : 'solid'"
+        size="sm"
+        @click="open('ship')"
+      >
         {{ $t('consoleOrders.acts.ship.action') }}
       </UButton>
-      <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print' }">{{ $t('consoleOrders.print.slips') }}</UButton>
-      <UButton v-bind="BUTTON" :to="{ name: 'console-orders-print', query: { list: 'pick' } }">
+      <SecondaryButton size="sm" :to="{ name: 'console-orders-print' }">
+        {{ $t('consoleOrders.print.slips') }}
+      </SecondaryButton>
+      <SecondaryButton size="sm" :to="{ name: 'console-orders-print', query: { list: 'pick' } }">
         {{ $t('consoleOrders.print.pick') }}
-      </UButton>
-      <UButton v-bind="BUTTON" @click="open('labels')">{{ $t('consoleOrders.labels.action') }}</UButton>
-      <UButton v-if="can('ORDERS_WRITE') && filter.view !== 'TO_SHIP'" v-bind="BUTTON" @click="open('deliver')">
+      </SecondaryButton>
+      <SecondaryButton size="sm" @click="open('labels')">{{ $t('consoleOrders.labels.action') }}</SecondaryButton>
+      <SecondaryButton v-if="can('ORDERS_WRITE') && filter.view !== 'TO_SHIP'" size="sm" @click="open('deliver')">
         {{ $t('consoleOrders.acts.deliver.action') }}
-      </UButton>
-      <UButton v-if="can('ORDERS_WRITE')" v-bind="BUTTON" @click="dialog = 'tags'">
+      </SecondaryButton>
+      <SecondaryButton v-if="can('ORDERS_WRITE')" size="sm" @click="dialog = 'tags'">
         {{ $t('consoleOrders.tags.edit') }}
-      </UButton>
+      </SecondaryButton>
     </div>
     <ActionErrors domain="console" :errors="[]" :fault="fault" class="w-full" />
     <ShipmentsDialog v-if="dialog === 'ship'" :orders="orders" @done="emit('shipped')" @close="dialog = null" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import OriginSelect from '../../afterSale/OriginSelect.vue'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
 import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import OrderReport from './OrderReport.vue'
 import type { ReportRow } from './OrderReport.vue'
@@ -51,9 +52,9 @@ async function ship() {
     <UProgress v-if="pending" :model-value="results.size" :max="shipments.length" />
     <OrderReport :rows="report.filter((row) => hasStarted || row.line || !row.shipment)" />
     <template #buttons>
-      <UButton v-if="!isDone" color="neutral" variant="ghost" :disabled="pending" @click="emit('close')">
+      <QuietButton v-if="!isDone" :disabled="pending" @click="emit('close')">
         {{ $t('console.cancel') }}
-      </UButton>
+      </QuietButton>
       <UButton
         :loading="pending"
         :disabled="disabled || locationId === undefined || shipments.length === 0"

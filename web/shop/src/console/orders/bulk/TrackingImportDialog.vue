@@ -2,6 +2,7 @@
 import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import ShippingRun from './ShippingRun.vue'
 import { MAX_FILE_KB, useTrackingFile } from './useTrackingFile'
 
@@ -62,9 +63,9 @@ const rows = computed(() =>
         :aria-label="$t('consoleOrders.import.choose')"
         @change="pick"
       />
-      <UButton color="neutral" variant="outline" icon="i-lucide-upload" @click="picker?.click()">
+      <SecondaryButton icon="i-lucide-upload" @click="picker?.click()">
         {{ $t('consoleOrders.import.choose') }}
-      </UButton>
+      </SecondaryButton>
       <span class="wrap-anywhere">{{ isChecking ? $t('console.loading') : fileName }}</span>
       <p class="w-full text-muted">{{ $t('consoleOrders.import.help') }}</p>
     </div>

@@ -3,6 +3,7 @@ import { useToast } from '@nuxt/ui/composables/useToast'
 import { computed, toValue } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
+import QuietButton from '../buttons/QuietButton.vue'
 import type { FormProps } from './form'
 
 /** The form of a `FormDialog`, with its errors and buttons. It stands alone only in a dialog that offers several forms. */
@@ -38,9 +39,9 @@ async function run(event?: Event) {
     <div class="flex flex-wrap justify-end gap-2">
       <slot name="aside" />
       <slot name="buttons">
-        <UButton color="neutral" variant="ghost" :disabled="uninterruptible && pending" @click="emit('close')">
+        <QuietButton :disabled="uninterruptible && pending" @click="emit('close')">
           {{ $t('console.cancel') }}
-        </UButton>
+        </QuietButton>
         <UButton type="submit" :color="destructive ? 'error' : 'primary'" :loading="pending" :disabled="disabled">
           {{ confirm }}
         </UButton>

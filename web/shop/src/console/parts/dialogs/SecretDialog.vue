@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useClipboard } from '@vueuse/core'
+import SecondaryButton from '../buttons/SecondaryButton.vue'
 
 /**
  * Shows a secret that cannot be read again, so only the button closes it. `secret` is null in the response to a repeated
@@ -24,15 +25,9 @@ const { copy, copied } = useClipboard({ legacy: true })
         <template v-if="secret">
           <div class="flex flex-wrap items-center gap-3 rounded-md bg-muted p-4">
             <code class="min-w-0 flex-1 basis-64 text-sm break-all text-highlighted select-all">{{ secret }}</code>
-            <UButton
-              color="neutral"
-              variant="outline"
-              size="sm"
-              :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'"
-              @click="copy(secret)"
-            >
+            <SecondaryButton size="sm" :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'" @click="copy(secret)">
               {{ copied ? $t('console.copied') : $t('console.copySecret') }}
-            </UButton>
+            </SecondaryButton>
           </div>
           <slot :secret="secret" />
         </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import RichText from '@/ui/RichText.vue'
+import QuietButton from '../buttons/QuietButton.vue'
 import IconButton from '../lists/IconButton.vue'
 import { toMarkdown } from './markdown'
 import { editTable, TABLE_EDITS } from './tables'
@@ -92,17 +93,9 @@ defineExpose({ element, isShown, showsSource })
         @click="apply(run)"
       />
       <p v-if="uploading > 0" role="status" class="text-muted">{{ $t('consoleSettings.uploading') }}</p>
-      <UButton
-        v-if="!isPlain"
-        color="neutral"
-        variant="ghost"
-        size="sm"
-        class="ml-auto"
-        :disabled="!isShown"
-        @click="wantsSource = !showsSource"
-      >
+      <QuietButton v-if="!isPlain" size="sm" class="ml-auto" :disabled="!isShown" @click="wantsSource = !showsSource">
         {{ $t(`consoleProducts.editor.${showsSource ? 'preview' : format === 'html' ? 'source' : 'markdown'}`) }}
-      </UButton>
+      </QuietButton>
     </div>
     <RichText
       v-if="!isPlain"
@@ -138,16 +131,9 @@ defineExpose({ element, isShown, showsSource })
       class="rounded-b-md border-t border-default bg-muted p-1"
       @mousedown.prevent
     >
-      <UButton
-        v-for="edit in TABLE_EDITS"
-        :key="edit"
-        color="neutral"
-        variant="ghost"
-        size="sm"
-        @click="changeTable(edit)"
-      >
+      <QuietButton v-for="edit in TABLE_EDITS" :key="edit" size="sm" @click="changeTable(edit)">
         {{ $t(`consoleProducts.editor.${edit}`) }}
-      </UButton>
+      </QuietButton>
     </div>
     <p v-for="failure in failures" :key="failure" role="alert" class="px-3 py-2 text-error">{{ failure }}</p>
   </div>

@@ -2,6 +2,7 @@
 import type { Connection } from '@/graphql/usePagedList'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../buttons/QuietButton.vue'
 import { writeCsv } from './csv'
 import { save } from './download'
 import { pagesOf, useLongRead } from '../data/useLongRead'
@@ -37,13 +38,8 @@ async function start() {
     <p role="status" class="text-sm text-muted" :class="{ 'mr-2': pending }">
       {{ pending ? $t('console.export.progress', { n: number(count) }) : '' }}
     </p>
-    <UButton
-      color="neutral"
-      variant="ghost"
-      :icon="pending ? 'i-lucide-x' : 'i-lucide-download'"
-      @click="pending ? cancel() : start()"
-    >
+    <QuietButton :icon="pending ? 'i-lucide-x' : 'i-lucide-download'" @click="pending ? cancel() : start()">
       {{ $t(pending ? 'console.export.cancel' : 'console.export.action') }}
-    </UButton>
+    </QuietButton>
   </div>
 </template>

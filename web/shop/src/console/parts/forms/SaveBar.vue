@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import QuietButton from '../buttons/QuietButton.vue'
+
 /** The buttons that submit or reset a form, and its number of unsaved changes. */
 defineProps<{ changeCount: number; pending: boolean; unsavedText?: string }>()
 defineEmits<{ discard: [] }>()
@@ -7,9 +9,9 @@ defineEmits<{ discard: [] }>()
 <template>
   <div class="flex flex-wrap items-center gap-x-3 gap-y-2">
     <UButton type="submit" :loading="pending" :disabled="changeCount === 0">{{ $t('console.save') }}</UButton>
-    <UButton v-if="changeCount > 0" color="neutral" variant="ghost" :disabled="pending" @click="$emit('discard')">
+    <QuietButton v-if="changeCount > 0" :disabled="pending" @click="$emit('discard')">
       {{ $t('consoleProducts.discard') }}
-    </UButton>
+    </QuietButton>
     <p class="text-sm text-muted" role="status">
       {{
         changeCount > 0 ? (unsavedText ?? $t('consoleProducts.unsaved', changeCount)) : $t('consoleProducts.allSaved')

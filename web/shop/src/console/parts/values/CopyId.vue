@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useClipboard } from '@vueuse/core'
+import QuietButton from '../buttons/QuietButton.vue'
 
 /** Shows the end of an id, and copies all of it. */
 const props = defineProps<{ id: string; label: string; whole?: boolean }>()
@@ -14,9 +15,7 @@ const ENDING = 8
     <code class="text-[0.8125rem]" :class="{ 'break-all': whole }" :title="id">
       {{ whole ? id : props.id.slice(-ENDING) }}
     </code>
-    <UButton
-      color="neutral"
-      variant="ghost"
+    <QuietButton
       size="xs"
       :icon="copied ? 'i-lucide-check' : 'i-lucide-copy'"
       :aria-label="copied ? $t('console.copied') : $t('console.copy', { what: label })"

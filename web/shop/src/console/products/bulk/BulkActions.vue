@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute } from 'vue-router'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import BulkDialog from './BulkDialog.vue'
 import { BULK_ACTIONS } from './bulkEdit'
 import type { BulkAction } from './bulkEdit'
@@ -49,19 +50,17 @@ function finish() {
       <p class="text-sm font-medium text-highlighted" aria-hidden="true">{{ summary }}</p>
       <UCheckbox v-if="total" v-model="isAll" :label="$t('consoleProducts.bulk.selectMatching', { n: total })" />
     </div>
-    <UButton :to="{ name: 'console-inventory', query: gridQuery }" color="neutral" variant="outline" size="sm">
+    <SecondaryButton :to="{ name: 'console-inventory', query: gridQuery }" size="sm">
       {{ $t('consoleProducts.grid.action') }}
-    </UButton>
-    <UButton
+    </SecondaryButton>
+    <SecondaryButton
       v-for="action in ['price', ...BULK_ACTIONS] as const"
       :key="action"
-      color="neutral"
-      variant="outline"
       size="sm"
       @click="open(action)"
     >
       {{ $t(`consoleProducts.bulk.${action}.action`) }}
-    </UButton>
+    </SecondaryButton>
   </div>
   <BulkDialog
     v-if="dialog && dialog.action !== 'price'"

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { onBeforeRouteUpdate, RouterLink } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import ActionErrors from '@/ui/ActionErrors.vue'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
 import { useLeaveWarning } from '../../parts/forms/useLeaveWarning'
 import ListPage from '../../parts/lists/ListPage.vue'
 import { useFilters } from '../../parts/lists/useFilters'
@@ -94,9 +95,9 @@ onBeforeRouteUpdate(useLeaveWarning(() => edited.value.length > 0))
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
       <div class="flex flex-wrap items-center gap-3">
         <UButton :loading="pending" :disabled="edited.length === 0" @click="submit">{{ $t('console.save') }}</UButton>
-        <UButton v-if="edited.length > 0" color="neutral" variant="ghost" :disabled="pending" @click="load">
+        <QuietButton v-if="edited.length > 0" :disabled="pending" @click="load">
           {{ $t('consoleProducts.discard') }}
-        </UButton>
+        </QuietButton>
         <p class="text-sm text-muted" role="status">
           {{ edited.length > 0 ? $t('consoleProducts.grid.unsaved', edited.length) : $t('consoleProducts.allSaved') }}
         </p>

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useErrorText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
 import PriceDialog from './PriceDialog.vue'
 import { usePriceJob } from './usePriceJob'
 import type { Selection } from './useSelection'
@@ -60,9 +61,9 @@ const proceed = () => ({ running: pause, paused: resume, done: close })[state.va
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
       <div class="flex flex-row-reverse flex-wrap gap-2">
         <UButton @click="proceed">{{ $t(`consoleProducts.job.${state}.action`) }}</UButton>
-        <UButton v-if="state === 'paused'" color="neutral" variant="ghost" @click="close">
+        <QuietButton v-if="state === 'paused'" @click="close">
           {{ $t('consoleProducts.job.discard') }}
-        </UButton>
+        </QuietButton>
       </div>
     </template>
   </UModal>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import ProductSummary from '../../drafts/ProductSummary.vue'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
 import FormDialog from '../../parts/dialogs/FormDialog.vue'
 import SearchPicker from '../../parts/forms/SearchPicker.vue'
 import type { Product } from '../productForm'
@@ -61,9 +62,7 @@ function confirm() {
           class="w-28"
           @update:model-value="component.quantity = $event || 1"
         />
-        <UButton
-          color="neutral"
-          variant="ghost"
+        <QuietButton
           icon="i-lucide-trash-2"
           :aria-label="$t('consoleSettings.products.remove', { name: component.product.name })"
           @click="components.splice(index, 1)"

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useSession } from '@/account/useSession'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ProductSummary from '../../drafts/ProductSummary.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../../parts/layout/SectionHead.vue'
 import { GIFT_CARD_TAX_CLASS } from '../productForm'
 import type { Product } from '../productForm'
@@ -33,9 +34,9 @@ function finish() {
 <template>
   <section v-if="product.taxClass !== GIFT_CARD_TAX_CLASS" class="min-w-0 space-y-3">
     <SectionHead :title="$t('consoleProducts.bundle.title')">
-      <UButton v-if="components && can('CATALOGUE_WRITE')" color="neutral" variant="outline" size="sm" @click="edit">
+      <SecondaryButton v-if="components && can('CATALOGUE_WRITE')" size="sm" @click="edit">
         {{ $t(isBundle ? 'consoleProducts.bundle.edit' : 'consoleProducts.bundle.create') }}
-      </UButton>
+      </SecondaryButton>
     </SectionHead>
     <FaultNotice v-if="error" :fault="error" @retry="reload" />
     <template v-if="components && isBundle">

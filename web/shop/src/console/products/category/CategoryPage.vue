@@ -2,6 +2,8 @@
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../../parts/layout/LoadingLines.vue'
 import PageHead from '../../parts/layout/PageHead.vue'
 import ReadOnlyUnless from '../../parts/access/ReadOnlyUnless.vue'
@@ -21,18 +23,12 @@ usePageTitle(() => category.value?.name)
     :up="{ to: { name: 'console-categories' }, text: $t('console.categories') }"
   >
     <template v-if="category" #default>
-      <UButton
-        :to="`/collections/${category.slug}`"
-        target="_blank"
-        color="neutral"
-        variant="ghost"
-        icon="i-lucide-external-link"
-      >
+      <QuietButton :to="`/collections/${category.slug}`" target="_blank" icon="i-lucide-external-link">
         {{ $t('consoleProducts.inShop') }}
-      </UButton>
-      <UButton :to="{ name: 'console-products', query: { category: id } }" color="neutral" variant="outline">
+      </QuietButton>
+      <SecondaryButton :to="{ name: 'console-products', query: { category: id } }">
         {{ $t('consoleProducts.categories.toProducts') }}
-      </UButton>
+      </SecondaryButton>
     </template>
   </PageHead>
   <ReadOnlyUnless v-if="category" permission="CATALOGUE_WRITE">

@@ -6,6 +6,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import LoadingLines from '../../parts/layout/LoadingLines.vue'
 import SectionHead from '../../parts/layout/SectionHead.vue'
 import SortableList from '../../parts/lists/SortableList.vue'
@@ -66,14 +67,8 @@ const shown = computed({
     </SortableList>
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
     <LoadingLines v-else-if="fetching && shown.length === 0" :count="5" />
-    <UButton
-      v-else-if="next && shown.length < MAX_ORDERED"
-      color="neutral"
-      variant="outline"
-      size="sm"
-      @click="fetching || more()"
-    >
+    <SecondaryButton v-else-if="next && shown.length < MAX_ORDERED" size="sm" @click="fetching || more()">
       {{ $t('consoleProducts.preview.more') }}
-    </UButton>
+    </SecondaryButton>
   </section>
 </template>

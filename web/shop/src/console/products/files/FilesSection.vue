@@ -7,6 +7,8 @@ import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { fileSize } from '@/ui/fileSize'
 import { useFormat } from '@/ui/useFormat'
+import QuietButton from '../../parts/buttons/QuietButton.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import { useFreshQuery } from '../../parts/data/useFreshQuery'
 import SectionHead from '../../parts/layout/SectionHead.vue'
 import IconButton from '../../parts/lists/IconButton.vue'
@@ -69,15 +71,9 @@ useFormPart({
 <template>
   <section class="min-w-0 space-y-3 border-t border-default pt-5 text-sm">
     <SectionHead :title="$t('consoleProducts.files.title')" class="text-base">
-      <UButton
-        v-if="can('CATALOGUE_WRITE')"
-        color="neutral"
-        variant="outline"
-        size="sm"
-        @click="progress ? stop() : additions?.click()"
-      >
+      <SecondaryButton v-if="can('CATALOGUE_WRITE')" size="sm" @click="progress ? stop() : additions?.click()">
         {{ $t(progress ? 'consoleProducts.files.stop' : 'consoleProducts.files.add') }}
-      </UButton>
+      </SecondaryButton>
     </SectionHead>
     <input
       ref="additions"
@@ -109,19 +105,17 @@ useFormPart({
             </p>
             <p v-else class="text-muted">{{ fileSize(sizeBytes, region) }} · {{ dateTime(updatedAt) }}</p>
           </div>
-          <UButton
-            color="neutral"
-            variant="ghost"
+          <QuietButton
             icon="i-lucide-download"
             :loading="downloading === url"
             :aria-label="$t('consoleProducts.files.download', { name })"
             @click="void download(url, name)"
           />
           <template v-if="can('CATALOGUE_WRITE') && !progress && !isReplaced(fileId)">
-            <UButton v-if="!deleted.has(fileId)" color="neutral" variant="ghost" @click="chooseReplacement(fileId)">
+            <QuietButton v-if="!deleted.has(fileId)" @click="chooseReplacement(fileId)">
               {{ $t('consoleProducts.files.replace') }}
               <span class="sr-only">{{ name }}</span>
-            </UButton>
+            </QuietButton>
             <IconButton
               :icon="deleted.has(fileId) ? 'i-lucide-undo-2' : 'i-lucide-trash-2'"
               :label="$t(`consoleProducts.files.${deleted.has(fileId) ? 'keep' : 'delete'}`, { name })"

@@ -6,6 +6,7 @@ import { useAction } from '@/graphql/useAction'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
+import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import IconButton from '../../parts/lists/IconButton.vue'
 import FormSection from '../FormSection.vue'
 import { useFormPart } from '../useFormParts'
@@ -131,24 +132,16 @@ const giftRows = computed(() =>
         </div>
       </div>
       <UCheckbox v-if="addsText" v-model="finalSale" :label="text('finalSale')" />
-      <UButton
-        color="neutral"
-        variant="outline"
-        icon="i-lucide-plus"
-        :disabled="rows.length >= 20"
-        @click="rows.push(rowOf({}, locale))"
-      >
+      <SecondaryButton icon="i-lucide-plus" :disabled="rows.length >= 20" @click="rows.push(rowOf({}, locale))">
         {{ text('add') }}
-      </UButton>
-      <UButton
+      </SecondaryButton>
+      <SecondaryButton
         v-if="giftRows.length > 0"
-        color="neutral"
-        variant="outline"
         class="ml-2"
         @click="rows.push(...giftRows.map((row) => ({ ...row })))"
       >
         {{ text('addGift') }}
-      </UButton>
+      </SecondaryButton>
     </template>
     <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
   </FormSection>
