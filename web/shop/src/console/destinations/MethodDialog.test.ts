@@ -32,12 +32,13 @@ function open(method: Method | null, methods: Method[], lost = 0) {
   })
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en }, missingWarn: false, fallbackWarn: false })
   const stubs = { Modal: { template: '<div><slot name="body" /></div>' }, SurchargeFields: true, ActionErrors: true, RouterLink: true }
-  const page = mount(MethodDialog, { props: { zone, method, methods }, global: { plugins: [i18n, [urql, client]], stubs } })
-  return { page, sent, save: () => page.get('form').trigger('submit') }
+  const onDone = vi.fn()
+  const page = mount(MethodDialog, { props: { zone, method, methods }, attrs: { onDone }, global: { plugins: [i18n, [urql, client]], stubs } })
+  return { page, sent, onDone, save: () => page.get('form').trigger('submit') }
 }
 
 it('closes the places of a new method to the cheaper ones, and adds it once if that needs a second try', async () => {
-  const { page, sent, save } = open(null, [methodOf('Standard', '4.90'), methodOf('Express', '19.00')], 1)
+  const { page, sent, onDone, save } = open(null, [methodOf('Standard', '4.90'), methodOf('Express', '19.00')], 1)
   await page.get('[name=name]').setValue('Islands')
   await page.get('[name=price]').setValue('14.90')
   await (await vi.waitUntil(() => page.findAll('select')[0])).setValue('PM')
@@ -45,16 +46,16 @@ it('closes the places of a new method to the cheaper ones, and adds it once if t
   await save()
   await vi.waitUntil(() => page.getComponent({ name: 'ActionErrors' }).props('fault'))
   await save()
-  await vi.waitUntil(() => page.emitted('done'))
+  await vi.waitFor(() => expect(onDone).toHaveBeenCalledOnce())
   expect(sent).toMatchObject([{ countryCode: 'ES', regions: ['PM'] }, { id: 'Islands' }, { id: 'Standard', excludedRegions: ['PM'] }])
 })
 
 it('moves the exclusions with an edit, and warns of a place without a method', async () => {
   const islands = methodOf('Islands', '14.90', { postalCodes: ['07*', '35*'] })
-  const { page, sent, save } = open(islands, [methodOf('Standard', '4.90', { excludedPostalCodes: ['07*', '35*', '51*'] }), islands])
+  const { page, sent, onDone, save } = open(islands, [methodOf('Standard', '4.90', { excludedPostalCodes: ['07*', '35*', '51*'] }), islands])
   await page.get('[name=postalCodes]').setValue('07*, 38*')
   expect(page.get('[role=status]').text()).toMatch(/order: 51\*$/)
   await save()
-  await vi.waitUntil(() => page.emitted('done'))
+  await vi.waitFor(() => expect(onDone).toHaveBeenCalledOnce())
   expect(sent).toMatchObject([{ postalCodes: ['07*', '38*'] }, { id: 'Standard', excludedPostalCodes: ['07*', '51*', '38*'] }])
 })

@@ -19,9 +19,9 @@ const props = defineProps<{
   empty?: Empty
   selection?: Selection<Row>
 }>()
+const emit = defineEmits<{ sort: [sorting: Sorting] }>()
 /** The keys of the selected rows, which may include those of other pages. */
 const selected = defineModel<readonly string[]>('selected')
-const emit = defineEmits<{ sort: [sorting: Sorting] }>()
 defineSlots<{ [column: string]: (scope: { row: Row }) => unknown }>()
 
 const SKELETON_ROWS = 8

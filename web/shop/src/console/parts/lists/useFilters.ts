@@ -1,5 +1,4 @@
-import { computed, proxyRefs } from 'vue'
-import type { Ref } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { LocationQueryRaw } from 'vue-router'
 
@@ -44,9 +43,11 @@ export function useFilters<Name extends string = never>(...names: Name[]) {
   const retype = (changes: Partial<Filters>) => router.replace(withChanges(changes))
 
   function modelsOf(navigate: typeof change) {
-    const modelOf = (name: Name): Ref<string> =>
-      computed<string>({ get: () => filters.value[name], set: (value) => navigate({ [name]: value } as Partial<Filters>) })
-    return proxyRefs(Object.fromEntries(names.map((name) => [name, modelOf(name)]))) as Record<Name, string>
+    const models = {} as Record<Name, string>
+    for (const name of names) {
+      Object.defineProperty(models, name, { get: () => filters.value[name], set: (value) => navigate({ [name]: value } as Partial<Filters>) })
+    }
+    return models
   }
 
   return {
