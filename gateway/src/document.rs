@@ -337,6 +337,18 @@ mod tests {
         assert_eq!(refused(&name(201)).as_deref(), Some("TOKEN_LIMIT_EXCEEDED"));
     }
 
+    /// Splits source code at its quotes.
+    fn quoted(code: &str) -> Vec<&str> {
+        code.splitn(5, ['`', '\'']).collect()
+    }
+
+    /// Returns the document of the console's `mutation(name, fields)`.
+    fn mutation(arguments: &str) -> String {
+        let parts = quoted(arguments);
+        let fields = if parts[2].starts_with(')') { "" } else { parts[3] };
+        format!("mutation($input: Input!) {{ {}(input: $input) {{ {fields} userErrors {{ code }} }} }}", parts[1])
+    }
+
     /// Collects the GraphQL documents from the web app's `documents.ts` files.
     fn texts_of_the_web_app(folder: &Path) -> Vec<String> {
         let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
@@ -344,7 +356,8 @@ mod tests {
             true => texts_of_the_web_app(&path),
             false if path.ends_with("documents.ts") => {
                 let file = std::fs::read_to_string(path).unwrap();
-                file.split("graphql(").skip(1).map(|call| call.split(['`', '\'']).nth(1).unwrap().to_owned()).collect()
+                let written = file.split("graphql(").skip(1).map(|call| quoted(call)[1].to_owned());
+                written.chain(file.split(" mutation(").skip(1).map(mutation)).collect()
             }
             false => Vec::new(),
         });

@@ -59,11 +59,10 @@ extended_filter() { grep -vE '^(#|$)' "$root/cli/tests/extended.txt" | sed 's/.*
 
 # nextest reads .config/nextest.toml, which has the timeouts and the limits on parallel tests.
 rust_tests() (
-    local profile=default threads=$((4 * $(getconf _NPROCESSORS_ONLN) + 1))
-    [ "${CI:-}" != true ] || profile=ci
+    local threads=$((4 * $(getconf _NPROCESSORS_ONLN) + 1))
     # Most tests spend much of their time waiting. More than 16 could use up the shared PostgreSQL's connections.
     cd "$root" && NEXTEST_TEST_THREADS=$((threads < 16 ? threads : 16)) \
-        cargo nextest run --profile "$profile" --cargo-profile "$test_profile" --workspace --locked "$@"
+        cargo nextest run --cargo-profile "$test_profile" --workspace --locked "$@"
 )
 
 # Call it in a subshell. Only --workspace selects the same features as ./prost up.

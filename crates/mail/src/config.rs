@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use include_dir::Dir;
 use lettre::message::Mailbox;
@@ -21,12 +22,15 @@ use crate::templates::Templates;
 
 /// Emails per second to a server on another machine, by default. Most providers allow no more.
 const DEFAULT_RATE: u32 = 10;
+const LEASE_RENEWAL: Duration = Duration::from_secs(20);
 
 /// Email configuration: SMTP server, sender and templates.
 pub struct MailConfig {
     pub(crate) server: Server,
     pub(crate) from: Mailbox,
     pub(crate) texts: Templates,
+    /// Interval between renewals of the lease on the emails that are being sent.
+    pub lease_renewal: Duration,
 }
 
 impl MailConfig {
@@ -52,7 +56,7 @@ impl MailConfig {
             let expected = format!("a directory of valid email templates; {wrong}");
             ConfigError::invalid("MAIL_TEMPLATES", templates.unwrap_or_default(), expected)
         })?;
-        Ok(Some(MailConfig { server, from, texts }))
+        Ok(Some(MailConfig { server, from, texts, lease_renewal: LEASE_RENEWAL }))
     }
 
     /// Returns the mail server's name or IP address.

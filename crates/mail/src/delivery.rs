@@ -31,8 +31,6 @@ const RECORD_ATTEMPTS: u32 = 30;
 const POSTPONED_AT_ONCE: i64 = 1000;
 /// Lease on a batch. It is renewed while the batch is being sent, and expires after a crash.
 const LEASE: Duration = Duration::from_secs(6 * 60);
-/// Interval between renewals of the lease.
-const RENEWAL_INTERVAL: Duration = Duration::from_secs(20);
 /// Interval between polls of the table.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The pause after a batch that was not full, because more emails are likely to follow.
@@ -163,7 +161,7 @@ impl Delivery {
         let work = async { tokio::join!(self.send_all(config, batch, results), self.record_all(received, lease)) };
         let (outage, sent) = tokio::select! {
             (outage, sent) = work => (outage, sent?),
-            never = self.renew(&ids, lease) => match never {},
+            never = self.renew(&ids, lease, config.lease_renewal) => match never {},
         };
         if sent > 0 {
             *pause = SHORTEST_PAUSE;
@@ -270,9 +268,9 @@ impl Delivery {
     }
 
     /// Keeps renewing a lease, so that no other process sends the emails while the server is slow.
-    async fn renew(&self, ids: &[Uuid], lease: Uuid) -> Infallible {
+    async fn renew(&self, ids: &[Uuid], lease: Uuid, interval: Duration) -> Infallible {
         loop {
-            sleep(RENEWAL_INTERVAL).await;
+            sleep(interval).await;
             let renewed = async { table::renew(&self.database.write_autocommit().await?, ids, lease, LEASE).await };
             if let Err(error) = renewed.await {
                 tracing::warn!(service = self.service, %error, "cannot renew the lease on emails; will retry");

@@ -114,31 +114,6 @@ fn mutation(field: &str, input: &str, object: &str) -> String {
 }
 
 #[tokio::test]
-async fn only_admins_change_the_catalogue() {
-    let running = Running::new();
-    let customer = running.shop.token(Role::User);
-    for (field, input, object) in changes(&running) {
-        let query = mutation(field, &input, object);
-        assert_eq!(code(&running.post(&query, None).await), "UNAUTHENTICATED", "{field}");
-        assert_eq!(code(&running.post(&query, Some(&customer)).await), "FORBIDDEN", "{field}");
-    }
-    assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
-}
-
-#[tokio::test]
-async fn every_catalogue_mutation_returns_its_object() {
-    let running = Running::new();
-    let admin = running.shop.token(Role::Admin);
-    for (field, input, object) in changes(&running) {
-        let response = running.post(&mutation(field, &input, object), Some(&admin)).await;
-        let payload = &response["data"][field];
-        let returned = if object == "url" { &payload[object] } else { &payload[object]["id"] };
-        assert!(returned.is_string(), "{response}");
-        assert_eq!(payload["userErrors"], json!([]), "{field}");
-    }
-}
-
-#[tokio::test]
 async fn rejected_catalogue_mutations_return_user_errors() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);

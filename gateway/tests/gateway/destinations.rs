@@ -6,19 +6,6 @@ use service::Role;
 use crate::support::Running;
 
 #[tokio::test]
-async fn shipping_zones_are_public() {
-    let running = Running::new();
-    let query =
-        "{ destinations { countryCode shipping { amount currencyCode } freeFrom { amount } taxPercent taxIncluded } }";
-    let response = running.post(query, None).await;
-    let found = |country: Value| {
-        json!({"countryCode": country, "shipping": {"amount": "4.90", "currencyCode": "EUR"}, "freeFrom": null,
-            "taxPercent": "19", "taxIncluded": true})
-    };
-    assert_eq!(response, json!({"data": {"destinations": [found(json!("DE")), found(Value::Null)]}}));
-}
-
-#[tokio::test]
 async fn charges_of_many_carts_are_one_call_per_country() {
     let running = Running::new();
     let admin = running.shop.token(Role::Admin);

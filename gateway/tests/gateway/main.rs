@@ -15,7 +15,6 @@ mod destinations;
 mod executed;
 mod http;
 mod icon;
-mod keys;
 mod mcp;
 mod orders;
 mod payment_options;

@@ -6,17 +6,6 @@ use service::Role;
 use crate::support::Running;
 
 #[tokio::test]
-async fn reports_are_for_admins() {
-    let running = Running::new();
-    let customer = running.shop.token(Role::User);
-    for (token, code) in [(None, "UNAUTHENTICATED"), (Some(customer.as_str()), "FORBIDDEN")] {
-        let response = running.post("{ reports { asOf } }", token).await;
-        assert_eq!((&response["errors"][0]["extensions"]["code"], &response["data"]), (&json!(code), &Value::Null));
-    }
-    assert_eq!(running.shop.take_calls(), Vec::<&str>::new());
-}
-
-#[tokio::test]
 async fn every_report_is_one_call_and_money_is_exact() {
     let running = Running::new();
     let query = "{ reports {

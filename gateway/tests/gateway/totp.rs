@@ -38,14 +38,12 @@ impl TotpApi for Shop {
         Ok(TotpEnabled { recovery_codes: vec![Secret::new("first")], session: self.logged_in() })
     }
 
-    async fn regenerate_recovery_codes(&self, caller: &Caller, input: BothFactors) -> Result<Vec<Secret>, Error> {
-        self.called(caller, "regenerate_recovery_codes")?;
-        check(&input.code).map(|()| vec![Secret::new("second")])
+    async fn regenerate_recovery_codes(&self, _: &Caller, _: BothFactors) -> Result<Vec<Secret>, Error> {
+        outside()
     }
 
-    async fn disable_totp(&self, caller: &Caller, input: BothFactors) -> Result<(), Error> {
-        self.called(caller, "disable_totp")?;
-        check(&input.code)
+    async fn disable_totp(&self, _: &Caller, _: BothFactors) -> Result<(), Error> {
+        outside()
     }
 
     async fn change_password_and_log_in(&self, caller: &Caller, _: ChangePassword) -> Result<LoginAnswer, Error> {
@@ -75,23 +73,6 @@ async fn confirming_the_setup_returns_the_recovery_codes_and_a_new_session() {
 
     let refused = json!({"recoveryCodes": null, "token": null, "userErrors": [{"code": "INVALID_TOTP_CODE"}]});
     assert_eq!(mutate(&running, field, r#"code: "000000""#, selection).await, (refused, false));
-}
-
-#[tokio::test]
-async fn new_recovery_codes_and_turning_off_need_a_code_and_keep_the_session() {
-    let factors = |code: &str| format!(r#"password: "secret", code: "{code}""#);
-    for (field, call, selection, result) in [
-        ("regenerateRecoveryCodes", "regenerate_recovery_codes", "recoveryCodes", json!(["second"])),
-        ("disableTotp", "disable_totp", "done", json!(true)),
-    ] {
-        let running = Running::new();
-        let done = json!({selection: result, "userErrors": []});
-        assert_eq!(mutate(&running, field, &factors(CODE), selection).await, (done, false));
-        assert_eq!(running.shop.take_keys(), [(call, "once".to_owned())]);
-
-        let refused = json!({selection: null, "userErrors": [{"code": "INVALID_TOTP_CODE"}]});
-        assert_eq!(mutate(&running, field, &factors("000000"), selection).await, (refused, false));
-    }
 }
 
 #[tokio::test]

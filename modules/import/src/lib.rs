@@ -57,6 +57,7 @@ pub struct Imports {
     shop: CurrentShop,
     products: Arc<Products>,
     hosts: Hosts,
+    crawl_pause: Duration,
     public_client: GuardedClient,
     unrestricted_client: GuardedClient,
     owners: OnceLock<Owners>,
@@ -67,11 +68,17 @@ pub struct Imports {
 impl Imports {
     /// Creates an importer for this catalogue. The jobs that it starts may download from `hosts`.
     pub fn new(products: Arc<Products>, hosts: Hosts) -> Arc<Imports> {
+        Imports::with_crawl_pause(products, hosts, shopify::PAUSE)
+    }
+
+    /// As [`Imports::new`], with this pause before each request to a Shopify storefront.
+    pub fn with_crawl_pause(products: Arc<Products>, hosts: Hosts, crawl_pause: Duration) -> Arc<Imports> {
         Arc::new(Imports {
             database: products.database().clone(),
             shop: products.config().shop.clone(),
             products,
             hosts,
+            crawl_pause,
             public_client: GuardedClient::new(Hosts::Public, HTTP),
             unrestricted_client: GuardedClient::new(Hosts::Any, HTTP),
             owners: OnceLock::new(),

@@ -19,7 +19,7 @@ pub use self::read::read;
 use crate::woocommerce::{Failure, Setback, in_time, json};
 
 /// The pause before a request. Shopify throttles a crawl without one after about 20 requests.
-const PAUSE: Duration = Duration::from_millis(500);
+pub const PAUSE: Duration = Duration::from_millis(500);
 /// For 250 products with their descriptions.
 const MAX_PAGE_BYTES: usize = 32 << 20;
 const MAX_PAGES: u32 = 1000;
@@ -90,8 +90,13 @@ impl Crawl {
         self.pending.is_empty()
     }
 
-    /// Requests the next page. Returns it with the number of its records.
-    pub async fn next(&mut self, client: &GuardedClient, site: &str) -> Result<(Response, usize), Failure> {
+    /// Requests the next page after a pause, which grows with throttling. Returns it with the number of its records.
+    pub async fn next(
+        &mut self,
+        client: &GuardedClient,
+        site: &str,
+        pause: Duration,
+    ) -> Result<(Response, usize), Failure> {
         let (route, page) =
             self.pending.last().cloned().ok_or_else(|| Failure::Permanent(Error::internal("the fetch has ended")))?;
         let path = match &route {
@@ -104,7 +109,7 @@ impl Crawl {
             Route::Articles(path) => path.clone(),
             Route::Feed(blog) => format!("/blogs/{blog}.atom?page={page}"),
         };
-        tokio::time::sleep(PAUSE * (1 + self.throttled.min(3))).await;
+        tokio::time::sleep(pause * (1 + self.throttled.min(3))).await;
         let (origin, body) =
             in_time(self.get(client, format!("{}{path}", self.origin.as_deref().unwrap_or(site)))).await?;
         let mut records = match body.as_deref().map(|body| parse(&route, body)) {

@@ -33,7 +33,9 @@ fn config(url: &str) -> MailConfig {
 
 fn mailer(url: &str) -> Arc<Mailer> {
     let shop = CurrentShop::from(Shop::default());
-    Mailer::new(config(url), shop)
+    let mut config = config(url);
+    config.lease_renewal = Duration::from_millis(500);
+    Mailer::new(config, shop)
 }
 
 /// Email addresses of the open accounts.

@@ -136,7 +136,6 @@ async fn a_slow_acknowledgement_outlasts_the_lease_and_a_shutdown() {
     let delivery = service.deliver_until(&url, &shutdown);
     let mut peer = accept_until(&listener, ".").await;
 
-    // The first renewal comes after 20 s, so the acknowledgement is at least that late.
     service.let_time_pass().await;
     eventually(Duration::from_secs(60), async || match service.due().await {
         0 => Ok(()),

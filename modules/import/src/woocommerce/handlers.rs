@@ -57,7 +57,8 @@ impl WooCommerceApi for Imports {
         }
         let (mut retry_after_seconds, mut retry_reason) = (0, None);
         while !fetch.progress.is_complete() {
-            let (mut lines, setback) = Box::pin(next_pages(client, connection.as_ref(), &mut fetch)).await?;
+            let (mut lines, setback) =
+                Box::pin(next_pages(client, connection.as_ref(), &mut fetch, self.crawl_pause)).await?;
             let retry = setback.map(|setback| (fetch.progress.fail(&setback), setback.reason));
             if fetch.progress.is_complete() {
                 let Progress { total, root, missing, .. } = fetch.progress.clone();
@@ -99,10 +100,11 @@ async fn next_pages(
     client: &GuardedClient,
     connection: Option<&Connection<'_>>,
     fetch: &mut Fetch,
+    crawl_pause: Duration,
 ) -> Result<(String, Option<Setback>), Error> {
     let (mut lines, mut failure) = (String::new(), None);
     if let Some(crawl) = &mut fetch.progress.storefront {
-        match crawl.next(client, &fetch.url).await {
+        match crawl.next(client, &fetch.url, crawl_pause).await {
             Ok((response, records)) => {
                 fetch.progress.count(records);
                 lines = serde_json::json!([List::Storefront, 0, response]).to_string() + "\n";

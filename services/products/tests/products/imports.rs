@@ -53,7 +53,10 @@ impl Importer {
     }
 
     fn with_hosts(self, hosts: Hosts) -> Importer {
-        Importer { imports: Imports::new(self.shop.products.clone(), hosts), ..self }
+        Importer {
+            imports: Imports::with_crawl_pause(self.shop.products.clone(), hosts, std::time::Duration::ZERO),
+            ..self
+        }
     }
 
     fn start_worker(&self) {

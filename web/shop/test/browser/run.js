@@ -1,9 +1,5 @@
 // Runs the browser tests: the basic tier (`basic/`), every other file with `--extended`, or the files named as arguments.
-//
-// An intermittent failure is a defect. But CI machines are often shared, so with CI=true a file with a failure runs once
-// more at the end, with its own shop, as the Rust tests do. If it passes then, its failures are reported as FLAKY.
 import { readdirSync, statSync } from 'node:fs'
-import { relative } from 'node:path'
 import process, { argv, env } from 'node:process'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
@@ -63,10 +59,5 @@ async function failuresWithSharedShop(files) {
 const files = selectedFiles(argv.slice(2))
 const isSharing = files.length > 1 && !env.SHOP
 const deleteTemplate = isSharing ? await createTemplate() : undefined
-let failures = await (isSharing ? failuresWithSharedShop(files) : failuresOf(files)).finally(deleteTemplate)
-if (failures.length > 0 && env.CI === 'true') {
-  const first = failures
-  failures = await failuresOf([...new Set(first.map(({ file }) => file))])
-  if (failures.length === 0) for (const { name, file } of first) console.log(`FLAKY ${relative(here, file)}: ${name}`)
-}
+const failures = await (isSharing ? failuresWithSharedShop(files) : failuresOf(files)).finally(deleteTemplate)
 process.exitCode = failures.length > 0 ? 1 : 0

@@ -41,9 +41,10 @@ it('shows an error in place of the rows and the next page, and retries', async (
   expect(refresh).toHaveBeenCalledOnce()
 })
 
-it('can keep its rows after an error', () => {
-  expect(show({ rows, error }, { keepRowsOnError: true }).find('[role=alert]').exists()).toBe(false)
-  expect(show({ error }, { keepRowsOnError: true }).find('[role=alert]').exists()).toBe(true)
+it('can keep its rows below an error', () => {
+  const page = show({ rows, error }, { keepRowsOnError: true })
+  expect(page.find('[role=alert]').exists()).toBe(true)
+  expect(page.findAll('tbody tr')).toHaveLength(rows.length)
 })
 
 it('selects rows, and keeps the selection of other pages', async () => {

@@ -25,7 +25,7 @@ const props = defineProps<{
   label?: string
   rowKey?: (row: Row) => string
   selection?: Selection<Row>
-  /** An error shows only if there are no rows. */
+  /** An error shows above the rows that were loaded before it, and not in their place. */
   keepRowsOnError?: boolean
   /** The previous rows do not stay while others load. */
   clearOnLoad?: boolean
@@ -47,7 +47,7 @@ defineSlots<
 >()
 
 const rows = computed(() => (props.clearOnLoad && props.list.fetching ? [] : props.list.rows))
-const fault = computed(() => (props.keepRowsOnError && rows.value.length > 0 ? undefined : props.list.error))
+const showsRows = computed(() => !props.list.error || (props.keepRowsOnError && rows.value.length > 0))
 </script>
 
 <template>
@@ -55,8 +55,8 @@ const fault = computed(() => (props.keepRowsOnError && rows.value.length > 0 ? u
     <template v-if="$slots.buttons" #default><slot name="buttons" /></template>
   </PageHead>
   <slot name="above" />
-  <FaultNotice v-if="fault" :fault="fault" @retry="list.refresh()" />
-  <template v-else>
+  <FaultNotice v-if="list.error" :fault="list.error" :class="{ 'mb-4': showsRows }" @retry="list.refresh()" />
+  <template v-if="showsRows">
     <DataTable
       v-if="columns"
       v-model:selected="selected"
@@ -76,5 +76,5 @@ const fault = computed(() => (props.keepRowsOnError && rows.value.length > 0 ? u
     <EmptyList v-else-if="empty" :empty="empty" />
     <slot name="below" />
   </template>
-  <PageTurner v-if="paging" :paging="paging" :next="fault ? null : list.next" />
+  <PageTurner v-if="paging" :paging="paging" :next="list.error ? null : list.next" />
 </template>
