@@ -6,8 +6,10 @@ case " $* " in
     case "$*" in *debug-assertions=*) ;; *) set -- "$@" -C debug-assertions=off ;; esac
     set -- "$@" -C opt-level=0
     ;;
-*' --crate-name prost '*' --crate-type bin '*' overflow-checks=on '*)
-    # The `test` profile's binary. Tests start it thousands of times, and at a fixed address it needs no relocation.
+esac
+case " $* " in
+*' --test '* | *' --crate-name prost '*' --crate-type bin '*' overflow-checks=on '*)
+    # Tests and the `test` profile's binary start thousands of times, and at a fixed address they need no relocation.
     [ "$(uname -sm)" != 'Linux x86_64' ] || set -- "$@" -C relocation-model=static
     ;;
 esac

@@ -181,13 +181,13 @@ fn mutants(names: &[String], folder: &Path) -> io::Result<bool> {
     let copy = Copy::make(folder)?;
     let mut chosen: Vec<&Mutant> =
         all.iter().filter(|mutant| names.is_empty() || names.contains(&mutant.name)).collect();
-    // Mutants of one package in a row rebuild less.
+    // Mutants of one binary in a row rebuild less.
     chosen.sort_by_key(|mutant| &mutant.killer);
     eprintln!("{} mutants; first checking that their tests pass on unmodified code", chosen.len());
     let killers: BTreeSet<_> = chosen.iter().map(|mutant| &mutant.killer).collect();
     for killer in killers {
         if !copy.passes(killer)? {
-            return Err(io::Error::other(format!("{} {} fails without any mutant", killer.package, killer.test)));
+            return Err(io::Error::other(format!("{} {} fails without any mutant", killer.binary, killer.test)));
         }
     }
     let mut caught = 0;

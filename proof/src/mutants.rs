@@ -30,11 +30,9 @@ pub struct Mutant {
     pub killer: Killer,
 }
 
-/// The test that must catch a mutant, identified by package, test binary and path.
+/// The test that must catch a mutant, identified by test binary and path.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Killer {
-    /// The package.
-    pub package: String,
     /// The test binary's name.
     pub binary: String,
     /// The test's path within the binary.
@@ -53,7 +51,7 @@ pub enum MutantResult {
 }
 
 impl Mutant {
-    /// Reads a patch file: the header lines `Breaks: …` and `Caught by: PACKAGE BINARY TEST`, then the diff.
+    /// Reads a patch file: the header lines `Breaks: …` and `Caught by: BINARY TEST`, then the diff.
     ///
     /// Errors: the file cannot be read, or its header is malformed.
     pub fn read(file: &Path) -> io::Result<Mutant> {
@@ -62,15 +60,11 @@ impl Mutant {
         let killer = line("Caught by:").map(|words| words.split_whitespace().collect::<Vec<_>>());
         let name = file.file_stem().and_then(|stem| stem.to_str());
         match (name, line("Breaks:"), killer.as_deref()) {
-            (Some(name), Some(breaks), Some([package, binary, test])) => Ok(Mutant {
+            (Some(name), Some(breaks), Some([binary, test])) => Ok(Mutant {
                 name: name.to_owned(),
                 file: file.to_owned(),
                 breaks: breaks.to_owned(),
-                killer: Killer {
-                    package: (*package).to_owned(),
-                    binary: (*binary).to_owned(),
-                    test: (*test).to_owned(),
-                },
+                killer: Killer { binary: (*binary).to_owned(), test: (*test).to_owned() },
             }),
             _ => Err(io::Error::other(format!(
                 "{}: missing or malformed `Breaks:` or `Caught by:` line",
@@ -139,7 +133,7 @@ impl Copy {
         let mut command = self.cargo(killer);
         let list = command.args(["--", "--exact", "--list", &killer.test]).output()?;
         if list.status.success() && !String::from_utf8_lossy(&list.stdout).contains(&killer.test) {
-            return Err(io::Error::other(format!("{} has no test {}", killer.package, killer.test)));
+            return Err(io::Error::other(format!("{} has no test {}", killer.binary, killer.test)));
         }
         let mut command = self.cargo(killer);
         let mut child = command.args(["--", "--exact", &killer.test]).stdout(Stdio::null()).process_group(0).spawn()?;

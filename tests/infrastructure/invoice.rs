@@ -1,6 +1,4 @@
 //! Tests of the XML and PDF, with the official Factur-X rules as an independent check.
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![allow(clippy::unwrap_used)]
 
 mod samples;
 
@@ -23,7 +21,7 @@ async fn validate(folder: &Path) -> Value {
         packages.push(python::package("the Factur-X validator", requirement, &progress).await.unwrap());
     }
     let mut python = tokio::process::Command::new("python3");
-    python.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/documents/validate.py")).arg(folder);
+    python.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/infrastructure/invoice/validate.py")).arg(folder);
     let output = python.env("PYTHONPATH", std::env::join_paths(packages).unwrap()).output().await.unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).unwrap()
@@ -31,7 +29,7 @@ async fn validate(folder: &Path) -> Value {
 
 /// A German invoice that release 0.2.0 issued before a supply abroad.
 fn version_1_advance() -> Invoice {
-    let mut stored: Value = serde_json::from_str(include_str!("version-1.json")).unwrap();
+    let mut stored: Value = serde_json::from_str(include_str!("invoice/version-1.json")).unwrap();
     (stored["language"], stored["delivered_on"]) = (json!("de"), Value::Null);
     stored["ship_to"]["country_code"] = json!("AT");
     serde_json::from_value(stored).unwrap()
@@ -45,7 +43,7 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
     fs::create_dir_all(&folder).unwrap();
     let save = |name: &str, bytes: &[u8]| fs::write(folder.join(name), bytes).unwrap();
     let renderer = Renderer::new();
-    let logo = Logo::from_file(include_bytes!("logo.png")).unwrap();
+    let logo = Logo::from_file(include_bytes!("invoice/logo.png")).unwrap();
     let mut expected = Vec::new();
     for (name, invoice, amounts) in samples::all() {
         save(&format!("{name}.pdf"), &renderer.pdf(&invoice, invoice.logo.as_ref().map(|_| &logo)).unwrap());
@@ -66,7 +64,10 @@ async fn documents_pass_the_official_rules_and_state_what_was_charged() {
     save("wrong-total.xml", valid.replace("GrandTotalAmount>43.12", "GrandTotalAmount>43.13").as_bytes());
     save("wrong-element.xml", valid.replace("ram:CityName", "ram:Town").as_bytes());
     save("version-1.pdf", &renderer.pdf(&version_1_advance(), None).unwrap());
-    save("stored.pdf", &renderer.pdf(&serde_json::from_str(include_str!("version-1.json")).unwrap(), None).unwrap());
+    save(
+        "stored.pdf",
+        &renderer.pdf(&serde_json::from_str(include_str!("invoice/version-1.json")).unwrap(), None).unwrap(),
+    );
     save("dinar.pdf", &renderer.pdf(&samples::in_currency("KWD", 1_100, 100), None).unwrap());
 
     let results = validate(&folder).await;
@@ -151,7 +152,7 @@ fn only_a_number_with_a_country_prefix_is_a_vat_id() {
 
 #[test]
 fn a_stored_document_always_gives_the_same_pdf() {
-    let stored: Invoice = serde_json::from_str(include_str!("version-1.json")).unwrap();
+    let stored: Invoice = serde_json::from_str(include_str!("invoice/version-1.json")).unwrap();
     assert_eq!(stored, Invoice { version: 1, paid_on: None, ..samples::order() });
     assert!(Renderer::new().pdf(&stored, None).unwrap() == Renderer::new().pdf(&stored, None).unwrap());
     assert!(!xml(&version_1_advance()).unwrap().contains("geliefert"));

@@ -21,13 +21,13 @@ mod traces;
 macro_rules! on_every_transport {
     ($($module:ident::$case:ident,)*) => {
         mod direct {
-            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Direct).await })*
+            $(#[tokio::test] async fn $case() { super::$module::$case(crate::messaging::harness::Kind::Direct).await })*
         }
         mod relayed {
-            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Relayed).await })*
+            $(#[tokio::test] async fn $case() { super::$module::$case(crate::messaging::harness::Kind::Relayed).await })*
         }
         mod rabbit {
-            $(#[tokio::test] async fn $case() { super::$module::$case(crate::harness::Kind::Rabbit).await })*
+            $(#[tokio::test] async fn $case() { super::$module::$case(crate::messaging::harness::Kind::Rabbit).await })*
         }
     };
 }

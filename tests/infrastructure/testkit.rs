@@ -131,3 +131,27 @@ async fn a_half_open_connection_stays_silent_for_ever() {
     proxy.pass();
     assert!(tokio::time::timeout(SILENCE, say(&mut stream, 3)).await.is_err());
 }
+
+#[test]
+fn a_reused_database_has_the_templates_rows_unless_its_schema_was_changed() {
+    // No other test has this template.
+    let tables =
+        format!("CREATE TABLE things (id serial); INSERT INTO things DEFAULT VALUES -- {}\n", uuid::Uuid::now_v7());
+    let deploy = [testkit::foundation_with("users", "users", &tables)];
+    let next_test = |change: &str| {
+        tokio::runtime::Runtime::new().unwrap().block_on(async {
+            let db = TestDatabase::reused(&deploy).await;
+            let owner = db.owner().await;
+            owner.batch_execute("INSERT INTO users.things DEFAULT VALUES").await.unwrap();
+            let ids = owner.query_one("SELECT array_agg(id ORDER BY id) FROM users.things", &[]).await.unwrap();
+            assert_eq!(ids.get::<_, Vec<i32>>(0), [1, 2]);
+            owner.batch_execute(change).await.unwrap();
+            db.owner_url().to_owned()
+        })
+    };
+    // The server frees a database a moment after its test's runtime has ended, so the next test may get another.
+    let urls: Vec<String> = (0..5).map(|_| next_test("DELETE FROM users.things")).collect();
+    assert!(urls.iter().collect::<std::collections::HashSet<_>>().len() < urls.len(), "{urls:?}");
+    let changed = next_test("ALTER TABLE users.things ADD name text");
+    assert!((0..3).all(|_| next_test("") != changed));
+}

@@ -1,8 +1,6 @@
 //! Tests that the AsyncAPI document is up to date, valid and complete, and that its schemas accept what the code
 //! accepts.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-
 mod channels;
 mod generator;
 mod messages;
@@ -21,7 +19,7 @@ use serde_json::{Map, Value, json};
 fn the_committed_document_is_up_to_date() {
     let generated = serde_json::to_string_pretty(&generator::document()).unwrap() + "\n";
     if std::env::var_os("UPDATE_SCHEMA").is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/asyncapi.json");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/asyncapi.json");
         std::fs::write(path, generated).unwrap();
     } else {
         assert!(asyncapi::DOCUMENT == generated, "docs/asyncapi.json is out of date; run ./prost generate");
@@ -35,7 +33,7 @@ fn committed() -> Value {
 
 #[test]
 fn the_document_is_asyncapi_3() {
-    let specification: Value = serde_json::from_str(include_str!("data/asyncapi-3.0.0.schema.json")).unwrap();
+    let specification: Value = serde_json::from_str(include_str!("asyncapi/data/asyncapi-3.0.0.schema.json")).unwrap();
     let specification = jsonschema::options().with_draft(Draft::Draft7).build(&specification).unwrap();
     let document = committed();
     let found: Vec<String> = specification.iter_errors(&document).map(|error| error.to_string()).collect();

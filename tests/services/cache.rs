@@ -1,7 +1,5 @@
 //! Cache consistency under concurrent reads and writes: a read is never older than the last acknowledged write.
 
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};

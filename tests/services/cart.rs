@@ -1,9 +1,8 @@
 //! Integration tests of the cart service, with a real database and real messages.
 
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests read JSON independently of the shop")]
-
 mod app_prices;
 mod checkout;
+mod client;
 mod consumers;
 mod destinations;
 mod discounts;

@@ -1,10 +1,6 @@
 //! Integration tests of the gateway against in-memory fake services: requests, responses and the number of service
 //! calls. The end-to-end tests cover the gateway with the real services.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![allow(clippy::disallowed_macros, reason = "`derives` compares our macros with async-graphql's")]
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 mod api_keys;
 mod catalogue;
 mod checklist;

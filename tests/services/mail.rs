@@ -1,7 +1,5 @@
 //! Email delivery tests, with a real database and SMTP server.
 
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,8 +20,8 @@ use uuid::Uuid;
 mod overrides;
 mod smtp;
 
-const TABLE: &str = include_str!("../../../../services/orders/migrations/0017_mails.up.sql");
-static TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/tests/templates");
+const TABLE: &str = include_str!("../../services/orders/migrations/0017_mails.up.sql");
+static TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/services/mail/templates");
 
 fn config(url: &str) -> MailConfig {
     let env =
@@ -69,7 +67,7 @@ struct Service {
 
 impl Service {
     async fn new(addresses: &[&'static str]) -> Service {
-        let db = TestDatabase::new(&[foundation_with("orders", "orders", TABLE)]).await;
+        let db = TestDatabase::reused(&[foundation_with("orders", "orders", TABLE)]).await;
         let accounts = addresses.iter().map(|address| (UserId::new(), *address)).collect();
         Service { database: db.database("orders", "orders"), accounts: Arc::new(Accounts(accounts)), _db: db }
     }

@@ -1,15 +1,13 @@
 //! Integration tests of the orders service, with a real PostgreSQL, real messaging, a cart service over HTTP and
 //! simulated events from other services.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 mod addresses;
 mod batches;
 mod books;
 mod breakdown;
 mod changes;
 mod charges;
+mod client;
 mod commands;
 mod declines;
 mod digital;

@@ -1,8 +1,5 @@
 //! Integration tests of the payments service on a real PostgreSQL, acting as the order saga and as an admin.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![allow(clippy::unwrap_used, reason = "in a test it is the assertion")]
-
 mod accounts;
 mod app_panels;
 mod app_payments;

@@ -1,12 +1,10 @@
 //! Integration tests of the products service on a real database: stored data, events and responses.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 mod caching;
 mod catalogue;
 mod category_pages;
 mod category_tree;
+mod client;
 mod demo;
 mod duplicate;
 mod fields;

@@ -1,6 +1,4 @@
 //! Integration tests of the users service on a real PostgreSQL, in process and through its REST API.
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![expect(clippy::unwrap_used, reason = "in a test, a fault of the surroundings is a failed test")]
 
 mod accounts;
 mod address_book;

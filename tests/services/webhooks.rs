@@ -1,8 +1,5 @@
 //! Webhooks from the event to the receiver, managed through the REST client.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![expect(clippy::unwrap_used, reason = "a failed set-up fails the test")]
-
 mod fixture;
 
 use std::sync::atomic::Ordering;
@@ -46,7 +43,7 @@ fn is_signed_with((headers, body): &(HeaderMap, String), secret: Option<&str>) -
 
 /// Returns the JSON example under a heading of the manual.
 fn documented(heading: &str) -> Value {
-    let page = include_str!("../../../../docs/developers/webhooks.md");
+    let page = include_str!("../../docs/developers/webhooks.md");
     let (_, rest) = page.split_once(&format!("### {heading}\n\n```json")).unwrap();
     serde_json::from_str(rest.split_once("```").unwrap().0).unwrap()
 }

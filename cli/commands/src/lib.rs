@@ -2,6 +2,7 @@
 //!
 //! Data goes to stdout, progress to stderr. Exit code 0: success, 1: failure, 2: wrong usage.
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
 #![expect(clippy::disallowed_macros, reason = "the bench's baseline uses async-graphql's macros")]
 
 mod address;

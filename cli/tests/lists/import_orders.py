@@ -18,7 +18,7 @@ from typing import Any
 
 from bench import Shop
 
-SAMPLE = Path(__file__).resolve().parents[3] / "modules/import/files/tests/files/fixtures/shop/orders.csv"
+SAMPLE = Path(__file__).resolve().parents[3] / "tests/services/import_files/fixtures/shop/orders.csv"
 ADDRESS = '{fullName: "Ada Example", line1: "1 Example Street", city: "Berlin", postalCode: "10115", countryCode: "DE"}'
 
 

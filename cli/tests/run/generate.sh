@@ -24,7 +24,7 @@ run_generate() {
     use_test_servers
     # First, because the binary embeds these documents, and other files are derived from them.
     UPDATE_SCHEMA=1 openapi_tests >&2
-    (UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo_test --quiet --lib --test gateway --test document --test end_to_end \
+    (UPDATE_SCHEMA=1 INSTA_UPDATE=always cargo_test --quiet --tests \
         -- the_committed_ saga::tests::the_state_diagram) >&2
     npm_run web/shop generate >&2
 }

@@ -222,15 +222,17 @@ finish_job() {
 extended_tier() {
     local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' web_checks_job
     use_memory 8
-    prepare_tests extended_checks || return 0
-    step "Rust tests" rust_tests -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
+    # The last two are built only when they are named.
+    local targets=(--tests --test infrastructure --test proof)
+    prepare_tests extended_checks "${targets[@]}" --examples || return 0
+    step "Rust tests" rust_tests "${targets[@]}" -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
     cargo_checks >"$target/cargo-checks.log" 2>&1 &
     local cargo_checks_job=$!
     step "browser tests" browser_tests --extended
     step "documentation tests and OpenAPI documents" finish_job "$cargo_checks_job" "$target/cargo-checks.log"
     step "web types and lint" finish_job "$web_checks_job" "$target/web-checks.log"
     # Last, when nothing else runs.
-    step "Rust tests that compare response times" rust_tests -E "$timed"
+    step "Rust tests that compare response times" rust_tests --test end_to_end -E "$timed"
 }
 
 unit_tests() { step "unit tests" rust_tests --lib --bins -- --skip the_committed_schema_files; }

@@ -4,7 +4,7 @@
 //! field, and instantiate the executor for each type. The macros here generate a constant description and one `match`
 //! for each type, and this crate connects those to the library once (ADR 83).
 //!
-//! `gateway/tests/gateway/derives` compares the two on one schema. These differences are intended, and each has a test:
+//! `tests/services/gateway/derives` compares the two on one schema. These differences are intended, and each has a test:
 //!
 //! - A resolver can be a plain `fn`. `nullable`, `default = []`, tuple structs and the names of generic types are
 //!   additions. Any option that `graphql-macros` does not list is a compile error.

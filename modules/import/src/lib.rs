@@ -7,6 +7,8 @@
 //! pure planner; only the second locks and writes. On request, a second worker then downloads the images.
 //! Customers, passwords, orders and discounts go to the services that own them ([`Owners`]).
 
+#![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
+
 mod batch;
 mod catalogue;
 mod content;

@@ -55,6 +55,6 @@ fn every_hunk_matches_one_place_and_no_comment() {
 fn every_mutant_names_a_test_that_exists() {
     for mutant in every_mutant() {
         let killer = &mutant.killer;
-        assert!(exists(&killer.package, &killer.test), "{}: there is no {}", mutant.name, killer.test);
+        assert!(exists(&killer.binary, &killer.test), "{}: there is no {}", mutant.name, killer.test);
     }
 }

@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Returns a package's `tests` directory.
-fn folder_of(package: &str) -> Option<PathBuf> {
+/// Returns the directory of a test binary's sources.
+fn folder_of(binary: &str) -> Option<PathBuf> {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
-    let folders = ["crates/", "services/", ""].map(|part| PathBuf::from(format!("{root}/{part}{package}/tests")));
+    let folders = ["tests", "proof/tests"].map(|parent| PathBuf::from(format!("{root}/{parent}/{binary}")));
     folders.into_iter().find(|folder| folder.is_dir())
 }
 
@@ -21,11 +21,11 @@ fn sources_of(folder: &Path) -> Vec<(PathBuf, String)> {
     paths.flat_map(of_path).collect()
 }
 
-/// Whether a package has a test with this path. Its module, if given, is a file, a directory, or one of the inline
+/// Whether a binary has a test with this path. Its module, if given, is a file, a directory, or one of the inline
 /// modules that a list of tests is expanded into.
-pub fn exists(package: &str, path: &str) -> bool {
+pub fn exists(binary: &str, path: &str) -> bool {
     let (module, test) = path.rsplit_once("::").map_or((None, path), |(module, test)| (Some(module), test));
-    let sources = sources_of(&folder_of(package).expect("it has tests"));
+    let sources = sources_of(&folder_of(binary).expect("it has tests"));
     let is_written = |(path, source): &(PathBuf, String)| {
         let file = path.with_extension("");
         let is_there =
@@ -33,7 +33,8 @@ pub fn exists(package: &str, path: &str) -> bool {
         source.contains(&format!("fn {test}(")) && module.is_none_or(is_there)
     };
     let is_listed = |(_, source): &(PathBuf, String)| {
-        let is_made = |module| source.contains(&format!("mod {module} {{"));
+        let is_made =
+            |module: &str| source.contains(&format!("mod {} {{", module.rsplit("::").next().unwrap_or(module)));
         source.contains(&format!("::{test},")) && module.is_some_and(is_made)
     };
     sources.iter().any(|source| is_written(source) || is_listed(source))

@@ -6,7 +6,7 @@ use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
+use crate::admin_api::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
 
 async fn a_replayed_dead_letter_has_one_effect(kind: Kind) {
     let shop = Shop::new(kind).await;

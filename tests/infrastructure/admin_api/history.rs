@@ -10,7 +10,7 @@ use service::{Error, PageQuery, Role};
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
+use crate::admin_api::support::{Kind, LIMIT, Shop, TestHandler, body, draft, queue};
 
 impl Shop {
     async fn record(&self, draft: &Draft) {

@@ -10,7 +10,7 @@ use testkit::{eventually, prepare_all};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::support::{Kind, LIMIT, Shop, TestHandler, body, draft};
+use crate::admin_api::support::{Kind, LIMIT, Shop, TestHandler, body, draft};
 
 async fn record(shop: &Shop, drafts: Vec<Draft>) {
     let recorded: Result<(), database::Error> =

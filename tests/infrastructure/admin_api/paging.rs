@@ -11,7 +11,7 @@ use testkit::{NewIds, copy_row, pages_survive_writes, park_in_rabbit};
 use tokio_postgres::Client;
 use uuid::Uuid;
 
-use crate::support::{Kind, Shop, body, draft, queue};
+use crate::admin_api::support::{Kind, Shop, body, draft, queue};
 
 fn two_after(cursor: Option<String>) -> PageQuery {
     PageQuery { cursor, ..PageQuery::first(2) }

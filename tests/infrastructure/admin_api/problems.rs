@@ -11,11 +11,11 @@ use service::{Api, Error, Shutdown, TokenKeys, async_methods};
 use testkit::{TestDatabase, foundation_with};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
-use crate::support::LIMIT;
+use crate::admin_api::support::LIMIT;
 
 const INTERVAL: Duration = Duration::from_millis(50);
 const TABLES: &str = concat!(
-    include_str!("../../../../services/users/migrations/0022_problems.up.sql"),
+    include_str!("../../../services/users/migrations/0022_problems.up.sql"),
     "CREATE TABLE findings (detail text)"
 );
 

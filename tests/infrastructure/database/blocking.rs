@@ -57,7 +57,7 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn migrations_since_0_2_0_have_no_blocking_statement() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let read = |path: &str| fs::read_to_string(root.join(path)).expect("read a file");
     let released = read("cli/tests/release/0.2.0/prost.sql") + &read("cli/tests/release/0.2.0/analytics.sql");
     let packages = [entries(&root.join("crates")), entries(&root.join("services"))].concat();

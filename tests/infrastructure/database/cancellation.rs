@@ -164,7 +164,11 @@ async fn the_relay_is_woken_even_if_the_writer_is_dropped() {
     let (_db, database) = pool_of_one().await;
     let writer = database.clone();
     let dropped = polled(1, async move {
-        writer.write(|tx| Box::pin(async move { database::outbox::record(tx, &[crate::outbox::draft()]).await })).await
+        writer
+            .write(|tx| {
+                Box::pin(async move { database::outbox::record(tx, &[crate::database::outbox::draft()]).await })
+            })
+            .await
     })
     .await;
     assert!(dropped.is_none());

@@ -9,7 +9,7 @@ use futures_util::FutureExt;
 use testkit::TestDatabase;
 use tokio::sync::Mutex;
 
-use crate::outbox::{claim, draft, make_due, products, record};
+use crate::database::outbox::{claim, draft, make_due, products, record};
 
 async fn with_relay() -> (TestDatabase, Database, HandoverReceiver) {
     let (db, database) = products().await;

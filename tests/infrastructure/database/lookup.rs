@@ -9,7 +9,7 @@ use testkit::{TestDatabase, eventually, foundation_with};
 use tokio::task::JoinHandle;
 use tokio_postgres::Client;
 
-use crate::batcher::Refusal;
+use crate::database::batcher::Refusal;
 
 const TABLES: &str = "CREATE TABLE prices (id integer PRIMARY KEY, cents integer);
     INSERT INTO prices VALUES (1, 100), (2, 200)";

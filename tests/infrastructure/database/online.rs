@@ -6,7 +6,7 @@ use database::migrate::{MigrateError, Step, up};
 use testkit::{TestDatabase, eventually};
 use tokio_postgres::Client;
 
-use crate::migrations::{of, versions};
+use crate::database::migrations::{of, versions};
 
 const TABLES: (&str, &str, &str) = (
     "tables",

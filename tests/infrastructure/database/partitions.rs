@@ -67,8 +67,9 @@ async fn a_new_partition_has_the_indexes_and_the_roles_privileges() {
     let sql = "SELECT count(*) AS indexes FROM pg_indexes WHERE schemaname = 'users'
                AND tablename = 'events_' || to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD')";
     assert_eq!(owner.query_one(sql, &[]).await.expect("count").get::<_, i64>("indexes"), 3);
-    let recorded: Result<(), database::Error> =
-        database.write(|tx| Box::pin(async move { outbox::record(tx, &[crate::outbox::draft()]).await })).await;
+    let recorded: Result<(), database::Error> = database
+        .write(|tx| Box::pin(async move { outbox::record(tx, &[crate::database::outbox::draft()]).await }))
+        .await;
     recorded.expect("the service's role writes into it");
 }
 

@@ -157,7 +157,9 @@ async fn an_unresponsive_host_leaves_time_to_try_the_next() {
 async fn after_one_connection_times_out_the_other_dead_ones_are_discarded() {
     let db = users().await;
     let proxy = FaultProxy::of_url(db.owner_url()).await;
-    let database = db.database_through(&proxy, "users", "users");
+    let login = database::Login::of_service(&proxy.rewrite(db.owner_url()), "users", "users");
+    let limits = PoolLimits { max: 2, warm: 0, response_timeout: Duration::from_secs(4), ..PoolLimits::default() };
+    let database = Database::connect(&login, &limits).expect("a well-formed URL");
     let (one, other) = (database.read().await.expect("connect"), database.read().await.expect("connect"));
     drop((one, other));
     proxy.half_open();
@@ -165,7 +167,7 @@ async fn after_one_connection_times_out_the_other_dead_ones_are_discarded() {
     let error = database.read().await.expect("connected before").query_one("SELECT 1", &[]).await;
     assert!(matches!(error, Err(Error::TimedOut(_))), "{:?}", error.err());
     proxy.pass();
-    tokio::time::timeout(LIMIT, backend(&database)).await.expect("a live connection");
+    backend(&database).await;
 }
 
 #[tokio::test]

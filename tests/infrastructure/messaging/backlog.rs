@@ -10,7 +10,7 @@ use database::{Error, Transaction};
 use domain::EventId;
 use uuid::Uuid;
 
-use crate::harness::{Harness, Kind, drafts, orders};
+use crate::messaging::harness::{Harness, Kind, drafts, orders};
 
 const MESSAGES: &str = "
     INSERT INTO messaging.messages (queue_id, event_type, exchange, routing_key, body)

@@ -8,8 +8,8 @@ use events::{Draft, Envelope};
 use messaging::{Tap, Tapped};
 use testkit::eventually;
 
-use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, draft, drafts, ids, orders, queue};
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, PRODUCTS, body, draft, drafts, ids, orders, queue};
+use crate::messaging::probe::{Behaviour, Probe};
 
 pub async fn events_are_consumed_once(kind: Kind) {
     let shop = Harness::new(kind).await;

@@ -11,9 +11,9 @@ use testkit::eventually;
 use tokio::process::{Child, Command};
 use tokio_util::sync::CancellationToken;
 
-use crate::harness::{Harness, Kind, LIMIT, body, drafts, ids, orders};
-use crate::killable::Killable;
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, body, drafts, ids, orders};
+use crate::messaging::killable::Killable;
+use crate::messaging::probe::{Behaviour, Probe};
 
 /// Environment variable with the message that aborts the process, and the database and broker URLs.
 const CHILD: &str = "MESSAGING_ABORTING_CHILD";
@@ -103,7 +103,7 @@ fn start(kind: Kind, given: &str) -> Child {
         Kind::Relayed => "relayed",
         Kind::Rabbit => "rabbit",
     };
-    let name = format!("{module}::only_the_message_that_aborts_its_process_is_dead_lettered");
+    let name = format!("messaging::{module}::only_the_message_that_aborts_its_process_is_dead_lettered");
     Command::new(std::env::current_exe().expect("this binary"))
         .args(["--exact", &name])
         .env(CHILD, given)

@@ -9,8 +9,8 @@ use messaging::{DeadLetter, DeadLetterFilter, Transport};
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders, queue};
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders, queue};
+use crate::messaging::probe::{Behaviour, Probe};
 
 /// Sets up a shop in which the orders service has dead-lettered `count` events.
 async fn with_parked(kind: Kind, count: usize) -> (Harness, Vec<EventId>, Transport) {

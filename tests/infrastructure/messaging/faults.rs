@@ -7,9 +7,9 @@ use events::topology::Exchange;
 use testkit::{FaultProxy, eventually};
 use tokio::sync::Semaphore;
 
-use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders};
-use crate::killable::Killable;
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, ids, orders};
+use crate::messaging::killable::Killable;
+use crate::messaging::probe::{Behaviour, Probe};
 
 async fn permit(semaphore: &Semaphore) {
     tokio::time::timeout(LIMIT, semaphore.acquire()).await.expect("in time").expect("open").forget();

@@ -15,7 +15,7 @@ use tokio::task::JoinHandle;
 use tokio_postgres::Client;
 use tokio_util::sync::CancellationToken;
 
-use crate::rabbit_probe;
+use crate::messaging::rabbit_probe;
 
 pub const LIMIT: Duration = Duration::from_secs(60);
 pub const PRODUCTS: &str = "product.stock_released";

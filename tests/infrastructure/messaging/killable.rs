@@ -6,8 +6,8 @@ use std::sync::Arc;
 use events::topology::Queue;
 use tokio::runtime::Runtime;
 
-use crate::harness::{Harness, Running};
-use crate::probe::Probe;
+use crate::messaging::harness::{Harness, Running};
+use crate::messaging::probe::Probe;
 
 pub struct Killable {
     runtime: Option<Runtime>,

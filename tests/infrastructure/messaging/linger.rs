@@ -7,8 +7,8 @@ use domain::{CartId, CorrelationId, OrderId, ReservationId};
 use events::topology::Exchange;
 use events::{Draft, StockReserved};
 
-use crate::harness::{Harness, Kind, ids, queue};
-use crate::probe::Probe;
+use crate::messaging::harness::{Harness, Kind, ids, queue};
+use crate::messaging::probe::Probe;
 
 /// An event that cart defers.
 fn reserved() -> Draft {

@@ -7,8 +7,8 @@ use events::topology::Exchange;
 use testkit::eventually;
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, orders};
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, PRODUCTS, body, drafts, orders};
+use crate::messaging::probe::{Behaviour, Probe};
 
 /// What was logged, as JSON lines.
 #[derive(Clone, Default)]

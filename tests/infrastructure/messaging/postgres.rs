@@ -11,9 +11,9 @@ use messaging::{Consumer, Transport, Wakes};
 use testkit::{PrivatePostgres, TestDatabase, connect, eventually, publish_to_postgres};
 use tokio_util::sync::CancellationToken;
 
-use crate::conformance;
-use crate::harness::{Harness, Kind, LIMIT, PRODUCTS, body, deploy, drafts, ids, orders, queue};
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::conformance;
+use crate::messaging::harness::{Harness, Kind, LIMIT, PRODUCTS, body, deploy, drafts, ids, orders, queue};
+use crate::messaging::probe::{Behaviour, Probe};
 
 #[tokio::test]
 async fn a_retry_is_redelivered_even_on_a_busy_queue() {
@@ -275,7 +275,7 @@ async fn the_suite_detects_an_acknowledgement_before_the_commit() {
         )
         .await
         .expect("mutate");
-    crate::faults::a_consumer_that_dies_half_way_in(shop, Duration::from_secs(3)).await;
+    crate::messaging::faults::a_consumer_that_dies_half_way_in(shop, Duration::from_secs(3)).await;
 }
 
 /// Only directly enqueued messages are dequeued transactionally. Duplicates are leased, and may arrive first.

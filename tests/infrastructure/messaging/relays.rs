@@ -7,9 +7,9 @@ use database::outbox;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::harness::{Harness, Kind, LIMIT, drafts, ids, orders, record_in};
-use crate::killable::Killable;
-use crate::probe::Probe;
+use crate::messaging::harness::{Harness, Kind, LIMIT, drafts, ids, orders, record_in};
+use crate::messaging::killable::Killable;
+use crate::messaging::probe::Probe;
 
 #[tokio::test]
 async fn five_relays_stalled_beyond_their_leases_duplicate_and_lose_nothing_over_postgres() {

@@ -7,7 +7,7 @@ use testkit::connect;
 use tokio_postgres::{Client, Statement};
 use uuid::Uuid;
 
-use crate::harness::{Harness, Kind, PRODUCTS, body, drafts, orders};
+use crate::messaging::harness::{Harness, Kind, PRODUCTS, body, drafts, orders};
 
 /// The last migration before scans used a low-water mark.
 const BEFORE_LOW_WATER: i32 = 6;

@@ -10,8 +10,8 @@ use service_macros::async_methods;
 use testkit::eventually;
 use traces::TraceParent;
 
-use crate::harness::{Harness, Kind, LIMIT, drafts, orders};
-use crate::probe::{Behaviour, Probe};
+use crate::messaging::harness::{Harness, Kind, LIMIT, drafts, orders};
+use crate::messaging::probe::{Behaviour, Probe};
 
 const GIVEN: &str = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 

@@ -7,7 +7,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use crate::support::{TestFolder, progress};
+use crate::servers::support::{TestFolder, progress};
 use servers::{PostgresServer, Progress, Server, Started, watch};
 use tokio_postgres::{Client, NoTls};
 use tokio_util::sync::CancellationToken;

@@ -1,6 +1,6 @@
 //! Tests of the private RabbitMQ node, using the real binaries.
 
-use crate::support::{TestFolder, dying, progress};
+use crate::servers::support::{TestFolder, dying, progress};
 use servers::{RabbitServer, Server, Started};
 
 #[tokio::test]

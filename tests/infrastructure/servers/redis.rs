@@ -1,6 +1,6 @@
 //! Tests of the private Redis server, using the real binary.
 
-use crate::support::{TestFolder, dying, progress};
+use crate::servers::support::{TestFolder, dying, progress};
 use servers::{RedisServer, Server, Started};
 
 #[tokio::test]

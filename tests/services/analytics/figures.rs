@@ -10,7 +10,7 @@ use domain::{CorrelationId, ProductId};
 use events::{Draft, OrderMarkedAsTest};
 use testkit::{eventually, prepare_all, publish_to_postgres};
 
-use crate::support::{Story, World, at, eur};
+use crate::analytics::support::{Story, World, at, eur};
 
 #[tokio::test]
 async fn every_statement_fits_the_schema() {

@@ -7,7 +7,7 @@ use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use service::{Caller, Error, IdempotencyKey, Role};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Story, World, at, eur};
+use crate::analytics::support::{Story, World, at, eur};
 
 fn code<T: std::fmt::Debug>(result: Result<T, Error>) -> (u16, String) {
     let error = result.unwrap_err();

@@ -40,7 +40,7 @@ impl World {
     }
 
     pub async fn with(config: AnalyticsConfig) -> World {
-        let db = TestDatabase::new(&[analytics::migrations().unwrap()]).await;
+        let db = TestDatabase::reused(&[analytics::migrations().unwrap()]).await;
         let database = db.database(analytics::SERVICE, analytics::SCHEMA);
         let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).unwrap();
         let shop = config.shop.clone();

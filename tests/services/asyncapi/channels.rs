@@ -3,7 +3,7 @@
 use events::topology::{EVENTS, EventKind, Exchange, QUEUES, Queue, all_versions};
 use serde_json::{Map, Value, json};
 
-use crate::messages;
+use crate::asyncapi::messages;
 
 /// Version of AsyncAPI's AMQP bindings.
 const BINDING: &str = "0.3.0";

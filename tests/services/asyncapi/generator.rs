@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::channels;
-use crate::messages::Messages;
+use crate::asyncapi::channels;
+use crate::asyncapi::messages::Messages;
 
 /// The document's introduction: delivery guarantees and rules for consumers.
 const DESCRIPTION: &str = "\

@@ -6,7 +6,7 @@ use events::{Draft, Envelope, Event};
 use serde_json::{Map, Value, json};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::schema::{self, SCHEMAS};
+use crate::asyncapi::schema::{self, SCHEMAS};
 
 const ENVELOPE: &str = "Envelope";
 const HEADERS: &str = "Headers";

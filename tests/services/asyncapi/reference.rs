@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::generator;
+use crate::asyncapi::generator;
 
 const INTRODUCTION: &str = "\
 # Events
@@ -20,7 +20,7 @@ Schemas and examples. Every message is an [Envelope](#envelope), and each event'
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the file.
 #[test]
 fn the_committed_event_reference_is_up_to_date() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/events.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/events.md");
     let page = page(&generator::document());
     if std::env::var_os("UPDATE_SCHEMA").is_some() {
         std::fs::write(path, &page).unwrap();

@@ -26,7 +26,7 @@ use service::{Caller, Error, Role};
 use shop_settings::CurrentShop;
 use tokio::sync::{Notify, RwLock};
 
-use crate::support::{SOON, Shop, checkout, created, default_config, eur, listen, refusal, set, with_key};
+use crate::cart::support::{SOON, Shop, checkout, created, default_config, eur, listen, refusal, set, with_key};
 
 const RATES: &str = "shipping.rates";
 const TAX: &str = "tax.rates";

@@ -8,7 +8,7 @@ use events::CartCheckoutInitiated;
 use futures_util::future::join_all;
 use tokio::sync::oneshot;
 
-use crate::support::{Shop, checkout, created, eur, refusal, set, with_key};
+use crate::cart::support::{Shop, checkout, created, eur, refusal, set, with_key};
 
 #[tokio::test]
 async fn a_checkout_fixes_the_order_and_freezes_the_cart() {

@@ -1,7 +1,5 @@
 //! Tests of the client's types. As unit tests, they would compile the whole crate a second time.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-
 use cart_client::order_edits::EditTerms;
 use cart_client::quotes::{CodeStatus, below_quantity, below_subtotal};
 use cart_client::{Rate, Region};

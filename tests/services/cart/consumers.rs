@@ -9,7 +9,7 @@ use events::{
 };
 use service::Caller;
 
-use crate::support::{SOON, Shop, checkout, eur, refusal, set, with_key};
+use crate::cart::support::{SOON, Shop, checkout, eur, refusal, set, with_key};
 
 async fn begun(shop: &Shop, caller: &Caller) -> (Cart, CartCheckoutInitiated) {
     let product = shop.product("10.00").await;

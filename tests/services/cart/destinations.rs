@@ -7,7 +7,7 @@ use events::CartCheckoutInitiated;
 use futures_util::future::join_all;
 use service::{Caller, Error, Role};
 
-use crate::support::{Shop, checkout, eur, refusal, with_key};
+use crate::cart::support::{Shop, checkout, eur, refusal, with_key};
 
 const GERMANY: Region = Region::Country(*b"DE");
 

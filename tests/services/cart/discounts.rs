@@ -23,7 +23,7 @@ use products_client::Category;
 use service::{Caller, Claims, Error, Page, PageQuery, Role};
 use shop_settings::CurrentShop;
 
-use crate::support::{Shop, checkout, default_config, eur, listen, refusal};
+use crate::cart::support::{Shop, checkout, default_config, eur, listen, refusal};
 
 const LIVE: &str = "SELECT count(*) FROM redemptions WHERE state <> 'released'";
 const USED: &str = "SELECT sum(used) FROM discounts";

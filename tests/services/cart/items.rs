@@ -10,7 +10,7 @@ use events::{CartChanged, CartCleared, ItemAddedToCart, ProductUpdated};
 use products_client::Product;
 use service::Role;
 
-use crate::support::{Shop, checkout, created, default_config, eur, refusal, set, with_key};
+use crate::cart::support::{Shop, checkout, created, default_config, eur, refusal, set, with_key};
 
 #[tokio::test]
 async fn adding_without_a_cart_creates_a_new_one_each_time() {

@@ -7,7 +7,7 @@ use events::{CartCheckoutInitiated, ReopenRequested};
 use service::Role;
 use shop_settings::{FieldDefinition, FieldOwner};
 
-use crate::support::{Shop, checkout, default_config, refusal, set, with_key};
+use crate::cart::support::{Shop, checkout, default_config, refusal, set, with_key};
 
 fn engraved(cart_id: Option<CartId>, product_id: ProductId, text: Option<&str>) -> AddItem {
     let metadata = text.map(|text| MetadataChange::set("engraving", text)).into_iter().collect();

@@ -18,7 +18,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::{Caller, Error, Role};
 
-use crate::support::{Shop, checkout, created, default_config, eur, listen, refusal};
+use crate::cart::support::{Shop, checkout, created, default_config, eur, listen, refusal};
 
 fn read<T: DeserializeOwned>(value: Value) -> T {
     serde_json::from_value(value).expect("valid")

@@ -5,7 +5,7 @@ use cart_client::{CartApi, CheckoutCart};
 use service::Role;
 use uuid::Uuid;
 
-use crate::support::{Shop, checkout, refusal};
+use crate::cart::support::{Shop, checkout, refusal};
 
 fn new(kind: PageKind, markdown: &str) -> SavePage {
     SavePage { title: "Title".to_owned(), kind, markdown: markdown.to_owned(), published: true, expected_version: None }

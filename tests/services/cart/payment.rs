@@ -7,7 +7,7 @@ use events::{CartCheckoutInitiated, ReopenRequested};
 use futures_util::future::join_all;
 use shop_settings::BankTransfer;
 
-use crate::support::{Shop, checkout, default_config, eur, refusal, with_key};
+use crate::cart::support::{Shop, checkout, default_config, eur, refusal, with_key};
 
 fn paying(method: &str) -> CheckoutCart {
     CheckoutCart { payment_method: method.to_owned(), ..checkout() }

@@ -9,7 +9,7 @@ use service::{Caller, PageQuery, Role};
 use shop_settings::SettingsApi;
 use translation::{SaveTranslations, TextChange};
 
-use crate::support::{Shop, refusal};
+use crate::cart::support::{Shop, refusal};
 
 fn post(blog: &str, slug: &str, year: u32) -> SavePost {
     let published_at = format!("{year}-01-01T00:00:00Z").parse().ok();
@@ -86,7 +86,7 @@ async fn only_uploads_in_use_are_kept(shop: &Shop) {
         expected_version,
     };
 
-    let missing = Some(crate::support::MISSING_IMAGE.to_owned());
+    let missing = Some(crate::cart::support::MISSING_IMAGE.to_owned());
     let hero = serde_json::json!({"sections": [{"kind": "hero", "image_url": missing}]});
     let change = |changes| settings.update_shop(&admin, serde_json::from_value(changes).expect("changes"));
     for (field, refused) in [

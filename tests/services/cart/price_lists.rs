@@ -12,7 +12,7 @@ use domain::UserId;
 use serde_json::{Value, json};
 use service::{Claims, Role};
 
-use crate::support::{Shop, checkout, default_config, eur, listen, refusal, set};
+use crate::cart::support::{Shop, checkout, default_config, eur, listen, refusal, set};
 
 /// Starts another instance. Of its products service, only the poll responds, and only if there are `lists`.
 async fn instance(shop: &Shop, lists: Option<Value>) -> Arc<Carts> {

@@ -6,7 +6,7 @@ use events::ProductCreated;
 use products_client::Product;
 use tokio_postgres::types::Json;
 
-use crate::support::{Shop, created, eur};
+use crate::cart::support::{Shop, created, eur};
 
 /// Returns a product's details, unless they are stale.
 async fn details(shop: &Shop, id: ProductId) -> Option<ProductDetails> {

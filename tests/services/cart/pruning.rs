@@ -7,7 +7,7 @@ use cart_client::{CartApi, CartStatus};
 use domain::{CartId, OrderStatus};
 use events::{CartCheckoutInitiated, OrderConfirmed, ReopenRequested};
 
-use crate::support::{Shop, checkout, default_config, refusal};
+use crate::cart::support::{Shop, checkout, default_config, refusal};
 
 fn confirmed(begun: &CartCheckoutInitiated) -> OrderConfirmed {
     OrderConfirmed {

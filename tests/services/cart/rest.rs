@@ -4,7 +4,7 @@ use cart_client::{AddItem, CartApi, CartStatus};
 use domain::CartId;
 use service::Role;
 
-use crate::support::{Shop, checkout, eur, refusal, set, with_key};
+use crate::cart::support::{Shop, checkout, eur, refusal, set, with_key};
 
 #[tokio::test]
 async fn the_http_client_behaves_like_the_service() {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use service::{Caller, Claims, Permissions, Role};
 use shop_settings::{CurrentShop, SettingsApi, ShopChanges};
 
-use crate::support::{Shop, eur, with_key};
+use crate::cart::support::{Shop, eur, with_key};
 
 fn changes(json: Value) -> ShopChanges {
     serde_json::from_value(json).expect("well-formed changes")

@@ -12,7 +12,7 @@ use products_client::Product;
 use serde_json::{Value, json};
 use service::{Caller, Role};
 
-use crate::support::{STORE, Shop, checkout, created, default_config, eur, refusal};
+use crate::cart::support::{STORE, Shop, checkout, created, default_config, eur, refusal};
 
 /// A zone with 19 % tax included that ships for 4.90 EUR, and for free from 50 EUR.
 fn rate() -> Rate {

@@ -123,7 +123,7 @@ impl Shop {
 
     /// Starts the service with its relay and consumers.
     pub async fn open_with(config: CartConfig) -> Shop {
-        let testbed = TestDatabase::new(&[cart::migrations().expect("well-formed")]).await;
+        let testbed = TestDatabase::reused(&[cart::migrations().expect("well-formed")]).await;
         let database = testbed.database(cart::SERVICE, cart::SCHEMA);
         let catalogue = OtherCatalogue::default();
         let products = products_client::ProductsClient::http(&catalogue.serve().await).expect("a URL");

@@ -6,7 +6,7 @@ use domain::Currency;
 use serde_json::json;
 use service::{PageQuery, Role};
 
-use crate::support::{Shop, refusal};
+use crate::cart::support::{Shop, refusal};
 
 fn rate(country: &str, percent: &str) -> SetTaxRate {
     SetTaxRate { country_code: Some(country.to_owned()), ..SetTaxRate::new(percent.parse().expect("a percentage")) }

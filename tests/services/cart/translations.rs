@@ -10,7 +10,7 @@ use domain::Language;
 use service::{Caller, Role};
 use translation::{SaveTranslations, TextChange, wording_key};
 
-use crate::support::{Shop, checkout, refusal};
+use crate::cart::support::{Shop, checkout, refusal};
 
 async fn translate(shop: &Shop, id: &str, key: &str, text: &str) {
     let input = SaveTranslations { language: "fr".into(), changes: vec![TextChange::new(id, key, text)] };

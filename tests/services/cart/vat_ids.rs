@@ -16,7 +16,7 @@ use serde_json::{Value, from_value, json};
 use service::{Caller, Error, Role};
 use shop_settings::{CurrentShop, Seller};
 
-use crate::support::{Shop, checkout, default_config, eur, listen, refusal};
+use crate::cart::support::{Shop, checkout, default_config, eur, listen, refusal};
 
 const FRENCH: &str = "FR40303265045";
 

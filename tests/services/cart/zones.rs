@@ -10,7 +10,7 @@ use domain::{Currency, Money, ShippingMethodId};
 use serde_json::{from_value, json};
 use service::{Caller, Role};
 
-use crate::support::{Shop, eur, refusal};
+use crate::cart::support::{Shop, eur, refusal};
 
 fn zone(countries: &[&str]) -> SetZone {
     let rate = json!({"shipping": eur("5"), "tax_percent": "10", "tax_included": false});

@@ -15,7 +15,7 @@ use service::{Caller, Claims, Error, Page, PageQuery, Permission, Revocation, Re
 use users_client::Secret;
 use users_client::api_keys::{ApiKey, ApiKeyToken, ApiKeysApi, CreateApiKey, CreatedApiKey};
 
-use crate::support::{Running, keys, post};
+use crate::gateway::support::{Running, keys, post};
 
 /// The only key that the fake knows. It has SYSTEM_READ and ORDERS_READ.
 pub const KEY: &str = "prost_sk_known";

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use service::{Error, Role};
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 fn code(response: &Value) -> &str {
     response["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")

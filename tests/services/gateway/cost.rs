@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use service::Role;
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 /// Gives the fake shop's three orders this many lines each.
 fn set_lines(running: &Running, lines: usize) {

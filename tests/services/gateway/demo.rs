@@ -12,7 +12,7 @@ use serde_json::json;
 use service::Role;
 use shop_settings::{OptionalShop, Shop};
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 const LOGINS: &str = "{ demo { logins { email password role } } }";
 const POISON: &str = "mutation { sendPoisonMessage(input: {}) { queue queues eventId userErrors { code } } }";

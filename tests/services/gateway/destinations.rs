@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use service::Role;
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 #[tokio::test]
 async fn charges_of_many_carts_are_one_call_per_country() {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use service::{Error, Role};
 
-use crate::support::{Running, post};
+use crate::gateway::support::{Running, post};
 
 /// Posts a request that accepts the GraphQL media type, and returns the response body.
 async fn execute(running: &Running, body: Value, token: Option<&str>) -> Value {

@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, Request, StatusCode};
 use serde_json::{Value, json};
 use service::Role;
 
-use crate::support::{Running, post};
+use crate::gateway::support::{Running, post};
 
 const GRAPHQL_JSON: &str = "application/graphql-response+json";
 const LEGACY: &str = "application/json";

@@ -3,7 +3,7 @@
 use axum::http::header::{CONTENT_TYPE, LOCATION};
 use shop_settings::{PasswordPage, Shop};
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 fn running(shop: Shop) -> Running {
     Running::with(|config| {

@@ -4,8 +4,8 @@ use axum::http::header::{ALLOW, AUTHORIZATION, CONTENT_TYPE, WWW_AUTHENTICATE};
 use axum::http::{Request, StatusCode};
 use serde_json::{Value, json};
 
-use crate::api_keys::KEY;
-use crate::support::Running;
+use crate::gateway::api_keys::KEY;
+use crate::gateway::support::Running;
 
 async fn send(running: &Running, headers: &[(&str, &str)], body: &str) -> (u16, Value) {
     let request = Request::post("/mcp").header(CONTENT_TYPE, "application/json");

@@ -1,11 +1,9 @@
 //! Tests of orders for admins and shoppers: payments, customers, search and mutations.
 
-use domain::RefundId;
 use serde_json::{Value, json};
-use service::{Claims, Error, Permission, Role};
+use service::{Claims, Permission, Role};
 
-use crate::shop::euros;
-use crate::support::{Running, keys};
+use crate::gateway::support::{Running, keys};
 
 #[tokio::test]
 async fn payments_and_customers_of_all_orders_are_one_call_each() {

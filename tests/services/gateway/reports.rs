@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use service::Role;
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 #[tokio::test]
 async fn every_report_is_one_call_and_money_is_exact() {

@@ -5,7 +5,7 @@ use domain::Language;
 use serde_json::{Value, json};
 use service::{Error, Role};
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 fn code(response: &Value) -> &str {
     response["errors"][0]["extensions"]["code"].as_str().unwrap_or("none")
@@ -165,7 +165,7 @@ async fn rejected_input_returns_user_errors_that_name_the_field() {
 async fn an_idempotency_key_is_forwarded_only_with_its_own_mutation() {
     let running = Running::new();
     let query = "mutation { createCart(input: {idempotencyKey: \"once\"}) { cart { id } } }";
-    let request = crate::support::post(json!({"query": query}), "application/json", None);
+    let request = crate::gateway::support::post(json!({"query": query}), "application/json", None);
     let (mut parts, body) = request.into_parts();
     parts.headers.insert("idempotency-key", "of the request".parse().unwrap());
     let (status, _, _) = running.send(axum::http::Request::from_parts(parts, body)).await;

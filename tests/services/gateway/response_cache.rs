@@ -12,7 +12,7 @@ use products_client::CatalogueVersion;
 use serde_json::{Value, json};
 use service::{Error, Role};
 
-use crate::support::{Running, post};
+use crate::gateway::support::{Running, post};
 
 const JSON: &str = "application/json";
 const LIST: &str = "{ products(first: 2) { edges { node { id sku stockQuantity } } } }";

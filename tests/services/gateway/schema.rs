@@ -2,14 +2,14 @@
 
 use serde_json::Value;
 
-use crate::support::Running;
+use crate::gateway::support::Running;
 
 /// `./prost generate` runs this test with `UPDATE_SCHEMA` set, which writes the files.
 #[test]
 fn the_committed_schema_matches_the_code() {
     let sdl = gateway::sdl();
     for (file, text) in [("storefront.graphql", gateway::storefront_sdl(&sdl)), ("schema.graphql", sdl)] {
-        let path = format!("{}/{file}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../gateway/{file}", env!("CARGO_MANIFEST_DIR"));
         if std::env::var_os("UPDATE_SCHEMA").is_some() {
             std::fs::write(&path, &text).unwrap();
         }

@@ -6,8 +6,8 @@ use axum::http::{Request, StatusCode};
 use serde_json::{Value, json};
 use service::{Error, Role};
 
-use crate::shop::REFRESH_TOKEN;
-use crate::support::Running;
+use crate::gateway::shop::REFRESH_TOKEN;
+use crate::gateway::support::Running;
 
 pub const OWN: &str = "https://shop.example";
 const REFRESH: &str = "mutation { refreshSession { user { username } token userErrors { code } } }";

@@ -24,7 +24,7 @@ use users_client::{
     Register, Registered, ResetOffer, ResetPassword, Secret, SetRole, UpdateProfile, User, UserFilter, UsersApi,
 };
 
-use crate::support::keys;
+use crate::gateway::support::keys;
 
 pub fn euros(amount: &str) -> Money {
     Money::parse(amount, Currency::EUR).unwrap()

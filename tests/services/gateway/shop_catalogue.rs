@@ -9,7 +9,7 @@ use products_client::{
 };
 use service::{Caller, Error, Page, PageQuery, async_methods};
 
-use crate::shop::{Shop, euros, page, time};
+use crate::gateway::shop::{Shop, euros, page, time};
 
 impl Shop {
     /// Returns all products, or none if the category filter is empty.

@@ -8,7 +8,7 @@ use admin_api::{
 use service::{Caller, Error, Page, PageQuery, async_methods};
 use uuid::Uuid;
 
-use crate::shop::{Shop, outside};
+use crate::gateway::shop::{Shop, outside};
 
 fn gone<T>() -> Result<T, Error> {
     Err(Error::not_found("event_not_found", "somebody else was quicker"))

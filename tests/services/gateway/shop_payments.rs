@@ -5,7 +5,7 @@ use domain::*;
 use payments_client::{CreateRefund, Payment, PaymentStatus, PaymentsApi, Refund, RefundStatus, TakeBackRefund};
 use service::{Caller, Error, Page, async_methods};
 
-use crate::shop::{Shop, euros, outside, time};
+use crate::gateway::shop::{Shop, euros, outside, time};
 
 impl Shop {
     fn payment(&self, order_id: OrderId) -> Payment {

@@ -8,7 +8,7 @@ use domain::*;
 use products_client::Product;
 use service::{Caller, Error, Page, PageQuery, async_methods};
 
-use crate::shop::{Shop, euros, outside, page, time};
+use crate::gateway::shop::{Shop, euros, outside, page, time};
 
 #[async_methods]
 impl AnalyticsApi for Shop {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use service::{Error, Role};
 use sha2::{Digest, Sha256};
 
-use crate::support::{Running, post};
+use crate::gateway::support::{Running, post};
 
 async fn execute(running: &Running, body: Value, token: Option<&str>) -> (u16, Value) {
     let (status, _, response) = running.send(post(body, "application/graphql-response+json", token)).await;

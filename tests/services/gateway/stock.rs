@@ -5,8 +5,8 @@ use products_client::stockroom::*;
 use serde_json::{Value, json};
 use service::{Caller, Error, Page, PageQuery, Role, async_methods};
 
-use crate::shop::{Shop, outside};
-use crate::support::{Running, post};
+use crate::gateway::shop::{Shop, outside};
+use crate::gateway::support::{Running, post};
 
 fn stock(product_id: ProductId) -> Stock {
     let short_orders = vec![ShortOrder { order_id: OrderId::new(), quantity: 1 }];

@@ -17,8 +17,8 @@ use service::{Api, Shutdown, TokenKeys};
 use tokio::sync::{Mutex as AsyncMutex, mpsc};
 use tower::ServiceExt;
 
-use crate::api_keys::FakeKeys;
-use crate::shop::Shop;
+use crate::gateway::api_keys::FakeKeys;
+use crate::gateway::shop::Shop;
 
 #[derive(rust_embed::RustEmbed)]
 #[folder = "../web/dist"]
@@ -56,7 +56,7 @@ impl Running {
             .with::<dyn users_client::api_keys::ApiKeysApi>(api_keys.clone())
             .with::<dyn products_client::ProductsApi>(shop.clone())
             .with::<dyn products_client::stockroom::StockroomApi>(shop.clone())
-            .with::<dyn products_client::sync::ProductSyncApi>(Arc::new(crate::sync::EverySku))
+            .with::<dyn products_client::sync::ProductSyncApi>(Arc::new(crate::gateway::sync::EverySku))
             .with::<dyn cart_client::zones::ZonesApi>(shop.clone())
             .with::<dyn cart_client::CartApi>(shop.clone())
             .with::<dyn orders_client::OrdersApi>(shop.clone())

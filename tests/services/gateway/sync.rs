@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use service::changes::ChangeQuery;
 use service::{Caller, Error, Role, async_methods};
 
-use crate::shop::{euros, outside};
-use crate::support::{Running, post};
+use crate::gateway::shop::{euros, outside};
+use crate::gateway::support::{Running, post};
 
 /// A catalogue that has every SKU.
 pub struct EverySku;

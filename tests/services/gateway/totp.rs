@@ -7,9 +7,9 @@ use users_client::totp::{
 };
 use users_client::{ChangePassword, LoginAnswer, Secret};
 
-use crate::sessions::{OWN, from, send};
-use crate::shop::{REFRESH_TOKEN, Shop, outside};
-use crate::support::Running;
+use crate::gateway::sessions::{OWN, from, send};
+use crate::gateway::shop::{REFRESH_TOKEN, Shop, outside};
+use crate::gateway::support::Running;
 
 /// The only code that the fake accepts.
 const CODE: &str = "123456";

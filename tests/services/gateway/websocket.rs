@@ -14,7 +14,7 @@ use tokio_tungstenite::tungstenite::protocol::frame::Frame;
 use tokio_tungstenite::tungstenite::protocol::frame::coding::{Data, OpCode};
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
-use crate::support::{Running, TapIs};
+use crate::gateway::support::{Running, TapIs};
 
 /// Timeout for anything that a test waits for.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -420,8 +420,9 @@ async fn a_foreign_origin_is_rejected() {
 #[tokio::test]
 async fn an_api_key_opens_a_connection_until_it_is_revoked() {
     let revocations = service::Revocations::default();
-    let running = Running::with(|config| config.keys = crate::support::keys().with_revocations(revocations.clone()));
-    let mut client = Client::ready(&running, crate::api_keys::KEY).await;
+    let running =
+        Running::with(|config| config.keys = crate::gateway::support::keys().with_revocations(revocations.clone()));
+    let mut client = Client::ready(&running, crate::gateway::api_keys::KEY).await;
     client.subscribe("1", "{ apiKeys { edges { node { id } } } }").await;
     assert_eq!(client.receive().await["payload"], json!({"data": {"apiKeys": {"edges": []}}}));
     running.api_keys.revoke(&revocations);

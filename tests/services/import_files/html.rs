@@ -4,7 +4,7 @@ use catalogue_values::html::{TooComplex, sanitize, to_text};
 use catalogue_values::slug;
 use proptest::prelude::*;
 
-use crate::round_trip::seeded;
+use crate::import_files::round_trip::seeded;
 
 #[test]
 fn sanitising_keeps_formatting_and_removes_the_rest() {

@@ -8,7 +8,7 @@ use catalogue_values::limits;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn too_many_bytes_or_rows_name_the_limit() {

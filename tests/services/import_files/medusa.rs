@@ -3,7 +3,7 @@
 use catalogue_files::Severity::Notice;
 use catalogue_files::{ErrorCode, Format, IssueCode, ReadOptions};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 const CURRENT: &str = "Product Handle,Product Title,Product Status,Product Thumbnail,Product Tag 1,Product Image 1,\
     Variant Sku,Variant Manage Inventory,Variant Price USD,Variant Price Europe [EUR],Variant Option 1 Name,Variant Option 1 Value\n\

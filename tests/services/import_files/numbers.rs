@@ -4,7 +4,7 @@ use catalogue_files::Severity::{Notice, Refused};
 use catalogue_files::{IssueCode, ReadOptions};
 use catalogue_values::number::DecimalSeparator;
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 fn file(prices: &[&str]) -> String {
     let rows = prices.iter().enumerate().map(|(index, price)| format!("{index}\tMug\t{price}\n"));

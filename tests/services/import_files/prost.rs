@@ -3,7 +3,7 @@
 use catalogue_files::Severity::{Notice, Refused};
 use catalogue_files::{Field, Format, IssueCode, Product, ReadOptions, Variant};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn an_export_from_before_variants_keeps_its_meaning() {

@@ -14,7 +14,7 @@ use catalogue_files::{Contents, ErrorCode, IssueCode, Kind, ReadOptions, Record,
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use crate::support::{error, fixture, mapping, options, read};
+use crate::import_files::support::{error, fixture, mapping, options, read};
 
 fn export(name: &str) -> String {
     String::from_utf8(fixture(&format!("shop/{name}.csv"))).expect("UTF-8")

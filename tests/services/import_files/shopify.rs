@@ -4,7 +4,7 @@ use catalogue_files::Severity::{Notice, Refused, Skipped};
 use catalogue_files::StockPolicy::{Backorder, Tracked, Untracked};
 use catalogue_files::{Field, Format, IssueCode, NetContent, Unit};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn old_headings_are_read() {

@@ -13,7 +13,7 @@ pub fn mapping(pairs: &[(&str, &str)]) -> ReadOptions {
 }
 
 pub fn fixture(name: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/tests/files/fixtures/{name}", env!("CARGO_MANIFEST_DIR"))).expect("a fixture")
+    std::fs::read(format!("{}/services/import_files/fixtures/{name}", env!("CARGO_MANIFEST_DIR"))).expect("a fixture")
 }
 
 #[track_caller]

@@ -3,7 +3,7 @@
 use catalogue_files::Severity::{Notice, Refused, Skipped};
 use catalogue_files::{ErrorCode, IssueCode, ReadOptions, standard_headings};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn resaved_files_give_the_same_products() {

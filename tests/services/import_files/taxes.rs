@@ -3,7 +3,7 @@
 use catalogue_files::Severity::Notice;
 use catalogue_files::{Field, Format, IssueCode};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 /// The tax class of each variant, and whether it is shipped.
 fn facts(file: &str, format: Format) -> Vec<(Field<String>, Option<bool>)> {

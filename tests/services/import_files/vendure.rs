@@ -2,7 +2,7 @@
 
 use catalogue_files::{Format, StockPolicy};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn a_row_without_a_name_adds_a_variant() {

@@ -4,7 +4,7 @@ use catalogue_files::Severity::{Notice, Refused, Skipped};
 use catalogue_files::StockPolicy::{Backorder, Tracked, Untracked};
 use catalogue_files::{ErrorCode, Format, IssueCode};
 
-use crate::support::*;
+use crate::import_files::support::*;
 
 #[test]
 fn a_simple_product_is_read() {

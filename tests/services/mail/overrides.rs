@@ -45,7 +45,7 @@ async fn an_email_is_not_enclosed_if_the_shop_rewords_it_or_the_text_leaves_it_o
     let emails =
         [Language::English, Language::German].map(|it| Mail::new("greeting", Uuid::now_v7(), ada, it, data.clone()));
     mail::record(&service.db().await, &emails).await.unwrap();
-    let unchanged = include_str!("../templates/en/greeting.en.txt");
+    let unchanged = include_str!("templates/en/greeting.en.txt");
     let _server =
         deliver_with(&service, &[("greeting.en.txt", unchanged), ("greeting.de.txt", "Gruß\nBob, Eve")]).await;
     let sent = "SELECT jsonb_path_query_array(data, '$.enclosed[*].data.must_mention')::text FROM mails

@@ -5,7 +5,7 @@ use orders::OrdersConfig;
 use orders_client::{CorrectAddress, Order, OrdersApi, ShipOrder};
 use service::{Caller, Error};
 
-use crate::support::{Checkout, Shop, default_config, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, default_config, refusal, with_key};
 
 /// Returns the corrected address.
 fn new_address(it: &Checkout) -> Address {

@@ -4,7 +4,7 @@ use domain::{OrderStatus, StockRefusal};
 use events::Draft;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, default_config};
+use crate::orders::support::{Checkout, SOON, Shop, default_config};
 
 #[tokio::test]
 async fn a_batch_has_the_same_effect_as_its_messages_one_by_one() {

@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use tokio_postgres::SimpleQueryMessage;
 use uuid::Uuid;
 
-use crate::breakdown::{assert_adds_up, rows};
-use crate::prices::{confirm, discounted};
-use crate::support::{Checkout, Shop, eur};
+use crate::orders::breakdown::{assert_adds_up, rows};
+use crate::orders::prices::{confirm, discounted};
+use crate::orders::support::{Checkout, Shop, eur};
 
 /// Returns the three days around the day that is `days_ago`.
 pub fn around(days_ago: u64) -> TaxPeriod {

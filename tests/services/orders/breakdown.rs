@@ -11,7 +11,7 @@ use orders_client::tax_report::TaxPeriod;
 use products_client::headings::{HeadingLookup, HeadingsApi, VariantHeadings};
 use service::{Caller, Error, async_methods};
 
-use crate::support::Shop;
+use crate::orders::support::Shop;
 
 /// A catalogue from which every product has been deleted.
 struct NoProducts;

@@ -5,7 +5,7 @@ use orders_client::changes::OrderChangesApi;
 use orders_client::{OrdersApi, ShipOrder};
 use service::changes::ChangeQuery;
 
-use crate::support::Shop;
+use crate::orders::support::Shop;
 
 /// Reads the only page, and advances the cursor.
 async fn changes(shop: &Shop, query: &mut ChangeQuery) -> Vec<(OrderId, OrderStatus)> {

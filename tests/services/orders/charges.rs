@@ -4,7 +4,7 @@ use domain::{Charges, OrderStatus, ProductPrice, TaxRate};
 use events::CartCheckoutInitiated;
 use orders_client::{CorrectAddress, Order, OrdersApi};
 
-use crate::support::{Checkout, Shop, eur, refusal};
+use crate::orders::support::{Checkout, Shop, eur, refusal};
 
 /// Lines for 24.48, 4.90 for shipping, and the given tax.
 fn charged(shop: &Shop, total: &str, tax_total: &str, included_tax: &str) -> Checkout {

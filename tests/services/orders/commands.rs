@@ -4,7 +4,7 @@ use domain::OrderStatus;
 use events::OrderCancelled;
 use orders_client::{CancelOrder, OrdersApi, ShipOrder};
 
-use crate::support::{Shop, refusal, with_key};
+use crate::orders::support::{Shop, refusal, with_key};
 
 #[tokio::test]
 async fn cancelling_compensates_the_completed_steps() {

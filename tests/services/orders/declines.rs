@@ -7,7 +7,7 @@ use orders::OrdersConfig;
 use orders_client::{OrdersApi, PlaceOrder};
 use service::{Caller, Quota, TokenKeys};
 
-use crate::support::{Checkout, Shop, default_config};
+use crate::orders::support::{Checkout, Shop, default_config};
 
 #[tokio::test]
 async fn declines_block_only_new_card_payments_from_their_network_until_they_expire() {

@@ -8,10 +8,10 @@ use orders_client::refunds::{RefundOrderItems, RefundsApi};
 use orders_client::tax_report::TaxReportApi;
 use orders_client::{CorrectAddress, ItemQuantity, OrdersApi};
 
-use crate::books::{around, file};
-use crate::payments::FakePayments;
-use crate::prices::{confirm, discounted, discounted_at, with_ebook};
-use crate::support::{Checkout, Shop, refusal};
+use crate::orders::books::{around, file};
+use crate::orders::payments::FakePayments;
+use crate::orders::prices::{confirm, discounted, discounted_at, with_ebook};
+use crate::orders::support::{Checkout, Shop, refusal};
 
 fn units(it: &Checkout, line: usize, quantity: u32) -> Vec<ItemQuantity> {
     vec![ItemQuantity { item_id: OrderItemId::of(it.id(), it.0.lines[line].product_id), quantity }]

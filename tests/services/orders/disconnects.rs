@@ -6,7 +6,7 @@ use serde_json::json;
 use service::Caller;
 use testkit::{eventually, polled};
 
-use crate::support::{Checkout, SOON, Shop, TestResponse, default_config, send_request, with_key};
+use crate::orders::support::{Checkout, SOON, Shop, TestResponse, default_config, send_request, with_key};
 
 async fn place(app: &Router, caller: &Caller, it: &Checkout) -> TestResponse {
     let body = json!({ "cart_id": it.0.cart_id, "payment_method": it.0.payment_method,

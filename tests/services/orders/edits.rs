@@ -26,9 +26,9 @@ use serde_json::{Value, json};
 use service::{Caller, Error, Permission, async_methods};
 use tokio::sync::Barrier;
 
-use crate::payments::{FakePayments, keys};
-use crate::prices::{confirm, discounted, plain};
-use crate::support::{Checkout, Shop, default_config, eur, gift_box, refusal, with_key};
+use crate::orders::payments::{FakePayments, keys};
+use crate::orders::prices::{confirm, discounted, plain};
+use crate::orders::support::{Checkout, Shop, default_config, eur, gift_box, refusal, with_key};
 
 /// A variant with twice the regular price. It is a bundle.
 const DOUBLE: ProductId = ProductId(uuid::Uuid::max());
@@ -334,8 +334,11 @@ async fn an_edit_that_loses_a_race_gives_its_stock_back() {
 async fn an_exchange_makes_a_delivered_order_shippable_again() {
     let desk = Desk::open().await;
     let (it, shop, admin) = (desk.order().await, &desk.shop, &desk.shop.admin);
-    let returns =
-        Returns::new(crate::returns::links(shop).await, desk.payments.clone(), crate::returns::products().await);
+    let returns = Returns::new(
+        crate::orders::returns::links(shop).await,
+        desk.payments.clone(),
+        crate::orders::returns::products().await,
+    );
     // The second round sends the replacement back too.
     for (quantities, difference) in [([1, 0, 0], "2.01"), ([0, 0, 1], "0")] {
         shop.orders.ship(admin, it.id(), ShipOrder::default()).await.unwrap();

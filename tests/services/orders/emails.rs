@@ -20,8 +20,8 @@ use shop_settings::CurrentShop;
 use testkit::MailServer;
 use tokio_util::sync::CancellationToken;
 
-use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop, default_config, listen};
+use crate::orders::payments::FakePayments;
+use crate::orders::support::{Checkout, Shop, default_config, listen};
 
 async fn shop_with_mail() -> Shop {
     let shop = Shop::closed(OrdersConfig { sends_email: true.into(), ..default_config() }).await;
@@ -56,7 +56,7 @@ async fn a_shopper_gets_one_email_per_order_event() {
         let found: Vec<&str> = found.iter().map(|email| email.template.as_str()).collect();
         assert_eq!(found, written, "{status}");
     }
-    Box::pin(crate::invitations::each_arrived_order_is_invited_once(&shop)).await;
+    Box::pin(crate::orders::invitations::each_arrived_order_is_invited_once(&shop)).await;
 }
 
 #[tokio::test]
@@ -113,13 +113,13 @@ async fn shop_with_delivery() -> (Shop, Arc<FakePayments>, MailServer) {
     let (shop, settings) = (shop_with_mail().await, CurrentShop::from(shop_settings::Shop::default()));
     settings.set(shop_settings::Shop::default());
     let payments = FakePayments::of(&shop);
-    let server = deliver(&shop, crate::returns::keys(), payments.clone(), settings).await;
+    let server = deliver(&shop, crate::orders::returns::keys(), payments.clone(), settings).await;
     (shop, payments, server)
 }
 
 /// `url` stands for the products and payments services.
 pub async fn reminders(shop: &Shop, keys: service::TokenKeys, url: &str) -> Arc<Reminders> {
-    let (users, products) = (crate::returns::users().await, Arc::new(ProductsClient::http(url).unwrap()));
+    let (users, products) = (crate::orders::returns::users().await, Arc::new(ProductsClient::http(url).unwrap()));
     let erasures = Arc::new(payments_client::PaymentsClient::http(url).unwrap());
     let cart = Arc::new(cart_client::CartClient::http(url).unwrap());
     let customers = orders::customers::Customers::new(
@@ -147,7 +147,7 @@ pub async fn deliver(
     let mailer = mail::Mailer::new(config.unwrap().unwrap(), settings);
     let url = listen(Router::new().route("/pages", get(async || Json(PageList { items: Vec::new() })))).await;
     let (products, pages) = (Arc::new(ProductsClient::http(&url).unwrap()), Arc::new(CartClient::http(&url).unwrap()));
-    let links = Links::new(shop.orders.clone(), crate::returns::users().await, keys.clone());
+    let links = Links::new(shop.orders.clone(), crate::orders::returns::users().await, keys.clone());
     let downloads = Downloads::new(links, products.clone());
     tokio::spawn(orders::deliver_emails(
         reminders(shop, keys, &url).await,
@@ -168,8 +168,8 @@ async fn the_confirmation_states_each_tax() {
         |name: &str, percent: &str| TaxComponent { name: Some(name.to_owned()), percent: percent.parse().unwrap() };
     let rate = |percent: &str, components| AppliedRate { components, ..AppliedRate::plain(percent.parse().unwrap()) };
     let rates = [rate("12.0625", vec![tax("GST", "5"), tax("PST", "7.0625")]), rate("5", vec![tax("GST", "5")])];
-    let it = crate::prices::discounted_at(&shop, "10", "0", rates);
-    crate::prices::confirm(&shop, &it).await;
+    let it = crate::orders::prices::discounted_at(&shop, "10", "0", rates);
+    crate::orders::prices::confirm(&shop, &it).await;
     let text = server.next_email().await.text;
     for expected in ["(including €1.74 GST at 5%)", "(including €1.70 PST at 7.0625%)"] {
         assert!(text.contains(expected), "{expected}: {text}");
@@ -184,9 +184,9 @@ async fn the_cancellation_of_a_transfer_promises_only_what_is_still_owed() {
         (Some("3.12"), "We will send the remaining €40.00 back"),
         (Some("43.12"), "Your payment has already been refunded in full."),
     ] {
-        let mut it = crate::prices::discounted(&shop, "10", "4.90");
+        let mut it = crate::orders::prices::discounted(&shop, "10", "4.90");
         it.0.payment_method = BANK_TRANSFER.to_owned();
-        crate::prices::confirm(&shop, &it).await;
+        crate::orders::prices::confirm(&shop, &it).await;
         if let Some(amount) = refunded {
             payments.record_amount(&it, amount).await;
         }
@@ -216,7 +216,7 @@ fn type_everywhere(it: &mut Checkout) {
 #[tokio::test(flavor = "multi_thread")]
 async fn typed_text_is_emailed_only_once_the_order_is_paid() {
     let (shop, _payments, mut server) = shop_with_delivery().await;
-    let mut it = crate::prices::discounted(&shop, "10", "4.90");
+    let mut it = crate::orders::prices::discounted(&shop, "10", "4.90");
     it.0.payment_method = BANK_TRANSFER.to_owned();
     type_everywhere(&mut it);
     for event in [it.initiated(), it.reserved_as_bundle()] {
@@ -236,7 +236,7 @@ async fn typed_text_is_emailed_only_once_the_order_is_paid() {
 #[tokio::test]
 async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_text() {
     let (shop, _payments, mut server) = shop_with_delivery().await;
-    let mut it = crate::prices::discounted(&shop, "10", "4.90");
+    let mut it = crate::orders::prices::discounted(&shop, "10", "4.90");
     it.0.payment_method = domain::payment_method::CASH_ON_DELIVERY.to_owned();
     type_everywhere(&mut it);
     let accepted = events::PaymentProcessed {

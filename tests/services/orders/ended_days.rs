@@ -22,11 +22,11 @@ use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use service::Error;
 
 use self::Step::*;
-use crate::books::file;
-use crate::invoices::seller;
-use crate::payments::FakePayments;
-use crate::prices::discounted;
-use crate::support::{Checkout, Shop, default_config, eur};
+use crate::orders::books::file;
+use crate::orders::invoices::seller;
+use crate::orders::payments::FakePayments;
+use crate::orders::prices::discounted;
+use crate::orders::support::{Checkout, Shop, default_config, eur};
 
 const DAYS: usize = 10;
 const STEPS_PER_DAY: usize = 14;
@@ -115,9 +115,9 @@ impl World {
         shop.consume(&shop.orders);
         let payments = FakePayments::of(&shop);
         let returns = Returns::new(
-            crate::returns::links(&shop).await,
+            crate::orders::returns::links(&shop).await,
             Arc::<FakePayments>::clone(&payments),
-            crate::returns::products().await,
+            crate::orders::returns::products().await,
         );
         World { shop, settings, payments, returns, orders: BTreeMap::new() }
     }
@@ -231,7 +231,10 @@ impl World {
         self.shop.orders.issue_due_invoices(Utc::now()).await.unwrap();
         let invoiced = self.sums(&[Book::Invoices]).await;
         assert_eq!(invoiced, self.sums(&[Book::Orders, Book::Refunds]).await);
-        assert!(crate::breakdown::assert_adds_up(&self.shop, self.day(0)).await.is_empty(), "nothing is unassigned");
+        assert!(
+            crate::orders::breakdown::assert_adds_up(&self.shop, self.day(0)).await.is_empty(),
+            "nothing is unassigned"
+        );
         let reports = self.reports(0).await;
         let total = invoiced.values().fold((0, 0), |sum, (net, tax)| (sum.0 + net + tax, sum.1 + tax));
         assert_eq!(reports.0.first().map_or((0, 0), |it| (it.total.minor(), it.tax.minor())), total);

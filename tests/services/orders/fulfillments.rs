@@ -20,8 +20,8 @@ use payments_client::PaymentsApi;
 use serde_json::json;
 use service::Error;
 
-use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop, default_config, refusal, with_key};
+use crate::orders::payments::FakePayments;
+use crate::orders::support::{Checkout, Shop, default_config, refusal, with_key};
 
 async fn open(config: OrdersConfig) -> (Shop, Arc<Fulfillments>) {
     let shop = Shop::closed(config).await;
@@ -213,9 +213,9 @@ async fn each_order_of_a_bulk_shipment_succeeds_or_fails_alone() {
 }
 
 async fn a_disputed_order_is_handed_over_only_if_confirmed(shop: &Shop) {
-    let mut it = crate::prices::discounted(shop, "10", "0");
+    let mut it = crate::orders::prices::discounted(shop, "10", "0");
     it.0.breakdown.as_mut().unwrap().shipping_method.as_mut().unwrap().pickup = true;
-    crate::prices::confirm(shop, &it).await;
+    crate::orders::prices::confirm(shop, &it).await;
     let (admin, id) = (&shop.admin, it.id());
     let mut payments = FakePayments::of(shop).payments_of_orders(admin, &[id]).await.unwrap();
     let dispute = json!([{"reference": "dp_1", "amount": payments[0].amount, "status": "open", "reason": "fraudulent",

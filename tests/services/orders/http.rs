@@ -5,7 +5,7 @@ use orders_client::{CancelOrder, Order, OrderFilter, OrdersApi, SagaFilter, Ship
 use serde_json::{Value, json};
 use service::{Caller, Page, PageQuery};
 
-use crate::support::{Checkout, Shop, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, refusal, with_key};
 
 #[tokio::test]
 async fn requests_are_authenticated_then_authorised_then_validated() {

@@ -13,7 +13,7 @@ use users_client::imports::{
 };
 use uuid::Uuid;
 
-use crate::support::Shop;
+use crate::orders::support::Shop;
 
 /// Derives a user's id from their previous address, if they have one.
 struct Users;

@@ -11,7 +11,7 @@ use shop_settings::{ReviewInvitees, ReviewSettings};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Checkout, Shop, listen};
+use crate::orders::support::{Checkout, Shop, listen};
 
 const PICKUP: &str = r#"UPDATE orders SET price_details = '{"shipping_method": {"pickup": true}}' WHERE id = $id"#;
 const WEEK_AGO: &str = "UPDATE orders SET shipped_at = now() - interval '8 days' WHERE id = $id;
@@ -89,7 +89,8 @@ pub async fn each_arrived_order_is_invited_once(shop: &Shop) {
     // Reminders wait while 50 other emails are due.
     shop.owner.batch_execute("UPDATE mails SET next_attempt_at = now() + interval '1 hour'").await.unwrap();
     let running = CancellationToken::new();
-    let reminders = crate::emails::reminders(shop, crate::returns::keys(), &listen(Router::new()).await).await;
+    let reminders =
+        crate::orders::emails::reminders(shop, crate::orders::returns::keys(), &listen(Router::new()).await).await;
     let job = tokio::spawn(orders::reminders::queue_due(reminders, Jobs::new("orders", running.clone())));
     eventually(Duration::from_secs(20), || async {
         let due = shop.number("SELECT count(*) FROM reminders WHERE ready_at <= now() AND mail_id IS NULL").await;

@@ -26,12 +26,12 @@ use shop_settings::{CurrentShop, FieldDefinition, FieldOwner, InvoiceSettings, I
 use testkit::eventually;
 use users_client::{ByIds, User};
 
-use crate::books::{around, file, summary};
-use crate::edits::{Catalogue, at_price};
-use crate::payments::{FakePayments, keys};
-use crate::prices::{confirm, discounted};
-use crate::returns::EMAIL;
-use crate::support::{Checkout, SOON, Shop, default_config, eur, listen, refusal};
+use crate::orders::books::{around, file, summary};
+use crate::orders::edits::{Catalogue, at_price};
+use crate::orders::payments::{FakePayments, keys};
+use crate::orders::prices::{confirm, discounted};
+use crate::orders::returns::EMAIL;
+use crate::orders::support::{Checkout, SOON, Shop, default_config, eur, listen, refusal};
 
 const JUNE: &str = "2031-06-01T12:00:00Z";
 
@@ -358,7 +358,7 @@ async fn an_invoice_states_its_supply_or_an_advance_payment() {
 async fn an_invoice_keeps_the_logo_that_it_was_issued_with() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let url = format!("/pictures/{}.png", "a".repeat(64));
-    let logo = include_bytes!("../../invoice/tests/documents/logo.png").as_slice();
+    let logo = include_bytes!("../../infrastructure/invoice/logo.png").as_slice();
     let picture = move || std::future::ready(([("content-type", "image/png"), ("etag", "\"a\"")], logo));
     let products = listen(Router::new().route(&url, get(picture))).await;
     let mut logos = LogoCopier::new(Arc::new(products_client::ProductsClient::http(&products).unwrap()));
@@ -435,7 +435,8 @@ async fn the_buyer_gets_the_pdf_by_email_and_with_the_order_link() {
     confirm(&f.shop, &it).await;
     f.issue_at(JUNE).await;
 
-    let mut server = crate::emails::deliver(&f.shop, keys(), FakePayments::of(&f.shop), f.settings.clone()).await;
+    let mut server =
+        crate::orders::emails::deliver(&f.shop, keys(), FakePayments::of(&f.shop), f.settings.clone()).await;
     let email = server.next_email().await;
     assert_eq!(email.subject, "Bestellung P-100001 bestätigt");
     assert_eq!(email.attachments, [("INV-2031-000001.pdf".to_owned(), "application/pdf".to_owned())]);
@@ -578,7 +579,7 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
 async fn reverse_charge_reaches_the_invoices_and_the_books_also_after_an_edit() {
     let f = Fixture::open(InvoiceTiming::Confirmation).await;
     let (mut it, payments) =
-        (crate::prices::with_ebook(&f.shop, discounted(&f.shop, "10", "4.90")), FakePayments::of(&f.shop));
+        (crate::orders::prices::with_ebook(&f.shop, discounted(&f.shop, "10", "4.90")), FakePayments::of(&f.shop));
     let net = pricing::reverse_charge::apply(
         &it.0.lines,
         pricing::breakdown_of(&it.0).unwrap(),

@@ -26,9 +26,9 @@ use serde_json::{Value, json};
 use service::PageQuery;
 use users_client::UsersClient;
 
-use crate::payments::{FakePayments, keys};
-use crate::prices::{confirm, discounted, with_ebook};
-use crate::support::{Checkout, Shop, default_config, eur, listen, refusal};
+use crate::orders::payments::{FakePayments, keys};
+use crate::orders::prices::{confirm, discounted, with_ebook};
+use crate::orders::support::{Checkout, Shop, default_config, eur, listen, refusal};
 
 #[derive(Default)]
 struct Carrier {

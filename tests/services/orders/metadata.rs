@@ -5,7 +5,7 @@ use orders::OrdersConfig;
 use orders_client::metadata::{OrderMetadataApi, UpdateOrderMetadata};
 use orders_client::{OrdersApi, ShipOrder};
 
-use crate::support::{Checkout, Shop, default_config, refusal};
+use crate::orders::support::{Checkout, Shop, default_config, refusal};
 
 /// Returns lists with one entry each, for the order and its second line.
 fn lists(checkout: &Checkout, key: &str) -> MetadataWithLines {

@@ -7,7 +7,7 @@ use service::{Caller, Page, PageQuery};
 use testkit::{NewIds, PageOfIds, copy_row, pages_survive_writes};
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop};
+use crate::orders::support::{Checkout, Shop};
 
 /// Creates orders of one user that all wait for their stock, and returns that user.
 async fn orders_of_one_user(shop: &Shop) -> UserId {

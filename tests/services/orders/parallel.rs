@@ -4,7 +4,7 @@ use domain::OrderStatus;
 use orders_client::{OrdersApi, ShipOrder};
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, default_config, refusal};
+use crate::orders::support::{Checkout, SOON, Shop, default_config, refusal};
 
 /// Each transition needs its own version, because projections drop events that are not newer.
 #[tokio::test]

@@ -21,7 +21,7 @@ use payments_client::{
 };
 use service::{Caller, Error, Page, TokenKeys, async_methods};
 
-use crate::support::{Checkout, Shop, eur};
+use crate::orders::support::{Checkout, Shop, eur};
 
 /// Returns the keys that the shop's callers are signed with.
 pub fn keys() -> TokenKeys {

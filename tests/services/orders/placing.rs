@@ -5,7 +5,7 @@ use futures_util::future::join_all;
 use orders_client::{CancelOrder, OrdersApi};
 use service::Caller;
 
-use crate::support::{Checkout, Shop, eur, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, eur, refusal, with_key};
 
 #[tokio::test]
 async fn a_checkout_is_stored_once_as_pending() {

@@ -15,7 +15,7 @@ use pricing::{Basket, Discount, Line, ShippingMethod, ShippingTax};
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop, default_config, eur, refusal};
+use crate::orders::support::{Checkout, Shop, default_config, eur, refusal};
 
 /// 3 × 9.99 at 19 % and a book for 12.50 at 7 %, tax included, with a discount on the order.
 pub fn discounted(shop: &Shop, percent_off: &str, shipping: &str) -> Checkout {
@@ -314,7 +314,7 @@ async fn sales_at_home_rates_are_reported_at_home_and_count_towards_the_threshol
     });
     let batch = json!({"import_id": Uuid::now_v7(), "source": "shopify", "dry_run": false});
     let input = serde_json::from_value(json!({"batch": batch, "records": records})).unwrap();
-    let importer = Importer::new(shop.database.clone(), crate::returns::users().await);
+    let importer = Importer::new(shop.database.clone(), crate::orders::returns::users().await);
     importer.import_orders(&shop.admin, input).await.unwrap();
     let warning = async || DistanceSales::new(shop.orders.clone()).near().await.unwrap().unwrap();
     assert_eq!(warning().await.split_once(": ").unwrap().1, "9000 of 10000 EUR");

@@ -4,7 +4,7 @@ use domain::OrderStatus;
 use orders::OrdersConfig;
 use orders_client::{OrdersApi, ShipOrder};
 
-use crate::support::{Checkout, Shop, default_config};
+use crate::orders::support::{Checkout, Shop, default_config};
 
 #[tokio::test]
 async fn finished_orders_lose_only_their_addresses() {

@@ -5,7 +5,7 @@ use orders::OrdersConfig;
 use orders_client::OrdersApi;
 use testkit::id_of_days_ago;
 
-use crate::support::{Checkout, Shop, default_config, refusal};
+use crate::orders::support::{Checkout, Shop, default_config, refusal};
 
 async fn keeping_for_400_days() -> Shop {
     let shop = Shop::closed(OrdersConfig { kept_days: Some(400), ..default_config() }).await;

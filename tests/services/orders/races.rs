@@ -9,7 +9,7 @@ use orders::OrdersConfig;
 use testkit::eventually;
 use uuid::Uuid;
 
-use crate::support::{Checkout, SOON, Shop, default_config};
+use crate::orders::support::{Checkout, SOON, Shop, default_config};
 
 const ORDERS: usize = 400;
 const AT_ONCE: usize = 50;

@@ -13,9 +13,9 @@ use orders_client::refunds::{
 use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use serde_json::{Value, json};
 
-use crate::payments::FakePayments;
-use crate::prices::{confirm, discounted, discounted_at, plain};
-use crate::support::{Checkout, Shop, default_config, eur, refusal, with_key};
+use crate::orders::payments::FakePayments;
+use crate::orders::prices::{confirm, discounted, discounted_at, plain};
+use crate::orders::support::{Checkout, Shop, default_config, eur, refusal, with_key};
 
 struct Fixture {
     shop: Shop,

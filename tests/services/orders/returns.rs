@@ -20,7 +20,7 @@ use orders_client::{ItemQuantity, OrdersApi, ShipOrder};
 use service::{Caller, Error, Permission, Role, TokenKeys};
 use users_client::{ByIds, User};
 
-use crate::support::{Checkout, Shop, default_config, eur, listen, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, default_config, eur, listen, refusal, with_key};
 
 /// The email address of every customer.
 pub const EMAIL: &str = "ada@example.com";
@@ -199,7 +199,7 @@ async fn the_refund_of_a_returned_transfer_waits_for_staff_only_on_request() {
     let mut it = Checkout::new();
     it.0.payment_method = domain::payment_method::BANK_TRANSFER.to_owned();
     let it = desk.shop.cart_of(it);
-    crate::prices::confirm(&desk.shop, &it).await;
+    crate::orders::prices::confirm(&desk.shop, &it).await;
     desk.shop.orders.ship(&desk.shop.admin, it.id(), ShipOrder::default()).await.unwrap();
     for record_later in [true, false] {
         let id = desk.request(&desk.shop.user(it.0.user_id), &it, 1).await.unwrap().id;

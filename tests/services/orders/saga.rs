@@ -4,7 +4,7 @@ use domain::{OrderStatus, StockRefusal};
 use orders_client::OrdersApi;
 use serde_json::Value;
 
-use crate::support::{Checkout, Shop};
+use crate::orders::support::{Checkout, Shop};
 
 #[tokio::test]
 async fn a_successful_order_passes_through_every_state() {

@@ -6,7 +6,7 @@ use orders::OrdersConfig;
 use orders_client::{CorrectAddress, OrderFilter, OrdersApi, ShipOrder};
 use service::PageQuery;
 
-use crate::support::{Checkout, Shop, default_config, refusal};
+use crate::orders::support::{Checkout, Shop, default_config, refusal};
 
 /// The last version of the schema without stored numbers.
 const WITHOUT_NUMBERS: i32 = 17;

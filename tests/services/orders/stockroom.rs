@@ -23,9 +23,9 @@ use serde_json::json;
 use service::{Caller, Error, async_methods};
 use uuid::Uuid;
 
-use crate::payments::{FakePayments, keys};
-use crate::prices::{confirm, discounted};
-use crate::support::{Checkout, Shop, eur, listen, refusal, with_key};
+use crate::orders::payments::{FakePayments, keys};
+use crate::orders::prices::{confirm, discounted};
+use crate::orders::support::{Checkout, Shop, eur, listen, refusal, with_key};
 
 /// The only location. It has three units of each product.
 const STORE: LocationId = LocationId(Uuid::max());
@@ -192,9 +192,9 @@ async fn parcels_and_restocks_name_their_locations() {
     assert_eq!(restocked().await, ([2, 1, 2], Some([2, 1])), "the unshipped unit never left its shelf");
 
     let returns = Returns::new(
-        Links::new(orders, crate::returns::users().await, keys()),
+        Links::new(orders, crate::orders::returns::users().await, keys()),
         payments,
-        crate::returns::products().await,
+        crate::orders::returns::products().await,
     );
     let request: RequestReturn = serde_json::from_value(json!({"items": units(1), "reason": "OTHER"})).unwrap();
     let id = returns.request_return(admin, it.id(), request).await.unwrap().id;

@@ -141,7 +141,7 @@ impl Shop {
     /// Creates a shop without consumers, so published events stay queued.
     pub async fn closed(config: OrdersConfig) -> Shop {
         let elsewhere = foundation_with("products", "catalog", "");
-        let test = TestDatabase::new(&[orders::migrations().unwrap(), elsewhere]).await;
+        let test = TestDatabase::reused(&[orders::migrations().unwrap(), elsewhere]).await;
         let (database, elsewhere) = (test.database("orders", "orders"), test.database("products", "catalog"));
         let carts = OtherCarts::default();
         let cart_url = carts.serve().await;

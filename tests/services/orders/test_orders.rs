@@ -11,10 +11,10 @@ use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalsApi};
 use orders_client::{OrderFilter, OrdersApi};
 use service::PageQuery;
 
-use crate::books::{around, file, summary};
-use crate::invoices::seller;
-use crate::payments::FakePayments;
-use crate::support::{Checkout, Shop, default_config};
+use crate::orders::books::{around, file, summary};
+use crate::orders::invoices::seller;
+use crate::orders::payments::FakePayments;
+use crate::orders::support::{Checkout, Shop, default_config};
 
 fn settings() -> shop_settings::Shop {
     shop_settings::Shop { seller: seller(), withdrawal_form: true, ..Default::default() }
@@ -62,8 +62,8 @@ async fn a_test_order_has_its_own_invoice_series_and_leaves_the_books_of_a_live_
 #[tokio::test]
 async fn a_live_shop_has_no_returns_or_withdrawals_of_test_orders_to_do() {
     let (shop, test, real) = with_both_kinds().await;
-    let links = crate::returns::links(&shop).await;
-    let returns = Returns::new(links.clone(), FakePayments::of(&shop), crate::returns::products().await);
+    let links = crate::orders::returns::links(&shop).await;
+    let returns = Returns::new(links.clone(), FakePayments::of(&shop), crate::orders::returns::products().await);
     let withdrawals = Withdrawals::new(links);
     for it in [&test, &real] {
         let (name, email) = ("Ada".to_owned(), "ada@example.com".to_owned());

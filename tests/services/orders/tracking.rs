@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use service::idempotency::{self, Operation};
 use service::{Caller, Error};
 
-use crate::support::{Checkout, Shop, default_config, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, default_config, refusal, with_key};
 
 fn parcel(number: &str) -> Tracking {
     let url = Some(format!("https://example.com/parcels/{number}"));

@@ -4,7 +4,7 @@ use domain::OrderStatus;
 use events::{Draft, StockReserved};
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop};
+use crate::orders::support::{Checkout, SOON, Shop};
 
 #[tokio::test]
 async fn a_late_payment_triggers_another_refund_request() {

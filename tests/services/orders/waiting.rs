@@ -9,7 +9,7 @@ use service::PageQuery;
 use shop_settings::BankTransfer;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, default_config};
+use crate::orders::support::{Checkout, SOON, Shop, default_config};
 
 async fn waiting(shop: &Shop, method: &str, transfer_days: Option<u32>) -> Checkout {
     let checkout = CartCheckoutInitiated { payment_method: method.to_owned(), transfer_days, ..Checkout::new().0 };

@@ -9,7 +9,7 @@ use orders_client::{OrdersApi, SagaFilter, ShipOrder};
 use service::PageQuery;
 use testkit::eventually;
 
-use crate::support::{Checkout, SOON, Shop, default_config, refusal};
+use crate::orders::support::{Checkout, SOON, Shop, default_config, refusal};
 
 async fn wait_for(shop: &Shop, it: &Checkout, status: &str) {
     eventually(SOON, || async {

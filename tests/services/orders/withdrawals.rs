@@ -10,14 +10,14 @@ use orders_client::withdrawals::{SubmitWithdrawal, WithdrawalFilter, WithdrawalS
 use service::{Caller, PageQuery};
 use uuid::Uuid;
 
-use crate::support::{Checkout, Shop, default_config, listen, refusal, with_key};
+use crate::orders::support::{Checkout, Shop, default_config, listen, refusal, with_key};
 
 async fn offering_the_form() -> (Shop, Arc<Withdrawals>) {
     let config = OrdersConfig { sends_email: true.into(), ..default_config() };
     let notification_emails = vec!["staff@example.com".to_owned()];
     config.shop.set(shop_settings::Shop { withdrawal_form: true, notification_emails, ..Default::default() });
     let shop = Shop::closed(config).await;
-    let withdrawals = Withdrawals::new(crate::returns::links(&shop).await);
+    let withdrawals = Withdrawals::new(crate::orders::returns::links(&shop).await);
     (shop, withdrawals)
 }
 
@@ -72,7 +72,7 @@ async fn a_withdrawal_opens_its_return_while_users_is_down() {
     shop.test.owner().await.batch_execute(&record).await.unwrap();
     let down = axum::Router::new().fallback(async || axum::http::StatusCode::SERVICE_UNAVAILABLE);
     let users = Arc::new(users_client::UsersClient::http(&listen(down).await).unwrap());
-    let withdrawals = Withdrawals::new(Links::new(shop.orders.clone(), users, crate::returns::keys()));
+    let withdrawals = Withdrawals::new(Links::new(shop.orders.clone(), users, crate::orders::returns::keys()));
     let own = statement(&shop.order(&it).await.number_or_short());
     for (email, returns) in [("other@example.com", 0), ("ines@example.com", 1)] {
         let sent = SubmitWithdrawal { email: email.to_owned(), ..own.clone() };

@@ -7,7 +7,7 @@ use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{Payment, PaymentsApi, RefundStatus};
 use testkit::eventually;
 
-use crate::support::{Order, SOON, Shop, admin, euro};
+use crate::payments::support::{Order, SOON, Shop, admin, euro};
 
 async fn place(shop: &Shop, method: &str) -> Order {
     let order = Order::new(method, "20.00");

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use service::Permission::{self, *};
 use service::{Caller, Claims, Role, TokenKeys};
 
-use crate::app_registry::{Fixture, KEY, config, keys, new};
+use crate::payments::app_registry::{Fixture, KEY, config, keys, new};
 
 #[derive(Default)]
 struct Double {

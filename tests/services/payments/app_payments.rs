@@ -22,8 +22,8 @@ use shop_settings::CurrentShop;
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, SOON, Shop, admin, euro, fast_polling, test_provider};
-use crate::{accounts, gift_cards};
+use crate::payments::support::{Order, SOON, Shop, admin, euro, fast_polling, test_provider};
+use crate::payments::{accounts, gift_cards};
 
 const KEY: &str = "the key of this shop, of 32 bytes or more";
 

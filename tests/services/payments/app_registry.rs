@@ -17,7 +17,7 @@ use service::{Caller, TokenKeys};
 use testkit::{TestDatabase, eventually, foundation_with};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{SOON, default_config, euro, test_provider};
+use crate::payments::support::{SOON, default_config, euro, test_provider};
 
 pub const KEY: &str = "the key of this shop, of 32 bytes or more";
 
@@ -30,9 +30,9 @@ pub struct Fixture {
 impl Fixture {
     pub async fn new() -> Fixture {
         let apps = concat!(
-            include_str!("../../../cart/migrations/0033_apps.up.sql"),
-            include_str!("../../../cart/migrations/0037_older_secrets.up.sql"),
-            include_str!("../../migrations/0029_hidden_methods.up.sql")
+            include_str!("../../../services/cart/migrations/0033_apps.up.sql"),
+            include_str!("../../../services/cart/migrations/0037_older_secrets.up.sql"),
+            include_str!("../../../services/payments/migrations/0029_hidden_methods.up.sql")
         );
         let cart = foundation_with("cart", "cart", apps);
         let test = TestDatabase::new(&[payments::migrations().unwrap(), cart]).await;

@@ -10,7 +10,7 @@ use service::jobs::Jobs;
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, SOON, Shop, default_config, fast_polling, short_leases};
+use crate::payments::support::{Order, SOON, Shop, default_config, fast_polling, short_leases};
 
 fn captured(calls: i32) -> Vec<(String, i32)> {
     vec![("captured".to_owned(), calls)]

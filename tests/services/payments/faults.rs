@@ -11,7 +11,7 @@ use testkit::eventually;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 
-use crate::support::{Order, SOON, Shop, euro, fast_polling};
+use crate::payments::support::{Order, SOON, Shop, euro, fast_polling};
 
 const FAILURES: usize = 50;
 

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use service::{IdempotencyKey, PageQuery, Role};
 use testkit::eventually;
 
-use crate::support::{Order, SOON, Shop, admin, caller, euro, fast_polling, test_provider};
+use crate::payments::support::{Order, SOON, Shop, admin, caller, euro, fast_polling, test_provider};
 
 pub async fn create(shop: &Shop, amount: &str) -> GiftCardWithCode {
     shop.service.create_gift_card(&admin(), CreateGiftCard { amount: euro(amount), note: None }).await.unwrap()

@@ -5,7 +5,7 @@ use payments_client::PaymentStatus;
 use payments_client::hosted::{HostedPaymentsApi, TestPageStatus};
 use service::Role;
 
-use crate::support::{Order, Shop, admin, caller, euro, fast_polling, test_provider};
+use crate::payments::support::{Order, Shop, admin, caller, euro, fast_polling, test_provider};
 
 async fn token_of(shop: &Shop, order: &Order) -> String {
     shop.open_page(order).await.strip_prefix("/test-payments/").unwrap().to_owned()

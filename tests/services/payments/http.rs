@@ -5,7 +5,7 @@ use service::{Caller, Claims, IdempotencyKey, Role, TokenKeys};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, Shop, euro};
+use crate::payments::support::{Order, Shop, euro};
 
 fn keys() -> TokenKeys {
     TokenKeys::new("a secret of the tests, long enough for HS256", None).unwrap()

@@ -6,7 +6,7 @@ use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::{PaymentsApi, RefundStatus};
 use service::Role;
 
-use crate::support::{Order, Shop, admin, caller, euro};
+use crate::payments::support::{Order, Shop, admin, caller, euro};
 
 fn request(order: &Order, refund_id: RefundId, amount: &str) -> Draft {
     let (amount, reason, asked_by) = (euro(amount), "damaged".to_owned(), UserId::new());

@@ -9,8 +9,8 @@ use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use serde_json::{Value, json};
 use testkit::eventually;
 
-use crate::gift_cards::{card_line, create, pay, resolve};
-use crate::support::{Order, SOON, Shop, admin, fast_polling};
+use crate::payments::gift_cards::{card_line, create, pay, resolve};
+use crate::payments::support::{Order, SOON, Shop, admin, fast_polling};
 
 /// Returns a shop, and the switch of its live mode.
 async fn open() -> (Shop, impl Fn(bool)) {

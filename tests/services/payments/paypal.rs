@@ -16,9 +16,11 @@ use service::Env;
 use testkit::{PayPalPeer, TestDatabase, eventually};
 use tokio_util::sync::CancellationToken;
 
-use crate::stripe::reqwest_client;
-use crate::stripe::webhooks::address;
-use crate::support::{Order, SOON, Shop, admin, charge, euro, fast_polling, migrations, page, page_id, test_provider};
+use crate::payments::stripe::reqwest_client;
+use crate::payments::stripe::webhooks::address;
+use crate::payments::support::{
+    Order, SOON, Shop, admin, charge, euro, fast_polling, migrations, page, page_id, test_provider,
+};
 
 fn config(peer: &PayPalPeer) -> PayPalConfig {
     PayPalConfig::from_env(&Env::map(peer.settings())).unwrap().unwrap()
@@ -44,7 +46,7 @@ struct Fixture {
 
 impl Fixture {
     async fn new() -> Fixture {
-        let (test, peer) = (TestDatabase::new(&migrations()).await, PayPalPeer::start().await);
+        let (test, peer) = (TestDatabase::reused(&migrations()).await, PayPalPeer::start().await);
         Fixture { paypal: PayPal::new(&config(&peer), test.database("payments", "payments")).unwrap(), peer, test }
     }
 

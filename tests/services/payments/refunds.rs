@@ -3,7 +3,7 @@ use futures_util::future::join_all;
 use payments_client::{CreateRefund, PaymentStatus, PaymentsApi, RefundStatus, TakeBackRefund};
 use testkit::eventually;
 
-use crate::support::{Order, SOON, Shop, admin, euro};
+use crate::payments::support::{Order, SOON, Shop, admin, euro};
 
 fn some(amount: &str) -> CreateRefund {
     CreateRefund { amount: Some(euro(amount)), reason: "damaged in transit".to_owned(), ..CreateRefund::default() }

@@ -1,4 +1,4 @@
-use crate::support::migrations;
+use crate::payments::support::migrations;
 use testkit::{TestDatabase, prepare_all};
 
 #[tokio::test]

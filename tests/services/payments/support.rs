@@ -88,7 +88,7 @@ impl Shop {
         config: PaymentsConfig,
         wrap: impl FnOnce(Arc<dyn PaymentProvider>) -> Arc<dyn PaymentProvider>,
     ) -> Shop {
-        let test = TestDatabase::new(&migrations()).await;
+        let test = TestDatabase::reused(&migrations()).await;
         Shop::open_on(test, config, |database| Providers::new(wrap(test_provider(database)))).await
     }
 

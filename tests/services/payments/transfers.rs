@@ -10,8 +10,8 @@ use payments_client::{
 use serde_json::json;
 use service::{Caller, Claims, Permission, Role};
 
-use crate::gift_cards::{balances, card_line};
-use crate::support::{Order, Shop, admin, euro};
+use crate::payments::gift_cards::{balances, card_line};
+use crate::payments::support::{Order, Shop, admin, euro};
 
 async fn awaited(shop: &Shop) -> Order {
     let order = Order::new("bank_transfer", "20.00");

@@ -16,7 +16,7 @@ use service::{Caller, PageQuery};
 use testkit::eventually;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Order, SOON, Shop, euros, new_product, stock, trusted};
+use crate::products::support::{Order, SOON, Shop, euros, new_product, stock, trusted};
 
 /// A Redis server for one test, stopped when the test ends.
 struct PrivateRedis(RedisServer);
@@ -155,7 +155,7 @@ async fn flush(url: &str) {
 async fn cached_reads_need_no_database() {
     let shop = Shop::without_consumers().await;
     let database = shop.db.database(products::SERVICE, products::SCHEMA);
-    let service = Products::with_cache(database.clone(), crate::support::default_config(), trusted());
+    let service = Products::with_cache(database.clone(), crate::products::support::default_config(), trusted());
     let category = CreateCategory { name: "Tea".into(), ..Default::default() };
     let category = service.create_category(&shop.admin, category).await.unwrap();
     let new = CreateProduct { category_id: Some(category.id), ..new_product("TEA", 3) };

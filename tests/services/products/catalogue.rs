@@ -10,7 +10,7 @@ use products_client::{
 };
 use service::{Error, IdempotencyKey, PageQuery};
 
-use crate::support::{Shop, euros, new_product};
+use crate::products::support::{Shop, euros, new_product};
 
 fn code(result: Result<impl std::fmt::Debug, Error>) -> (u16, String) {
     let error = result.unwrap_err();

@@ -6,7 +6,7 @@ use products_client::{
 };
 use service::PageQuery;
 
-use crate::support::{Shop, euros, new_product};
+use crate::products::support::{Shop, euros, new_product};
 
 fn named(name: &str, parent: Option<&Category>) -> CreateCategory {
     CreateCategory { name: name.into(), parent_id: parent.map(|parent| parent.id), ..Default::default() }

@@ -4,7 +4,7 @@ use domain::CategoryId;
 use products_client::{CreateCategory, CreateProduct, ProductFilter, ProductsApi, UpdateCategory, UpdateProduct};
 use service::{Error, PageQuery};
 
-use crate::support::{Shop, new_product};
+use crate::products::support::{Shop, new_product};
 
 async fn category(shop: &Shop, name: &str, parent_id: Option<CategoryId>) -> Result<CategoryId, Error> {
     let new = CreateCategory { name: name.into(), parent_id, ..Default::default() };

@@ -1,8 +1,5 @@
 //! Tests of the client's types. As unit tests, they would compile the whole crate a second time.
 
-#![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
-
 use domain::{Currency, Money};
 use garde::Validate;
 use products_client::{

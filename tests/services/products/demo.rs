@@ -5,7 +5,7 @@ use products_client::demo_data::DemoDataApi;
 use products_client::{Precondition, ProductFilter, ProductsApi, UpdateCategory, UpdateProduct};
 use service::PageQuery;
 
-use crate::support::Shop;
+use crate::products::support::Shop;
 
 #[tokio::test]
 async fn the_demo_catalogue_is_seeded_once() {

@@ -5,8 +5,8 @@ use events::ProductCreated;
 use products_client::{DuplicateGroup, GroupsApi, Product, UpdateGroup, UpdateProduct};
 use service::IdempotencyKey;
 
-use crate::support::Shop;
-use crate::variants::caps_and_a_mug;
+use crate::products::support::Shop;
+use crate::products::variants::caps_and_a_mug;
 
 fn hat() -> DuplicateGroup {
     DuplicateGroup { name: "Hat".into() }

@@ -9,8 +9,8 @@ use service::Caller;
 use shop_settings::{FieldDefinition, FieldOwner};
 use translation::{SaveTranslations, TextChange, wording_key};
 
-use crate::support::{Shop, euros};
-use crate::variants::caps_and_a_mug;
+use crate::products::support::{Shop, euros};
+use crate::products::variants::caps_and_a_mug;
 
 /// Defines `material` and `width`, which are filterable, and `care`.
 pub fn define(shop: &Shop) {

@@ -7,7 +7,7 @@ use products_client::{DuplicateGroup, GroupsApi, ProductsApi};
 use service::jobs::Jobs;
 use testkit::eventually;
 
-use crate::support::{SOON, Shop};
+use crate::products::support::{SOON, Shop};
 
 fn book(product_id: ProductId, size_bytes: u32) -> CreateFileUpload {
     CreateFileUpload { product_id, name: "Book.pdf".to_owned(), size_bytes, replaces_id: None }

@@ -15,7 +15,7 @@ use service::server::{AppConfig, DRAIN_TIMEOUT, app, serve};
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
 
-use crate::support::{Shop, new_product};
+use crate::products::support::{Shop, new_product};
 
 fn routes(shop: &Shop) -> Router {
     let router = products::api(shop.products.clone()).into_router();

@@ -31,7 +31,7 @@ use service::jobs::Jobs;
 use shop_import::Imports;
 use testkit::eventually;
 
-use crate::support::{Order, SOON, Shop, euros, new_product, stock};
+use crate::products::support::{Order, SOON, Shop, euros, new_product, stock};
 
 const SHOPIFY: &str = "Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Inventory Tracker,\
                        Variant Inventory Qty,Variant Price\n";

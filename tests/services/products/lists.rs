@@ -5,7 +5,7 @@ use products::Products;
 use products_client::{CreateCategory, CreateProduct, Product, ProductFilter, ProductSort, ProductsApi};
 use service::PageQuery;
 
-use crate::support::{Shop, default_config, euros, new_product, trusted};
+use crate::products::support::{Shop, default_config, euros, new_product, trusted};
 
 /// Six products with repeated names and prices, so that some differ only by id.
 async fn shelf(shop: &Shop) -> Vec<Product> {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use service::jobs::Jobs;
 use service::{Caller, PageQuery, Role};
 
-use crate::support::{Shop, caller, euros};
+use crate::products::support::{Shop, caller, euros};
 
 const END: &str = "2099-01-01T00:00:00Z";
 
@@ -153,7 +153,7 @@ async fn an_index_is_filled_in_batches_and_deleted_once_unused() {
     let pruned = async {
         while shop.owner.query_opt("SELECT FROM catalog.indexed_prices LIMIT 1", &[]).await.unwrap().is_some() {}
     };
-    tokio::time::timeout(crate::support::SOON, pruned).await.unwrap();
+    tokio::time::timeout(crate::products::support::SOON, pruned).await.unwrap();
 }
 
 #[tokio::test]

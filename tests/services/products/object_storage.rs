@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use storage::{Access, Bucket};
 use testkit::ObjectStorage;
 
-use crate::support::{Shop, default_config, jpeg};
+use crate::products::support::{Shop, default_config, jpeg};
 
 /// Later variables replace earlier ones.
 fn open(url: &str, variables: impl IntoIterator<Item = (&'static str, String)>) -> Result<Bucket, storage::Error> {

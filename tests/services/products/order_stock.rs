@@ -6,7 +6,7 @@ use events::{Draft, ReservationExtensionRequested};
 use products_client::order_stock::{AddedUnits, GiveBackStock, OrderStockApi, TakeStock};
 use products_client::{CreateProduct, Product, ProductsApi, StockPolicy, UpdateProduct};
 
-use crate::support::{Order, Shop, new_product, stock};
+use crate::products::support::{Order, Shop, new_product, stock};
 
 async fn hear(shop: &Shop, event: Draft) {
     shop.publish(vec![event]).await;

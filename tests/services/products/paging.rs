@@ -9,7 +9,7 @@ use testkit::{NewIds, PageOfIds, copy_row, pages_survive_writes};
 use tokio_postgres::Client;
 use uuid::Uuid;
 
-use crate::support::{Shop, euros, new_product};
+use crate::products::support::{Shop, euros, new_product};
 
 fn two_after(cursor: Option<String>) -> PageQuery {
     PageQuery { cursor, ..PageQuery::first(2) }

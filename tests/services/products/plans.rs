@@ -5,7 +5,7 @@ use products::Products;
 use products_client::{ProductFilter, ProductSort, ProductsApi, RelatedQuery, SuggestionQuery};
 use service::PageQuery;
 
-use crate::support::{Shop, default_config};
+use crate::products::support::{Shop, default_config};
 
 const CATALOGUE: &str = "
     INSERT INTO catalog.categories (id, name)

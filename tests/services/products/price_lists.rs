@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use service::PageQuery;
 
-use crate::support::{Order, Shop, euros, new_product};
+use crate::products::support::{Order, Shop, euros, new_product};
 
 const FUTURE: &str = "2100-01-01T00:00:00Z";
 

@@ -4,7 +4,7 @@ use products_client::redirects::{CreateRedirect, Redirect, RedirectFilter, Redir
 use products_client::{CreateProduct, UpdateProduct};
 use service::{Error, PageQuery};
 
-use crate::support::{Shop, new_product};
+use crate::products::support::{Shop, new_product};
 
 pub async fn create(shop: &Shop, from: &str, to: &str) -> Result<Redirect, Error> {
     shop.products.create_redirect(&shop.admin, CreateRedirect { from: from.into(), to: to.into() }).await

@@ -9,7 +9,7 @@ use products_client::{Precondition, Product, ProductsApi, UpdateProduct};
 use service::jobs::Jobs;
 use testkit::{eventually, id_of_days_ago, publish_to_postgres};
 
-use crate::support::{Order, SOON, Shop, default_config, euros, stock};
+use crate::products::support::{Order, SOON, Shop, default_config, euros, stock};
 
 #[tokio::test]
 async fn stock_is_reserved_and_then_sold() {

@@ -7,7 +7,7 @@ use products_client::reviews::{
 };
 use service::PageQuery;
 
-use crate::support::Shop;
+use crate::products::support::Shop;
 
 /// A review by the first of a customer's users; an imported one if there is none.
 fn review(product_id: ProductId, users: &[UserId]) -> NewReview {

@@ -3,7 +3,7 @@
 use database::migrate::{self, DataLoss};
 use testkit::{TestDatabase, prepare_all};
 
-use crate::support::Shop;
+use crate::products::support::Shop;
 
 #[tokio::test]
 async fn every_statement_fits_the_schema() {

@@ -12,7 +12,7 @@ use serde_json::json;
 use service::PageQuery;
 use testkit::{TestDatabase, foundation_with};
 
-use crate::support::{Shop, default_config, euros, new_product, trusted};
+use crate::products::support::{Shop, default_config, euros, new_product, trusted};
 
 const SHELF: [(&str, &str); 8] = [
     ("Espresso Roma", "Dark, with a long finish"),

@@ -4,7 +4,7 @@ use domain::StockRefusal;
 use events::{StockReleased, StockReservationFailed, StockReserved};
 use products_client::{CreateProduct, Product, ProductsApi, StockPolicy, UpdateProduct};
 
-use crate::support::{Order, Shop, new_product, stock};
+use crate::products::support::{Order, Shop, new_product, stock};
 
 async fn with_policy(shop: &Shop, policy: StockPolicy, units: i32) -> Product {
     shop.create(CreateProduct { stock_policy: Some(policy), ..new_product("TEA", units) }).await

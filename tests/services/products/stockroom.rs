@@ -15,7 +15,7 @@ use products_client::sync::{ProductSyncApi, SkuUpdate, SkuUpdates};
 use products_client::{GroupsApi, Product, ProductFilter, ProductsApi, StockPolicy, UpdateGroup, UpdateProduct};
 use service::{Error, PageQuery};
 
-use crate::support::{Order, Shop, euros};
+use crate::products::support::{Order, Shop, euros};
 
 impl Shop {
     /// On hand, committed and available. Also checks that the received units add up.

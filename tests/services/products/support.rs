@@ -42,7 +42,7 @@ impl Shop {
 
     pub async fn with(config: ProductsConfig) -> Shop {
         let deploy = [products::migrations().unwrap(), foundation_with("orders", "orders", "")];
-        let db = TestDatabase::new(&deploy).await;
+        let db = TestDatabase::reused(&deploy).await;
         let database = db.database(products::SERVICE, products::SCHEMA);
         let keys = TokenKeys::new("a secret of the tests, 32 bytes or more", None).unwrap();
         let cache = cache_of_run(&database).await;

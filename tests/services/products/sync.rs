@@ -7,7 +7,7 @@ use products_client::{CreateProduct, GroupsApi, ProductsApi, StockPolicy, Update
 use service::changes::ChangeQuery;
 use service::{IdempotencyKey, PageQuery};
 
-use crate::support::{Order, Shop, euros, new_product, stock};
+use crate::products::support::{Order, Shop, euros, new_product, stock};
 
 fn stock_item(sku: &str, units: i32) -> SkuUpdate {
     SkuUpdate { sku: sku.to_owned(), stock_quantity: Some(units), ..SkuUpdate::default() }

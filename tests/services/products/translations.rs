@@ -7,8 +7,8 @@ use service::{Caller, Error, PageQuery};
 use translation::TranslationStatus::{self, Missing, Outdated, Translated};
 use translation::{SaveTranslations, TextChange, TranslatableKind, TranslationFilter};
 
-use crate::support::Shop;
-use crate::variants::caps_and_a_mug;
+use crate::products::support::Shop;
+use crate::products::variants::caps_and_a_mug;
 
 async fn save(shop: &Shop, language: &str, changes: &[(&str, &str, &str)]) -> Result<usize, Error> {
     let changes = changes.iter().map(|(id, key, text)| TextChange::new(id, key, text)).collect();

@@ -33,7 +33,7 @@ async fn released_rows_and_released_writers_get_groups_slugs_and_search_words() 
     assert_eq!(old_process.query_one(SEARCH, &[]).await.unwrap().get::<_, i64>(0), 1);
 
     let (service, anyone) =
-        (Products::new(database, crate::support::default_config()), Caller::anonymous(CorrelationId::new()));
+        (Products::new(database, crate::products::support::default_config()), Caller::anonymous(CorrelationId::new()));
     let filter = ProductFilter { q: Some("zubrowka".into()), grouped: Some(true), ..Default::default() };
     let found = service.products(&anyone, &filter, &PageQuery::default()).await.unwrap().items;
     assert_eq!(found.iter().map(|product| product.id).collect::<Vec<_>>(), [ids[0], ids[2]]);

@@ -12,7 +12,7 @@ use service::jobs::Jobs;
 use service::{Error, IdempotencyKey};
 use testkit::eventually;
 
-use crate::support::{SOON, Shop, default_config, jpeg, new_product};
+use crate::products::support::{SOON, Shop, default_config, jpeg, new_product};
 
 fn png(content: &str) -> NewPicture {
     let bytes = [b"\x89PNG\r\n\x1a\n", content.as_bytes()].concat();
@@ -48,7 +48,7 @@ async fn a_photo_is_served_in_several_sizes_which_are_computed_once() {
     let photo = NewPicture { content_type: "image/jpeg".to_owned(), bytes: jpeg(2400, 600, 0).into() };
     let uploaded = shop.products.upload_picture(&shop.admin, photo).await.unwrap();
     let mut etags = std::collections::BTreeSet::new();
-    for products in [shop.products.clone(), shop.another(crate::support::trusted()).await] {
+    for products in [shop.products.clone(), shop.another(crate::products::support::trusted()).await] {
         for (size, width) in [(None, 2048), (Some(1), 200), (Some(400), 400), (Some(401), 800), (Some(5000), 2048)] {
             let served = products.picture(&shop.anyone, file(&uploaded), PictureQuery { size }).await.unwrap();
             let image = image::load_from_memory(&served.bytes).unwrap();
@@ -166,7 +166,7 @@ async fn an_image_assigned_during_cleanup_is_kept() {
     for n in 0..20 {
         let picture = upload(&shop, &n.to_string()).await;
         shop.owner.execute("UPDATE catalog.pictures SET used_at = 'epoch'", &[]).await.unwrap();
-        let another = shop.another(crate::support::trusted()).await;
+        let another = shop.another(crate::products::support::trusted()).await;
         let ends = shop.shutdown.child_token();
         let sweeper = tokio::spawn(products::background(another, Jobs::new("products", ends.clone())));
         let new = CreateProduct { image_url: Some(picture.url.clone()), ..new_product(&n.to_string(), 1) };

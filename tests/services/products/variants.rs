@@ -7,7 +7,7 @@ use products_client::{
 };
 use service::PageQuery;
 
-use crate::support::{Shop, euros, new_product};
+use crate::products::support::{Shop, euros, new_product};
 
 fn options(size: &str, colour: &str) -> Option<Vec<ProductOption>> {
     Some(vec![ProductOption::new("Size", size), ProductOption::new("Colour", colour)])

@@ -5,7 +5,7 @@ use service::Role;
 use testkit::prepare_all;
 use users_client::{Login, Refresh, Secret, UpdateProfile, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, code, is, keyed, login, registration};
+use crate::users::support::{PASSWORD, World, anonymous, change, code, is, keyed, login, registration};
 
 #[tokio::test]
 async fn every_statement_fits_the_schema() {
@@ -240,7 +240,8 @@ async fn customers_for_a_benchmark_are_created_on_the_schema_of_0_2_0() {
     let released = users::migrations().unwrap().list().iter().filter(|step| step.version <= 15).cloned().collect();
     let released = database::migrate::Migrations::checked(users::SERVICE, users::SCHEMA, released).unwrap();
     let (db, world) = (testkit::TestDatabase::new(&[released]).await, World::new().await);
-    let users = users::Users::new(db.database(users::SERVICE, users::SCHEMA), world.keys, crate::support::config());
+    let users =
+        users::Users::new(db.database(users::SERVICE, users::SCHEMA), world.keys, crate::users::support::config());
     assert_eq!(users.register_many(3, Secret::new(PASSWORD)).await.unwrap().len(), 3);
 }
 

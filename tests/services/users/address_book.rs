@@ -4,7 +4,7 @@ use futures_util::future::join_all;
 use serde_json::json;
 use users_client::address_book::{AddressBook, AddressBookApi, SaveAddress};
 
-use crate::support::{World, code, is};
+use crate::users::support::{World, code, is};
 
 fn at(street: &str) -> SaveAddress {
     let address =

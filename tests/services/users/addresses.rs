@@ -5,7 +5,7 @@ use service::PageQuery;
 use users::UsersConfig;
 use users_client::{ForgottenPassword, Guest, Login, Register, Secret, UpdateProfile, UserFilter, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, code, config, is, registration};
+use crate::users::support::{PASSWORD, World, anonymous, code, config, is, registration};
 
 const STORED: &str = "mira@xn--bcher-kva.example";
 

@@ -9,7 +9,7 @@ use users::api_keys::ApiKeys;
 use users_client::api_keys::{ApiKeysApi, CreateApiKey};
 use users_client::{Logout, Secret, UsersApi};
 
-use crate::support::{World, anonymous, code, from, is, keyed};
+use crate::users::support::{World, anonymous, code, from, is, keyed};
 
 pub fn api_keys(world: &World) -> Arc<ApiKeys> {
     ApiKeys::new(world.db.database(users::SERVICE, users::SCHEMA), world.keys.clone())

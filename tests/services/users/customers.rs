@@ -4,7 +4,7 @@ use futures_util::future::join_all;
 use service::{Caller, Claims, PageQuery, Permission, Role};
 use users_client::{CloseAccount, Secret, SetRole, UpdateProfile, UserFilter, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, code, is, keyed};
+use crate::users::support::{PASSWORD, World, anonymous, code, is, keyed};
 
 const ADMIN: SetRole = SetRole { role: Role::Admin };
 const USER: SetRole = SetRole { role: Role::User };

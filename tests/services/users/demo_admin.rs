@@ -3,7 +3,7 @@
 use users::{DemoAdmin, UsersConfig};
 use users_client::{Login, Refresh, Secret, UsersApi};
 
-use crate::support::{World, code, config, from, is};
+use crate::users::support::{World, code, config, from, is};
 
 fn login(email: &str, password: &str) -> Login {
     Login { email: email.to_owned(), password: Secret::new(password), totp_code: None }

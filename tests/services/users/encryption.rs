@@ -3,7 +3,7 @@
 use secrets::{Column, Keyring, Survey, Unreadable, Vault};
 use service::Env;
 
-use crate::support::{JWT_SECRET, World};
+use crate::users::support::{JWT_SECRET, World};
 
 const OLD: &str = "old-key-of-at-least-thirty-two-bytes";
 const NEW: &str = "new-key-of-at-least-thirty-two-bytes";

@@ -13,7 +13,9 @@ use users_client::changes::UserChangesApi;
 use users_client::guests::{GuestLimitApi, RecordBuyers};
 use users_client::{CloseAccount, KeepAccount, Refresh, Secret, SetRole, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, code, config, from, guest, is, keyed, login, registration};
+use crate::users::support::{
+    PASSWORD, World, anonymous, change, code, config, from, guest, is, keyed, login, registration,
+};
 
 fn keep(username: &str) -> KeepAccount {
     KeepAccount { username: Some(username.into()), password: Secret::new(PASSWORD) }
@@ -162,7 +164,7 @@ async fn expired_guests_without_a_session_are_removed() {
     let world = World::new().await;
     let (gone, still_here, new) = (world.guest("gone").await, world.guest("here").await, world.guest("new").await);
     let ada = world.register("ada").await;
-    let imported = crate::imports::import_person(&world, "imported", &[]).await.user_id.unwrap();
+    let imported = crate::users::imports::import_person(&world, "imported", &[]).await.user_id.unwrap();
     let owner = world.db.owner().await;
     let of_long_ago = "UPDATE users.users SET created_at = now() - interval '181 days' WHERE email !~ '^new'";
     let without_sessions = "UPDATE users.refresh_tokens SET expires_at = now() WHERE user_id <> $1";

@@ -16,8 +16,8 @@ use users_client::imports::{
 use users_client::{Secret, UpdateProfile, UsersApi};
 use uuid::Uuid;
 
-use crate::resets::with_mail;
-use crate::support::{PASSWORD, World, anonymous, code, is};
+use crate::users::resets::with_mail;
+use crate::users::support::{PASSWORD, World, anonymous, code, is};
 
 const OLD: &str = "example-password";
 const HASH: &str = "$P$5fpXQtZXdMEfkGLDIPbCOJfhEO5r3P/";

@@ -5,7 +5,7 @@ use service::{Claims, Permission, Role};
 use users_client::UsersApi;
 use users_client::metadata::CustomerMetadataApi;
 
-use crate::support::{World, code, is};
+use crate::users::support::{World, code, is};
 
 fn public(value: &str) -> UpdateMetadata {
     UpdateMetadata { metadata: vec![MetadataChange::set("size", value)], private_metadata: Vec::new() }

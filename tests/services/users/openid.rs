@@ -20,8 +20,8 @@ use users_client::openid::{
 use users_client::{CloseAccount, LoginAnswer, Refresh, Secret, UpdateProfile, UsersApi};
 
 use self::provider::{CLIENT_ID, CLIENT_SECRET, Provider};
-use crate::imports::import_person;
-use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is};
+use crate::users::imports::import_person;
+use crate::users::support::{PASSWORD, World, anonymous, change, code, config, from, is};
 
 struct Shop {
     world: World,

@@ -5,7 +5,7 @@ use service::{Page, PageQuery, Role};
 use testkit::{copy_row, pages_survive_writes};
 use users_client::{UserFilter, UsersApi};
 
-use crate::support::World;
+use crate::users::support::World;
 
 #[tokio::test]
 async fn pages_of_accounts_survive_writes() {

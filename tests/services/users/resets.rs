@@ -9,7 +9,7 @@ use service::{Caller, Env, Error};
 use users::UsersConfig;
 use users_client::{ForgottenPassword, LoginAnswer, Refresh, ResetPassword, Secret, UpdateProfile, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login};
+use crate::users::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login};
 
 const NEW: &str = "battery staple";
 
@@ -235,7 +235,7 @@ async fn a_reset_revokes_earlier_tokens_and_its_replay_revives_none() {
     let ada = world.register("ada").await;
     world.request_reset(&anonymous(), "ada").await.unwrap();
     let link = world.link().await.unwrap();
-    let once = crate::support::keyed(&anonymous(), &uuid::Uuid::now_v7().to_string());
+    let once = crate::users::support::keyed(&anonymous(), &uuid::Uuid::now_v7().to_string());
     let reset = world.reset(&once, &link, NEW).await.unwrap();
     assert!(!world.accepts(&ada.token).await && world.accepts(&reset.token).await);
     world.users.renew_password("ada@example.com").await.unwrap();

@@ -14,7 +14,7 @@ use users_client::{
     UserFilter, UsersApi, UsersClient,
 };
 
-use crate::support::{PASSWORD, World, anonymous, change, code, guest, is, login, registration};
+use crate::users::support::{PASSWORD, World, anonymous, change, code, guest, is, login, registration};
 
 fn router(world: &World) -> Router {
     let router = users::api(world.users.clone()).into_router();

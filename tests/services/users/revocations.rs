@@ -6,7 +6,7 @@ use service::{Claims, Role};
 use users::UsersConfig;
 use users_client::{Guest, Logout, Refresh, SetRole, UpdateProfile, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, change, config, login};
+use crate::users::support::{PASSWORD, World, anonymous, change, config, login};
 
 fn email(address: &str) -> UpdateProfile {
     UpdateProfile { email: Some(address.to_owned()), ..UpdateProfile::default() }

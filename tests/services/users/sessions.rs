@@ -7,7 +7,7 @@ use testkit::eventually;
 use users::UsersConfig;
 use users_client::{Login, Logout, Refresh, Secret, UpdateProfile, UsersApi};
 
-use crate::support::{
+use crate::users::support::{
     PASSWORD, World, anonymous, change, code, config, default_config, from, is, keyed, login, registration,
 };
 

@@ -15,9 +15,9 @@ use users_client::api_keys::ApiKeysApi;
 use users_client::setup::{FirstAdmin, SetupApi};
 use users_client::{Login, Refresh, Secret, UsersApi};
 
-use crate::api_keys::{api_keys, create};
-use crate::staff::token_of;
-use crate::support::{PASSWORD, World, anonymous, code, config, is, keyed};
+use crate::users::api_keys::{api_keys, create};
+use crate::users::staff::token_of;
+use crate::users::support::{PASSWORD, World, anonymous, code, config, is, keyed};
 
 fn first(name: &str, token: Option<&Secret>) -> FirstAdmin {
     let (email, password) = (format!("{name}@example.com"), Secret::new(PASSWORD));

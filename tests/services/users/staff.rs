@@ -11,7 +11,7 @@ use users_client::staff::{
 };
 use users_client::{LoginAnswer, Refresh, Secret, SetRole, UsersApi};
 
-use crate::support::{PASSWORD, World, anonymous, code, config, is, keyed};
+use crate::users::support::{PASSWORD, World, anonymous, code, config, is, keyed};
 
 pub fn acceptance(token: &Secret, name: &str) -> AcceptInvitation {
     let (token, password) = (token.clone(), Secret::new(PASSWORD));

@@ -30,7 +30,7 @@ impl World {
     }
 
     pub async fn with(config: UsersConfig) -> World {
-        let db = TestDatabase::new(&[users::migrations().unwrap()]).await;
+        let db = TestDatabase::reused(&[users::migrations().unwrap()]).await;
         let keys = TokenKeys::new(JWT_SECRET, None).unwrap();
         let users = Users::new(db.database(users::SERVICE, users::SCHEMA), keys.clone(), config);
         World { db, keys, users }

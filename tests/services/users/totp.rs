@@ -10,8 +10,8 @@ use users_client::staff::{AcceptInvitation, SetStaffRole, StaffApi};
 use users_client::totp::{BeginTotpSetup, BothFactors, ConfirmTotpSetup, TotpApi, TotpEnabled};
 use users_client::{ForgottenPassword, Login, LoginAnswer, Refresh, ResetPassword, Secret, UsersApi};
 
-use crate::staff::{acceptance, token_of};
-use crate::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login};
+use crate::users::staff::{acceptance, token_of};
+use crate::users::support::{PASSWORD, World, anonymous, change, code, config, from, is, keyed, login};
 
 /// Returns the code that an authenticator app shows `steps` time steps from now.
 fn app_code(secret: &Secret, steps: i64) -> Secret {

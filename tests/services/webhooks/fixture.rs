@@ -145,7 +145,7 @@ pub struct Shop {
 
 impl Shop {
     pub async fn start(hosts: Hosts) -> Shop {
-        let db = TestDatabase::new(&[analytics::migrations().unwrap()]).await;
+        let db = TestDatabase::reused(&[analytics::migrations().unwrap()]).await;
         let database = db.database(analytics::SERVICE, analytics::SCHEMA);
         prepare_all(&database, &webhooks::statements()).await;
         let keys = TokenKeys::new("a secret of at least thirty-two bytes", None).unwrap();

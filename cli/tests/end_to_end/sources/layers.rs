@@ -43,7 +43,7 @@ fn allowed() -> BTreeMap<String, BTreeSet<String>> {
     allow("testkit", "servers");
     allow("openapi", "service service-macros");
     allow(&format!("apps admin-api shop-settings translation {clients}"), "openapi");
-    allow("openapi-documents", "");
+    allow("openapi-documents integration-tests", "");
     allow(&format!("shop-settings {clients}"), "domain events service");
     allow(&clients, "shop-settings");
     allow("mail", "domain events database service shop-settings");

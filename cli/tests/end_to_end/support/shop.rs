@@ -33,9 +33,9 @@ pub const OFFLINE: [(&str, &str); 9] = [
     ("PAYPAL_WEBHOOK_ID", ""),
 ];
 
-/// The smallest pools that a shop chooses by itself. A shop fills its pools as it starts, and each connection is a
+/// Smaller pools than a shop would choose by itself. A shop fills its pools as it starts, and each connection is a
 /// server process that loads the schema and plans every statement again.
-pub const SMALL_POOLS: [(&str, &str); 2] = [("DATABASE_POOL_MAX", "5"), ("DATABASE_POOL_WARM", "1")];
+pub const SMALL_POOLS: [(&str, &str); 2] = [("DATABASE_POOL_MAX", "3"), ("DATABASE_POOL_WARM", "1")];
 
 /// `prost migrate up` revokes this, but a copy of a template does not inherit database-level privileges.
 const REVOKE_TEMPORARY: &str =

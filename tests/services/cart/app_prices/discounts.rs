@@ -10,7 +10,7 @@ use futures_util::future::join_all;
 use serde_json::{Value, json};
 
 use super::{Fixture, london};
-use crate::support::{checkout, eur, refusal};
+use crate::cart::support::{checkout, eur, refusal};
 
 const DISCOUNTS: &str = "discounts.list";
 const LOST: &str = "app_discount_unavailable";

@@ -6,7 +6,7 @@ use testkit::eventually;
 use uuid::{NoContext, Timestamp, Uuid};
 
 use super::{StripeShop, config, post};
-use crate::support::{Order, SOON, euro};
+use crate::payments::support::{Order, SOON, euro};
 
 fn charge(order: &Order) -> Charge {
     Charge { key: PaymentId::new(), order_id: order.id, amount: order.amount, method: order.method.clone() }

@@ -15,7 +15,7 @@ use users_client::connections::{
 };
 
 use super::{StripeShop, config, post};
-use crate::support::{Order, SOON, Shop, admin, fast_polling, migrations, test_provider};
+use crate::payments::support::{Order, SOON, Shop, admin, fast_polling, migrations, test_provider};
 
 struct AnyPassword;
 

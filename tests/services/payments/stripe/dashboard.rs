@@ -10,8 +10,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, list, post};
-use crate::gift_cards::{card_line, card_of, pay, refund_lines, wait_for_balances};
-use crate::support::{Order, admin, euro};
+use crate::payments::gift_cards::{card_line, card_of, pay, refund_lines, wait_for_balances};
+use crate::payments::support::{Order, admin, euro};
 
 impl StripeShop {
     /// Creates a refund or dispute of the order's payment at Stripe, and returns it.

@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::webhooks::address;
 use super::{StripeShop, WEBHOOK_SECRET, config, list, post};
-use crate::support::{Shop, charge, fast_polling, migrations, page, page_id};
+use crate::payments::support::{Shop, charge, fast_polling, migrations, page, page_id};
 
 #[tokio::test]
 async fn a_debit_waits_for_its_webhook_and_is_refunded_if_its_order_was_cancelled() {

@@ -6,7 +6,7 @@ use serde_json::Value;
 use testkit::{StripePeer, TestDatabase};
 
 use super::{post, reqwest_client};
-use crate::support::{euro, migrations, test_provider};
+use crate::payments::support::{euro, migrations, test_provider};
 
 /// Returns the code, or else the parameter or type, of the 400 that the request must get.
 async fn refusal(peer: &StripePeer, path: &str, key: &str, form: &[(&str, &str)]) -> String {

@@ -22,7 +22,7 @@ use serde_json::Value;
 use service::Env;
 use testkit::{StripePeer, TestDatabase, eventually};
 
-use crate::support::{Order, SOON, Shop, fast_polling, migrations};
+use crate::payments::support::{Order, SOON, Shop, fast_polling, migrations};
 
 const WEBHOOK_SECRET: &str = "whsec_of_the_tests";
 
@@ -43,7 +43,7 @@ fn config(peer: &StripePeer) -> StripeConfig {
 
 impl StripeShop {
     async fn open() -> StripeShop {
-        StripeShop::open_on(TestDatabase::new(&migrations()).await, StripePeer::start().await).await
+        StripeShop::open_on(TestDatabase::reused(&migrations()).await, StripePeer::start().await).await
     }
 
     async fn open_on(test: TestDatabase, peer: StripePeer) -> StripeShop {

@@ -1,7 +1,7 @@
 use payments_client::{CreateRefund, PaymentStatus, PaymentsApi};
 
 use super::StripeShop;
-use crate::support::{Order, admin, euro};
+use crate::payments::support::{Order, admin, euro};
 
 #[tokio::test]
 async fn cancelling_refunds_what_remains_after_partial_refunds_through_stripe() {

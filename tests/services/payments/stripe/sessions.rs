@@ -13,7 +13,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::webhooks::{address, send};
 use super::{StripeShop, WEBHOOK_SECRET, config, list, post};
-use crate::support::{
+use crate::payments::support::{
     Order, Shop, admin, caller, charge, euro, fast_polling, migrations, page, page_id, test_provider,
 };
 

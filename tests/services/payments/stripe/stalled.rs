@@ -7,7 +7,7 @@ use payments_client::{
 use service::Error;
 
 use super::{StripeShop, config, post};
-use crate::support::{Order, admin, euro};
+use crate::payments::support::{Order, admin, euro};
 
 /// Removes the delay between the first attempts at a refund.
 const HURRY: &str = "
@@ -99,7 +99,7 @@ async fn a_refund_pending_at_stripe_is_not_stalled_and_its_later_failure_is_foun
     let stripe = StripeShop::hurried().await;
     post(&stripe.peer, "/_config/hold_refunds", &[]).await;
     let (order, _) = stripe.refund_a_part().await;
-    testkit::eventually(crate::support::SOON, || async {
+    testkit::eventually(crate::payments::support::SOON, || async {
         let retried = stripe.shop.owner.query_opt("SELECT 1 FROM payments.refunds WHERE attempts > 5", &[]).await;
         retried.unwrap().map(drop).ok_or("not retried yet".to_owned())
     })

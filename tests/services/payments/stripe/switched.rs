@@ -8,7 +8,7 @@ use payments_client::{CreateRefund, PaymentStatus, PaymentsApi, RefundStatus, Ta
 use testkit::{StripePeer, eventually};
 
 use super::{StripeShop, config};
-use crate::support::{Order, SOON, Shop, admin, euro, fast_polling, test_provider};
+use crate::payments::support::{Order, SOON, Shop, admin, euro, fast_polling, test_provider};
 
 fn full_refund() -> CreateRefund {
     CreateRefund { reason: "goodwill".to_owned(), ..CreateRefund::default() }

@@ -7,7 +7,7 @@ use payments_client::PaymentStatus;
 use testkit::StripePeer;
 
 use super::{StripeShop, config};
-use crate::support::{Order, Shop, fast_polling};
+use crate::payments::support::{Order, Shop, fast_polling};
 
 const AS_AN_OLDER_RELEASE: &str = "UPDATE payments.payments SET test = NULL";
 

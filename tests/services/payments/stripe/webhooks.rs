@@ -12,7 +12,7 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use super::{StripeShop, WEBHOOK_SECRET, post, reqwest_client};
-use crate::support::{Order, SOON, Shop, admin};
+use crate::payments::support::{Order, SOON, Shop, admin};
 
 /// Serves the webhook endpoint until the token is cancelled, and returns its URL.
 pub(crate) async fn address(shop: &Shop, shutdown: &CancellationToken) -> String {

@@ -3,7 +3,7 @@
 use products_client::StockPolicy::{Backorder, Tracked, Untracked};
 
 use super::Importer;
-use crate::support::euros;
+use crate::products::support::euros;
 
 #[tokio::test]
 async fn only_a_filled_cell_changes_the_stock_policy_or_status() {

@@ -23,7 +23,7 @@ use testkit::{Shopify, TestDatabase, WooCommerce};
 use translation::{SaveTranslations, TextChange};
 
 use super::{Importer, Outcome};
-use crate::support::{SOON, Shop};
+use crate::products::support::{SOON, Shop};
 
 const PRODUCTS: &str = "Handle,Title,Body (HTML),Type,Option1 Name,Option1 Value,Variant SKU,Variant Price\n\
     cap,Cap,<p>Wool</p>,Hats,Size,Small,CAP-S,5\ncap,,,,,Medium,CAP-M,5\nmug,Mug,,Summer,Title,Default Title,MUG,7\n";

@@ -13,7 +13,7 @@ use testkit::eventually;
 use tokio::sync::Semaphore;
 
 use super::Importer;
-use crate::support::{SOON, Shop, jpeg};
+use crate::products::support::{SOON, Shop, jpeg};
 
 /// A web server with images.
 struct Host {

@@ -5,7 +5,7 @@ use products_client::imports::ImportOptions;
 use products_client::{GroupsApi, UpdateGroup};
 
 use super::Importer;
-use crate::fields::define;
+use crate::products::fields::define;
 
 #[tokio::test]
 async fn fields_costs_and_selling_rules_survive_an_export() {

@@ -13,7 +13,7 @@ use shop_import::Owners;
 use tokio_util::sync::CancellationToken;
 
 use super::Importer;
-use crate::support::Shop;
+use crate::products::support::Shop;
 
 /// Accepts all orders but `#broken`, and no customers, like a release that lacks the operation.
 #[derive(Default)]

@@ -4,7 +4,7 @@ use products_client::imports::ImportsApi;
 use products_client::{GroupsApi, UpdateProduct};
 
 use super::Importer;
-use crate::redirects::{create, targets};
+use crate::products::redirects::{create, targets};
 
 #[tokio::test]
 async fn redirects_follow_the_file_unless_staff_replaced_or_deleted_them() {

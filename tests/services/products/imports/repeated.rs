@@ -4,7 +4,7 @@ use products_client::UpdateProduct;
 use products_client::imports::ImportOptions;
 
 use super::{Importer, Outcome, SHOPIFY};
-use crate::support::{euros, stock};
+use crate::products::support::{euros, stock};
 
 impl Importer {
     async fn keeping_edits(&self, file: &str) -> Outcome {

@@ -4,7 +4,7 @@ use products_client::{GroupsApi, ProductFilter, ProductsApi};
 use service::PageQuery;
 
 use super::Importer;
-use crate::redirects::targets;
+use crate::products::redirects::targets;
 
 async fn names(importer: &Importer, filter: ProductFilter) -> Vec<String> {
     let shop = &importer.shop;

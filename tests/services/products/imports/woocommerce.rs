@@ -9,7 +9,7 @@ use service::{Error, PageQuery};
 use testkit::WooCommerce;
 
 use super::Importer;
-use crate::support::{SOON, Shop};
+use crate::products::support::{SOON, Shop};
 
 pub(super) struct Move {
     pub importer: Importer,

@@ -10,7 +10,7 @@ use testkit::WooCommerce;
 
 use super::woocommerce::Move;
 use super::{Importer, Outcome};
-use crate::redirects::targets;
+use crate::products::redirects::targets;
 
 fn keeping_edits() -> ImportOptions {
     ImportOptions { keep_edits: true, ..ImportOptions::default() }

@@ -7,7 +7,7 @@ use products_client::stockroom::{CountStock, CountedUnits, ProductQuantity, Stoc
 use products_client::sync::{ProductSyncApi, SkuUpdate, SkuUpdates};
 use products_client::{Product, StockPolicy};
 
-use crate::support::{Order, Shop};
+use crate::products::support::{Order, Shop};
 
 /// An order of one product, as the orders service knows it.
 struct Sale<'a> {

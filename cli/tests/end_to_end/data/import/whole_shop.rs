@@ -11,7 +11,7 @@ use super::{SOON, variants};
 use crate::support::shop::is_ready;
 use crate::support::{Shop, Transport, oracle};
 
-const EXPORTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../modules/import/files/tests/files/fixtures/shop");
+const EXPORTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/services/import_files/fixtures/shop");
 
 const PRODUCTS: &str = "\
 Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Inventory Tracker,Variant Price

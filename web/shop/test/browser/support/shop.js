@@ -75,7 +75,7 @@ const DEFAULT_SETTINGS = {
   // Hashing has a low priority, and the tests keep every core busy.
   BCRYPT_WAIT_S: '60',
   // Each connection is a process that has to load the schema and plan its statements.
-  DATABASE_POOL_MAX: '6',
+  DATABASE_POOL_MAX: '4',
   DATABASE_POOL_WARM: '1',
 }
 
