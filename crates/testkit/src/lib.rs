@@ -27,6 +27,7 @@ mod ports;
 mod private;
 mod proxy;
 mod raw;
+mod reuse;
 mod shared;
 mod shopify;
 mod stripe;

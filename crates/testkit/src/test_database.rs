@@ -12,15 +12,18 @@ use tokio_postgres::{Client, NoTls};
 use uuid::Uuid;
 
 use crate::observer::Observer;
-use crate::{FaultProxy, publish_to_postgres, shared, template};
+use crate::{FaultProxy, publish_to_postgres, reuse, shared, template};
 
-/// A database that is dropped when its test ends. After a failure it is kept for an hour, for inspection.
+/// A database that is dropped or reused when its test ends. After a failure it is kept for an hour, for inspection.
 pub struct TestDatabase {
     name: String,
     maintenance_url: String,
     url: String,
     wakes: Wakes,
     observer: Mutex<Option<Observer>>,
+    is_reused: bool,
+    /// The connection that reset it, for the first call of [`TestDatabase::owner`].
+    first_owner: Mutex<Option<Client>>,
 }
 
 impl TestDatabase {
@@ -35,10 +38,29 @@ impl TestDatabase {
         TestDatabase::with_queues(&maintenance, &maintenance_url, deploy).await
     }
 
+    /// As [`TestDatabase::new`], but takes the database of a finished test if that changed only rows, and resets them.
+    pub async fn reused(deploy: &[Migrations]) -> TestDatabase {
+        let (maintenance, url) = shared::maintenance().await;
+        let template = template::template(&maintenance, &url, &with_messaging(deploy)).await;
+        let suffix = &template[template.len() - 17..];
+        let (mut database, owner) = match reuse::take(&maintenance, &url, suffix).await {
+            Some((name, owner)) => (TestDatabase::named(name, url), owner),
+            None => {
+                let database = TestDatabase::copy(&maintenance, url, &template, suffix).await;
+                let owner = reuse::offer(&maintenance, &database.url, &database.name).await;
+                (database, owner)
+            }
+        };
+        // The lock must outlast the test's tasks, which could still write. Its connection ends with their runtime.
+        std::mem::forget(maintenance);
+        (database.is_reused, database.first_owner) = (true, Mutex::new(Some(owner)));
+        database
+    }
+
     /// Creates a database without any schema, for tests of migrations.
     pub async fn empty() -> TestDatabase {
         let (maintenance, maintenance_url) = shared::maintenance().await;
-        TestDatabase::copy(&maintenance, maintenance_url, "template0").await
+        TestDatabase::copy(&maintenance, maintenance_url, "template0", "").await
     }
 
     /// As [`TestDatabase::new`], on the server of this maintenance database.
@@ -47,11 +69,7 @@ impl TestDatabase {
     }
 
     async fn with_queues(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
-        let mut deploy = deploy.to_vec();
-        if deploy.iter().all(|migrations| migrations.schema() != "messaging") {
-            deploy.push(messaging::migrations().expect("messaging's migrations are well-formed"));
-        }
-        TestDatabase::with_only(maintenance, maintenance_url, &deploy).await
+        TestDatabase::with_only(maintenance, maintenance_url, &with_messaging(deploy)).await
     }
 
     /// Creates a second database on the same server, with only these schemas and no queues.
@@ -61,15 +79,27 @@ impl TestDatabase {
 
     async fn with_only(maintenance: &Client, maintenance_url: &str, deploy: &[Migrations]) -> TestDatabase {
         let template = template::template(maintenance, maintenance_url, deploy).await;
-        TestDatabase::copy(maintenance, maintenance_url.to_owned(), &template).await
+        TestDatabase::copy(maintenance, maintenance_url.to_owned(), &template, "").await
     }
 
-    async fn copy(maintenance: &Client, maintenance_url: String, template: &str) -> TestDatabase {
-        let name = format!("test_{}", Uuid::now_v7().simple());
+    async fn copy(maintenance: &Client, maintenance_url: String, template: &str, suffix: &str) -> TestDatabase {
+        let name = format!("test_{}{suffix}", Uuid::now_v7().simple());
         let create = format!("CREATE DATABASE {name} TEMPLATE {template} STRATEGY FILE_COPY");
         maintenance.batch_execute(&create).await.unwrap_or_else(|error| panic!("{create}: {error}"));
+        TestDatabase::named(name, maintenance_url)
+    }
+
+    fn named(name: String, maintenance_url: String) -> TestDatabase {
         let url = with_database(&maintenance_url, &name);
-        TestDatabase { name, maintenance_url, url, wakes: Wakes::new(), observer: Mutex::default() }
+        TestDatabase {
+            name,
+            maintenance_url,
+            url,
+            wakes: Wakes::new(),
+            observer: Mutex::default(),
+            is_reused: false,
+            first_owner: Mutex::default(),
+        }
     }
 
     /// Returns the owner's connection URL.
@@ -79,7 +109,11 @@ impl TestDatabase {
 
     /// Connects as the owner, to inspect or modify data directly. Each call starts a server process, so keep the client.
     pub async fn owner(&self) -> Client {
-        connect(&self.url).await
+        let first = self.first_owner.lock().await.take();
+        match first {
+            Some(owner) => owner,
+            None => connect(&self.url).await,
+        }
     }
 
     /// Inserts each event into the queues that are bound to it, without waking their consumers.
@@ -130,17 +164,21 @@ impl TestDatabase {
 
 impl Drop for TestDatabase {
     fn drop(&mut self) {
-        if std::thread::panicking() {
+        let sql = if std::thread::panicking() {
             eprintln!("testkit: the database is kept for an hour: {}", self.url);
+            format!("COMMENT ON DATABASE {} IS NULL", self.name)
+        } else if self.is_reused {
             return;
-        }
-        let (url, drop) = (self.maintenance_url.clone(), format!("DROP DATABASE {} WITH (FORCE)", self.name));
+        } else {
+            format!("DROP DATABASE {} WITH (FORCE)", self.name)
+        };
+        let url = self.maintenance_url.clone();
         let dropping = std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
             runtime.block_on(async {
                 let (client, connection) = tokio_postgres::connect(&url, NoTls).await?;
                 tokio::spawn(connection);
-                client.batch_execute(&drop).await
+                client.batch_execute(&sql).await
             })?;
             Ok::<(), Box<dyn std::error::Error + Send + Sync>>(())
         });
@@ -151,6 +189,14 @@ impl Drop for TestDatabase {
             Err(_) => eprintln!("testkit: {} is left for the sweep", self.name),
         }
     }
+}
+
+fn with_messaging(deploy: &[Migrations]) -> Vec<Migrations> {
+    let mut deploy = deploy.to_vec();
+    if deploy.iter().all(|migrations| migrations.schema() != "messaging") {
+        deploy.push(messaging::migrations().expect("messaging's migrations are well-formed"));
+    }
+    deploy
 }
 
 /// Migrations that every service applies on top of the foundation schema.
