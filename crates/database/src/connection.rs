@@ -16,7 +16,7 @@ use crate::plans::Plans;
 use crate::transaction::{BEGIN_OF_A_READ, BEGIN_SNAPSHOT};
 use crate::{AsSql, BoxFuture, Command, Error, ReadOnly, ReadSql, is_primary_lost};
 
-/// Client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
+/// Default client-side timeout. The server cancels a statement after [`STATEMENT_TIMEOUT`], so a longer silence means that the
 /// server is unreachable.
 pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(40);
 /// The server cancels any statement that takes longer than this.
@@ -48,6 +48,7 @@ pub struct Connection {
     /// TLS connector for cancel requests, which use a separate connection.
     tls: MakeRustlsConnect,
     plans: Plans,
+    response_timeout: Duration,
     in_flight: AtomicU32,
     phase: Mutex<Phase>,
     /// A statement has failed.
@@ -57,11 +58,12 @@ pub struct Connection {
 }
 
 impl Connection {
-    pub(crate) fn new(object: Object, tls: MakeRustlsConnect, plans: Plans) -> Connection {
+    pub(crate) fn new(object: Object, tls: MakeRustlsConnect, plans: Plans, response_timeout: Duration) -> Connection {
         Connection {
             object: Some(object),
             tls,
             plans,
+            response_timeout,
             in_flight: AtomicU32::new(0),
             phase: Mutex::new(Phase::Outside),
             failed: AtomicBool::new(false),
@@ -189,7 +191,7 @@ impl Connection {
             return Err(Error::Ended);
         }
         self.in_flight.fetch_add(1, Ordering::Relaxed);
-        let result = tokio::time::timeout(RESPONSE_TIMEOUT, work).await.map_err(|_| self.lost())?;
+        let result = tokio::time::timeout(self.response_timeout, work).await.map_err(|_| self.lost())?;
         self.in_flight.fetch_sub(1, Ordering::Relaxed);
         result.map_err(|error| {
             self.failed.store(true, Ordering::Relaxed);
@@ -219,7 +221,7 @@ impl Connection {
             let gone = pool.retain(|_, _| false).removed.len();
             tracing::warn!(gone, "the database is not responding; closed all idle connections");
         }
-        Error::TimedOut(RESPONSE_TIMEOUT)
+        Error::TimedOut(self.response_timeout)
     }
 
     fn prepared<'a>(&'a self, sql: &'a str) -> BoxFuture<'a, Result<Statement, Error>> {

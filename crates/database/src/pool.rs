@@ -55,6 +55,8 @@ pub struct PoolLimits {
     pub wait: Duration,
     /// How long requests wait for a lost server, counted from the start of the outage.
     pub failover_wait: Duration,
+    /// How long a statement waits for its response.
+    pub response_timeout: Duration,
 }
 
 impl Default for PoolLimits {
@@ -66,6 +68,7 @@ impl Default for PoolLimits {
             idle_time: Duration::from_secs(10 * 60),
             wait: Duration::from_secs(5),
             failover_wait: FAILOVER_WAIT,
+            response_timeout: crate::RESPONSE_TIMEOUT,
         }
     }
 }
@@ -187,6 +190,7 @@ pub struct Database {
     plans: Arc<SessionPlans>,
     activity: Activity,
     tls: MakeRustlsConnect,
+    response_timeout: Duration,
     schema: Arc<str>,
     outbox_nudge: Arc<Notify>,
     queues_beside: Arc<OnceLock<Arc<Wake>>>,
@@ -238,6 +242,7 @@ impl Database {
             activity: Activity::default(),
             tls,
             schema: login.schema.as_str().into(),
+            response_timeout: limits.response_timeout,
             outbox_nudge: Arc::default(),
             queues_beside: Arc::default(),
             handover: Arc::default(),
@@ -271,7 +276,7 @@ impl Database {
 
     fn connection(&self, session: Object, plans: Plans) -> Connection {
         self.plans.apply(&session, plans);
-        Connection::new(session, self.tls.clone(), plans)
+        Connection::new(session, self.tls.clone(), plans, self.response_timeout)
     }
 
     fn take(&self) -> BoxFuture<'_, Result<Object, PoolError>> {

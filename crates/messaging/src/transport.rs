@@ -163,7 +163,7 @@ impl Transport {
         database: &Database,
     ) -> Result<Receiver, TransportError> {
         Ok(match &self.inner {
-            Inner::Postgres(postgres) => Receiver::Postgres(postgres.subscribe(queue, database)),
+            Inner::Postgres(postgres) => Receiver::Postgres(Box::new(postgres.subscribe(queue, database))),
             Inner::Rabbit(rabbit) => Receiver::Rabbit(rabbit.subscribe(queue, prefetch).await?),
         })
     }
@@ -227,7 +227,7 @@ impl Tap {
 /// The receiving end of one durable queue.
 #[derive(Clone)]
 pub(crate) enum Receiver {
-    Postgres(PostgresReceiver),
+    Postgres(Box<PostgresReceiver>),
     Rabbit(RabbitReceiver),
 }
 

@@ -21,8 +21,6 @@ use crate::{
     wire::{self, BackupConfig, Settings},
 };
 
-/// Time between two uploads. It leaves an upload 40 of the 60 seconds that a shop may lose.
-const INTERVAL: Duration = Duration::from_secs(20);
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 /// Bounds the last upload, so that an unreachable destination cannot hold up a shutdown.
 const FLUSH_LIMIT: Duration = Duration::from_secs(10);
@@ -49,7 +47,7 @@ pub async fn run(
         let release = async || wal::release(&wire::connect(settings.owner_url()?).await?).await;
         while let Err(error) = release().await {
             tracing::warn!(%error, "cannot release the WAL of continuous backup");
-            sleep(INTERVAL).await;
+            sleep(config.upload_every).await;
         }
         return;
     };

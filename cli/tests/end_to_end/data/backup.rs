@@ -69,7 +69,7 @@ impl TempFolder {
             command.env("PATH", format!("{newer}:{}", std::env::var("PATH").unwrap_or_default()));
         }
         command.args(["--data-dir", &self.file("data")]).args(arguments).stdin(Stdio::null());
-        command.envs(OFFLINE).envs(SMALL_POOLS);
+        command.envs(OFFLINE).envs(SMALL_POOLS).env("BACKUP_UPLOAD_EVERY_S", "3");
         for inherited in ["BACKUP_TO", "BACKUP_CONTINUOUS", "IMAGES_TO"] {
             command.env_remove(inherited);
         }

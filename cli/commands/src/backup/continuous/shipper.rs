@@ -18,7 +18,7 @@ use super::chain::{CONTEXT, Context, IMAGES, Pieces, wal_piece};
 use super::index::{Base, Index};
 use super::task::Task;
 use super::wal::{self, Mark, Segment};
-use super::{INTERVAL, RETRY_DELAY, base, images, retention};
+use super::{RETRY_DELAY, base, images, retention};
 use crate::{
     backup::{archive::sha256, connect, names::Name, one_line, partial},
     data_folder::DataFolder,
@@ -128,7 +128,7 @@ impl<'a> Shipper<'a> {
         match self.failure {
             Some(_) => RETRY_DELAY,
             None if self.series.is_none() || self.work.base.has_ended() => Duration::from_secs(1),
-            None => INTERVAL,
+            None => self.config.upload_every,
         }
     }
 

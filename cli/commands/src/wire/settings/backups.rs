@@ -14,6 +14,9 @@ use super::tunables::whole;
 use super::{Error, Settings};
 
 const CONTINUOUS: &str = "BACKUP_CONTINUOUS";
+const UPLOAD_EVERY: &str = "BACKUP_UPLOAD_EVERY_S";
+/// Leaves an upload 40 of the 60 seconds that a shop may lose.
+const MAX_UPLOAD_EVERY_S: u64 = 20;
 
 /// Validated `BACKUP_*` variables.
 #[derive(Clone)]
@@ -30,6 +33,8 @@ pub struct BackupConfig {
     pub before_migrate: bool,
     /// Whether changes are also backed up continuously.
     pub continuous: bool,
+    /// Time between two uploads of continuous backup.
+    pub upload_every: Duration,
     /// Most WAL that waits for an unreachable destination. Beyond it, the WAL is dropped.
     pub wal_limit_mb: u64,
 }
@@ -144,6 +149,10 @@ impl Settings {
             let expected = "BACKUP_TO to be set too. Backups that are set up in the console need neither";
             return Err(ConfigError::invalid(CONTINUOUS, "true", expected).into());
         }
+        let upload_every_s = whole(env, UPLOAD_EVERY, MAX_UPLOAD_EVERY_S, 1)?;
+        if upload_every_s > MAX_UPLOAD_EVERY_S {
+            return Err(ConfigError::invalid(UPLOAD_EVERY, upload_every_s.to_string(), "at most 20").into());
+        }
         Ok(BackupConfig {
             destination,
             every: Duration::from_secs(whole(env, "BACKUP_EVERY_S", 86_400, 1)?),
@@ -151,6 +160,7 @@ impl Settings {
             recipients,
             before_migrate: env.parse_or("BACKUP_BEFORE_MIGRATE", true, "true or false")?,
             continuous,
+            upload_every: Duration::from_secs(upload_every_s),
             wal_limit_mb: whole(env, "BACKUP_WAL_LIMIT_MB", 2048, 32)?,
         })
     }
@@ -177,6 +187,7 @@ mod tests {
             ("BACKUP_CONTINUOUS", "yes"),
             ("BACKUP_WAL_LIMIT_MB", "31"),
             ("BACKUP_EVERY_S", "1d"),
+            ("BACKUP_UPLOAD_EVERY_S", "21"),
             ("BACKUP_AGE_RECIPIENT", ","),
             ("BACKUP_AGE_RECIPIENT", "AGE-SECRET-KEY-1EXAMPLE"),
         ] {

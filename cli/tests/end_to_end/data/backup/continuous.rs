@@ -123,7 +123,8 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
         succeeded(&command.envs(settings.iter().copied()).output().unwrap());
         Client::new(format!("http://127.0.0.1:{port}")).signed_in(Role::Admin)
     };
-    let admin = up(&[]);
+    // Longer than the two purchases take, so that only the shutdown uploads them.
+    let admin = up(&[("BACKUP_UPLOAD_EVERY_S", "20")]);
     status_when(&admin, |status| status["recoverableFrom"].is_string() && status["lastName"].is_string()).await;
     let product = admin.create_product("Assam", "5.00", 90).await;
     buy(&admin.signed_in(Role::User), &product).await;

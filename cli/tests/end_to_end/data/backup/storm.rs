@@ -55,7 +55,7 @@ async fn storm(transport: &str) {
             // The destination is unreachable for longer than the interval of uploads.
             fs::rename(&backups, folder.file("away")).expect("move the backups");
             fs::write(&backups, "").expect("block their folder");
-            sleep(Duration::from_secs(21)).await;
+            sleep(Duration::from_secs(4)).await;
             fs::remove_file(&backups).and_then(|()| fs::rename(folder.file("away"), &backups)).expect("move them back");
             continue;
         }

@@ -159,7 +159,7 @@ fn is_set_by_compose(name: &str) -> bool {
     let whole = ["HOST", "PORT", "LOG_FORMAT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "NO_COLOR", "PROST_DATA_DIR"];
     whole.contains(&name)
         || ["DATABASE_ROLE_PREFIX", "SECRETS_KEY_FILE", "BACKUP_BEFORE_MIGRATE"].contains(&name)
-        || ["BACKUP_WAL_LIMIT_MB", "BACKUP_ALLOW_PRIVATE"].contains(&name)
+        || ["BACKUP_UPLOAD_EVERY_S", "BACKUP_WAL_LIMIT_MB", "BACKUP_ALLOW_PRIVATE"].contains(&name)
         || name.ends_with("_URL")
         || name.ends_with("_PORT")
 }
