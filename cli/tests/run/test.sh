@@ -222,8 +222,8 @@ finish_job() {
 extended_tier() {
     local timed='package(cli) & test(/^security::limits::a_(flood_of_logins|login_takes)/)' web_checks_job
     use_memory 8
-    # The last two are built only when they are named.
-    local targets=(--tests --test infrastructure --test proof)
+    # `--tests` would leave out the last two, even if they are named too.
+    local targets=(--test end_to_end --test services --test infrastructure --test proof)
     prepare_tests extended_checks "${targets[@]}" --examples || return 0
     step "Rust tests" rust_tests "${targets[@]}" -E "($(extended_filter)) - ($timed)" "${skipped[@]}"
     cargo_checks >"$target/cargo-checks.log" 2>&1 &

@@ -27,3 +27,19 @@ fn no_test_is_left_out() {
     let nextest = std::fs::read_to_string(root.join(".config/nextest.toml")).expect("read nextest.toml");
     assert!(!nextest.contains("default-filter"), "nextest leaves tests out");
 }
+
+/// The basic tier does not build a test binary with `test = false`.
+#[test]
+fn the_extended_tier_builds_and_selects_the_binaries_that_the_basic_tier_leaves_out() {
+    let (script, filters) = (include_str!("../../run/test.sh"), include_str!("../../extended.txt"));
+    let metadata = cargo_metadata::MetadataCommand::new().no_deps().exec().expect("cargo metadata");
+    let targets = metadata.packages.iter().flat_map(|package| &package.targets);
+    let left_out: Vec<_> = targets.filter(|target| target.is_test() && !target.test).map(|it| &it.name).collect();
+    assert!(!left_out.is_empty());
+    for name in left_out {
+        let is_selected = filters
+            .lines()
+            .any(|line| line == format!("binary({name})") || line == format!("binary_id({name}::{name})"));
+        assert!(script.contains(&format!(" --test {name}")) && is_selected, "{name} is never run");
+    }
+}
