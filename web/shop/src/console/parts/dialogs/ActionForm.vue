@@ -8,20 +8,22 @@ import type { FormProps } from './form'
 
 /** The form of a `FormDialog`, with its errors and buttons. It stands alone only in a dialog that offers several forms. */
 const props = defineProps<FormProps>()
-const emit = defineEmits<{ tried: []; done: []; close: [] }>()
+const emit = defineEmits<{ close: [] }>()
 const toast = useToast()
 const pending = computed(() => toValue(props.action?.pending) ?? false)
 props.action?.reset?.()
+
+const notify = (listeners: FormProps['onDone'] = []) => [listeners].flat().forEach((listener) => listener())
 
 async function run(event?: Event) {
   event?.preventDefault()
   // Read first, because the action may change the data that this text depends on.
   const title = props.success
   const result = await props.submit?.()
-  emit('tried')
+  notify(props.onTried)
   if (!result) return
   if (title) toast.add({ title, icon: 'i-lucide-check' })
-  emit('done')
+  notify(props.onDone)
   emit('close')
 }
 </script>

@@ -66,3 +66,13 @@ it('cannot be closed during an uninterruptible action', async () => {
 it('has no form that Enter could submit, if it has nothing to submit', () => {
   expect(open({}).page.find('form').exists()).toBe(false)
 })
+
+it('reports a success that arrives after it was closed', async () => {
+  let succeed: (result: boolean) => void = vi.fn()
+  const { page, events, submit } = open({ submit: () => new Promise((resolve) => (succeed = resolve)) })
+  await submit()
+  page.unmount()
+  succeed(true)
+  await flushPromises()
+  expect(events).toEqual(['tried', 'done'])
+})

@@ -18,11 +18,11 @@ interface Props extends FormProps {
  * A form or confirmation, open while it is mounted. The default slot holds its fields. The slots `title`, `errors` and
  * `buttons` replace those parts, and `aside` adds a button.
  *
- * It emits `tried` after every attempt, because a failure may be only a lost response, and then `done` and `close`
+ * It reports `tried` after every attempt, because a failure may be only a lost response, and then `done` and `close`
  * after a success. A component with this dialog as its root passes these events on without declaring them.
  */
 const { title, text, width = 'md', persistent, step, ...form } = defineProps<Props>()
-const emit = defineEmits<{ tried: []; done: []; close: [] }>()
+const emit = defineEmits<{ close: [] }>()
 
 const WIDTHS = { md: 'max-w-md', lg: 'max-w-lg', xl: 'max-w-xl', '2xl': 'max-w-2xl', '3xl': 'max-w-3xl' }
 const isLocked = computed(() => form.uninterruptible && toValue(form.action?.pending))
@@ -42,7 +42,7 @@ const isLocked = computed(() => form.uninterruptible && toValue(form.action?.pen
       <slot name="title">{{ title }}</slot>
     </template>
     <template #body>
-      <ActionForm :key="step" v-bind="form" @tried="emit('tried')" @done="emit('done')" @close="emit('close')">
+      <ActionForm :key="step" v-bind="form" @close="emit('close')">
         <slot />
         <template #errors><slot name="errors" /></template>
         <template #aside><slot name="aside" /></template>

@@ -1,6 +1,9 @@
 import type { UserError } from '@/graphql/errors'
 import type { Progress } from '../data/progress'
 
+/** Vue passes several if a component adds its own listener to that of its parent. */
+type Listeners = (() => unknown) | (() => unknown)[]
+
 /** The props that `FormDialog` shares with its `ActionForm`. */
 export interface FormProps {
   /** The submit button's text. */
@@ -27,4 +30,7 @@ export interface FormProps {
   disabled?: boolean
   /** The form cannot be closed while its action is pending. */
   uninterruptible?: boolean
+  /** `@tried` and `@done` are props, because Vue drops the events of a form that was closed while its request ran. */
+  onTried?: Listeners
+  onDone?: Listeners
 }

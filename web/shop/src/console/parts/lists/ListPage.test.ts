@@ -42,7 +42,7 @@ it('shows an error in place of the rows and the next page, and retries', async (
 })
 
 it('can keep its rows below an error', () => {
-  const page = show({ rows, error }, { keepRowsOnError: true })
+  const page = show({ rows, error }, { columns, keepRowsOnError: true })
   expect(page.find('[role=alert]').exists()).toBe(true)
   expect(page.findAll('tbody tr')).toHaveLength(rows.length)
 })
