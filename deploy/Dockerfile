@@ -21,6 +21,7 @@ COPY services services
 COPY modules modules
 COPY gateway gateway
 COPY cli cli
+COPY tests tests
 COPY proof proof
 COPY fuzz/checks fuzz/checks
 COPY --from=web /src/docs/asyncapi.json docs/
