@@ -1,7 +1,7 @@
 //! Reuse of test databases. A new one costs two checkpoints and several hundred files, and starts with empty caches.
 //!
 //! A test holds its database by an advisory lock, which ends with its connection. The database's comment is the SQL that
-//! gives it the template's rows again. One without a comment is not reused.
+//! gives it the template's rows again. One without that comment is not reused.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -29,7 +29,7 @@ pub(crate) async fn take(maintenance: &Client, maintenance_url: &str, suffix: &s
     let free = "SELECT name, reset FROM (
             SELECT datname::text AS name, shobj_description(oid, 'pg_database') AS reset FROM pg_database
             WHERE datname LIKE 'test%' || $1 AND datname > $2 OFFSET 0) AS copies
-        WHERE CASE WHEN reset IS NOT NULL THEN pg_try_advisory_lock(hashtextextended(name, 0)) END LIMIT 1";
+        WHERE CASE WHEN reset LIKE 'DO $reset$%' THEN pg_try_advisory_lock(hashtextextended(name, 0)) END LIMIT 1";
     loop {
         let row = maintenance.query_opt(free, &[&suffix, &format!("test_{oldest:012x}")]).await.expect("find one")?;
         let name: String = row.get("name");

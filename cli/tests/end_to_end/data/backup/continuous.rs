@@ -123,8 +123,9 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
         succeeded(&command.envs(settings.iter().copied()).output().unwrap());
         Client::new(format!("http://127.0.0.1:{port}")).signed_in(Role::Admin)
     };
-    // Longer than the two purchases take, so that only the shutdown uploads them.
-    let admin = up(&[("BACKUP_UPLOAD_EVERY_S", "20")]);
+    // No regular round then does the work of a shutdown or of a large upload.
+    let seldom = [("BACKUP_UPLOAD_EVERY_S", "20")];
+    let admin = up(&seldom);
     status_when(&admin, |status| status["recoverableFrom"].is_string() && status["lastName"].is_string()).await;
     let product = admin.create_product("Assam", "5.00", 90).await;
     buy(&admin.signed_in(Role::User), &product).await;
@@ -157,7 +158,7 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
     assert!(succeeded(&restore(&["--at", &between, "--yes"])).contains("orders: 1)"));
     assert!(!files(&folder.file("data")).iter().any(|name| name.starts_with(".prost-")));
 
-    let admin = up(&[("BACKUP_KEEP", "1"), ("BACKUP_WAL_LIMIT_MB", "32")]);
+    let admin = up(&[("BACKUP_KEEP", "1"), ("BACKUP_WAL_LIMIT_MB", "32"), seldom[0]]);
     status_when(&admin, |status| status["recoverableFrom"].is_string()).await;
     assert_eq!(chains(), first_chains, "a restart continues the chain");
     folder.assert_consistent().await;
@@ -190,7 +191,7 @@ async fn an_earlier_moment_is_restored_and_a_broken_piece_is_named() {
     // A stop right after a chain's first base backup still lists it.
     succeeded(&folder.prost(&["down"]));
     fs::remove_dir_all(format!("{backups}/{}", chains()[0])).unwrap();
-    up(&[]);
+    up(&seldom);
     eventually(SOON, || async {
         let mut pieces = chains().into_iter().flat_map(|chain| files(&format!("{backups}/{chain}")));
         pieces.find(|piece| piece.starts_with("base-")).ok_or("no base backup".to_owned())

@@ -52,10 +52,10 @@ async fn storm(transport: &str) {
         }
         eprintln!("fault {} of {FAULTS} over {transport}, order {}", fault + 1, load.begun());
         if fault % 3 == 2 {
-            // The destination is unreachable for longer than the interval of uploads.
+            // The destination is unreachable for an upload and its retry.
             fs::rename(&backups, folder.file("away")).expect("move the backups");
             fs::write(&backups, "").expect("block their folder");
-            sleep(Duration::from_secs(4)).await;
+            sleep(Duration::from_secs(9)).await;
             fs::remove_file(&backups).and_then(|()| fs::rename(folder.file("away"), &backups)).expect("move them back");
             continue;
         }
