@@ -103,7 +103,7 @@ pub struct UpdateApp {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 2000)]
     pub url: Option<String>,
-    /// The requests that the app handles; at least one. PAYMENT cannot be removed.
+    /// The requests that the app handles; at least one. `PAYMENT` and `LABELS` cannot be removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 7)]
     pub capabilities: Option<Vec<Capability>>,

@@ -13,8 +13,7 @@ use utoipa::ToSchema;
 use crate::{ProductId, rules};
 
 /// One metadata entry.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject, InputObject)]
-#[graphql(input_name = "FieldFilter")]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct MetadataItem {
     /// The key, which is unique in its list.
     #[schema(examples("engraving"), min_length = 1, max_length = 100)]

@@ -84,7 +84,8 @@ pub struct ProductInput {
     #[serde(default)]
     #[graphql(flatten)]
     pub limits: FieldLimits,
-    /// Added to the unit price if the input is filled in. In the product's currency, and not for gift cards.
+    /// Added to the unit price if the input is filled in; absent if it is free. In the product's currency, and not for
+    /// gift cards.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surcharge: Option<Money>,
     /// The translated choices. Only in responses, and absent if there are none.

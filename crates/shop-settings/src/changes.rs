@@ -18,7 +18,7 @@ use crate::{
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ShopChanges {
-    /// The `Shop.revision` that the changes are based on. If it is outdated, the request fails with `settings_changed`.
+    /// The revision that the changes are based on. If it is outdated, the request fails with `settings_changed`.
     #[garde(skip)]
     pub expected_revision: Option<i64>,
     /// The shop's name, up to 100 characters.
@@ -32,7 +32,7 @@ pub struct ShopChanges {
     #[garde(skip)]
     #[graphql(skip)]
     pub demo_removed: Option<bool>,
-    /// The logo's URL: from `uploadPicture`, or starting with https://.
+    /// The logo's URL: that of an upload, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
     #[graphql(with = null_clears)]
     pub logo_url: Option<String>,
@@ -59,7 +59,7 @@ pub struct ShopChanges {
     /// The IANA time zone of reports and emails, e.g. America/New_York.
     #[garde(inner(length(chars, max = 64), custom(rules::time_zone)))]
     pub time_zone: Option<String>,
-    /// The content of the home page's default sections, which apply until `saveSections` publishes others.
+    /// The content of the home page's default sections, which apply until others are published.
     #[garde(dive)]
     pub home: Option<HomeChanges>,
     /// The settings for payment by bank transfer.
@@ -80,7 +80,7 @@ pub struct ShopChanges {
     /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
     #[garde(range(min = 1, max = 100))]
     pub max_open_orders: Option<u32>,
-    /// The lowest `Cart.subtotal` that checkout accepts: above 0, in the shop's currency. Null removes the minimum.
+    /// The lowest subtotal that checkout accepts: above 0, in the shop's currency. Null removes the minimum.
     #[serde(default, deserialize_with = "json::present", skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     #[schema(value_type = Option<Money>)]
@@ -228,7 +228,7 @@ pub struct HomeChanges {
     #[garde(inner(custom(lines(500))))]
     #[graphql(with = null_clears)]
     pub text: Option<String>,
-    /// The image's URL: from `uploadPicture`, or starting with https://.
+    /// The image's URL: that of an upload, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
     #[graphql(with = null_clears)]
     pub image_url: Option<String>,

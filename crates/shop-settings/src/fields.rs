@@ -71,8 +71,8 @@ pub struct FieldDefinition {
     #[serde(default)]
     #[graphql(flatten)]
     pub limits: FieldLimits,
-    /// Whether the product page shows the public value; for an order, its page, emails and packing slip. True by
-    /// default.
+    /// Whether the product page shows the public value; for an order, its page, emails and packing slip. In GraphQL,
+    /// true by default.
     #[graphql(with = true_by_default)]
     pub visible: bool,
     /// Whether the storefront offers a filter for a product's field.
@@ -84,7 +84,7 @@ pub struct FieldDefinition {
     /// Whether checkout needs a value, or a ticked box. Needs `ask_at_checkout`.
     #[serde(default)]
     pub required: bool,
-    /// Whether invoices state the value as the buyer's reference. For an order's TEXT, NUMBER or CHOICE. The field that
+    /// Whether invoices state the value as the buyer's reference. For an order's text, number or choice. The field that
     /// had this role loses it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub buyer_reference: bool,

@@ -50,7 +50,7 @@ pub enum ReviewInvitees {
 pub struct ReviewChanges {
     /// Whether buyers can write reviews, and shoppers see them. Off by default.
     pub enabled: Option<bool>,
-    /// The customers who get an email that asks for a review; NOBODY by default.
+    /// The customers who get an email that asks for a review; nobody by default.
     pub invite: Option<ReviewInvitees>,
     /// Number of days to the invitation, from delivery or else from shipping: 0 to 30; 3 by default.
     #[garde(range(min = 0, max = 30))]

@@ -232,17 +232,17 @@ pub struct ThemeChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub cards: Option<CardStyle>,
-    /// The font of headings: a path from `uploadFont`.
+    /// The font of headings: the path of an uploaded font.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
     #[graphql(with = null_clears)]
     pub heading_font_url: Option<String>,
-    /// The font of text: a path from `uploadFont`.
+    /// The font of text: the path of an uploaded font.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
     #[graphql(with = null_clears)]
     pub text_font_url: Option<String>,
-    /// The font of bold text: a path from `uploadFont`.
+    /// The font of bold text: the path of an uploaded font.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]
     #[graphql(with = null_clears)]

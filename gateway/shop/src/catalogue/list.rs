@@ -53,7 +53,7 @@ pub struct ProductFilter {
     options: Option<Vec<products_client::ProductOption>>,
     /// Only variants that have, for each custom field or public metadata key named here, one of the values given for
     /// it; 100 values and 10 keys at most.
-    fields: Option<Vec<MetadataItem>>,
+    fields: Option<Vec<FieldFilter>>,
     /// Only variants whose stock is counted and at most this.
     max_stock: Option<i32>,
     /// true: only variants at or below their low-stock threshold; false: only the others. A variant without its own
@@ -64,6 +64,15 @@ pub struct ProductFilter {
     language: Option<String>,
     /// Two-letter code of the country whose prices apply, such as CH. Defaults to the header Prost-Country.
     country_code: Option<String>,
+}
+
+/// A value of a custom field to filter by.
+#[derive(Debug, InputObject)]
+pub struct FieldFilter {
+    /// The field's key.
+    key: String,
+    /// The value exactly as it is stored.
+    value: String,
 }
 
 impl ProductFilter {
@@ -100,6 +109,7 @@ impl ProductFilter {
             Some(Ok(id)) => (Some(id), self.category_ids.map(known)),
             Some(Err(_)) => (None, Some(Vec::new())),
         };
+        let field = |FieldFilter { key, value }| MetadataItem { key, value };
         Ok(products_client::ProductFilter {
             category,
             category_slug: self.category_slug,
@@ -117,7 +127,7 @@ impl ProductFilter {
             brands: self.brands,
             tags: self.tags,
             options: self.options,
-            fields: self.fields,
+            fields: self.fields.map(|fields| fields.into_iter().map(field).collect()),
             max_stock: self.max_stock,
             low_stock: self.low_stock,
         })

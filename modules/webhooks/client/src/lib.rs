@@ -89,7 +89,7 @@ pub struct UpdateWebhook {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 50, max_length = 50)]
     pub events: Option<Vec<String>>,
-    /// The new note, of at most 500 characters. Null or an empty text removes it.
+    /// The new note, of at most 500 characters. An empty text removes it, as does null in GraphQL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     #[graphql(with = null_clears)]

@@ -198,7 +198,7 @@ pub struct ShippingMethodList {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CreateShippingMethod {
-    /// The zone's ISO 3166-1 alpha-2 country code. Omit it for the rest of the world.
+    /// The zone's ISO 3166-1 alpha-2 country code, or `*` for the rest of the world, which is GraphQL's default.
     #[schema(value_type = String, pattern = "^([A-Za-z]{2}|[*])$", examples("DE"))]
     #[graphql(with = or_elsewhere)]
     pub country_code: Region,

@@ -35,12 +35,13 @@ pub fn layout_path(page: Option<&str>) -> String {
 #[serde(deny_unknown_fields)]
 #[graphql(input_name = "SiteLinkInput")]
 pub struct Link {
-    /// The link's text, up to 100 characters. If it is the target's name, it follows a rename.
+    /// The link's text, up to 100 characters. In GraphQL, a text that is the target's name follows a rename.
     #[garde(length(chars, max = 100), custom(filled), custom(line))]
     #[schema(min_length = 1)]
     #[graphql(with = trimmed)]
     pub title: String,
-    /// A path, or an http, https or mailto URL. The path of a category, product or page follows that target.
+    /// A path, or an http, https or mailto URL. In GraphQL, the path of a category, product or page follows that
+    /// target.
     #[garde(length(chars, min = 1, max = 2048), custom(rules::link))]
     #[graphql(with = trimmed)]
     pub url: String,
@@ -110,7 +111,7 @@ pub struct SaveMenu {
     /// Up to 30 items, with at most 100 links on both levels. Without items, the menu shows the largest categories.
     #[garde(length(max = 30), dive, custom(has_few_links))]
     pub items: Vec<MenuItem>,
-    /// The `Menu.revision` that this one replaces. If it is outdated, the request fails with `content_changed`.
+    /// The revision that this one replaces. If it is outdated, the request fails with `content_changed`.
     #[garde(range(min = 0))]
     #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
@@ -247,7 +248,7 @@ pub struct Section {
     /// Up to 2,000 characters of plain text. For RICH_TEXT, up to 20,000 of Markdown with images.
     #[garde(inner(custom(lines(20_000))))]
     pub text: Option<String>,
-    /// The image of a HERO or IMAGE_WITH_TEXT: from `uploadPicture`, or starting with https://.
+    /// The image of a HERO or IMAGE_WITH_TEXT: that of an upload, or starting with https://.
     #[garde(inner(length(chars, max = 2048), custom(rules::image_url)))]
     pub image_url: Option<String>,
     /// The image's alt text, up to 512 characters.
@@ -351,7 +352,7 @@ pub struct SaveSections {
     #[serde(default)]
     #[garde(skip)]
     pub publish: bool,
-    /// The `Layout.revision` that this one replaces. If it is outdated, the request fails with `content_changed`.
+    /// The revision that this one replaces. If it is outdated, the request fails with `content_changed`.
     #[garde(range(min = 0))]
     #[schema(maximum = 2_147_483_647)]
     pub expected_revision: Option<i32>,
@@ -406,13 +407,14 @@ pub trait StorefrontApi: Send + Sync {
 /// An image of a GALLERY or of LOGOS.
 #[derive(InputObject)]
 struct SectionImageInput {
-    /// The image's URL: from `uploadPicture`, or starting with https://.
+    /// The image's URL: that of an upload, or starting with https://.
     url: String,
     /// The alt text, or the name that a logo stands for, up to 512 characters.
     alt: String,
     /// The text below the image, up to 200 characters.
     caption: Option<String>,
-    /// A path, or an http, https or mailto URL. The path of a category, product or page follows that target.
+    /// A path, or an http, https or mailto URL. In GraphQL, the path of a category, product or page follows that
+    /// target.
     link_url: Option<String>,
 }
 

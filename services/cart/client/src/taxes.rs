@@ -148,7 +148,8 @@ pub struct SetTaxRate {
     /// The VAT category. Default: `standard`, or `zero` at 0 %.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<TaxCategory>,
-    /// The legal reason why no tax is charged, up to 200 characters. Required for EXEMPT, and optional for EXPORT.
+    /// The legal reason why no tax is charged, up to 200 characters. Required for an exemption, and optional for
+    /// exports.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub exemption_reason: Option<String>,

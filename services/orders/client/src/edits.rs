@@ -61,7 +61,7 @@ pub struct EditOrder {
     /// A received return to exchange for the added products. Not together with `remove`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// Whether the shipping cost changes by the preview's `proposedShippingChange`. By default it stays as it is.
+    /// Whether the shipping cost changes by the amount that the preview proposes. By default it stays as it is.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub adjust_shipping: bool,
     /// Changes the shipping cost by this amount instead of the proposed one; a negative amount is refunded. It includes
@@ -74,8 +74,8 @@ pub struct EditOrder {
     /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
-    /// true leaves a refund that staff must send PENDING, and in `refundsDue` until `refundPayment` records it. By
-    /// default it is recorded as made at once.
+    /// true leaves a refund that staff must send pending and due, until staff record it. By default it is recorded as
+    /// made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Whether to email the customer; true by default.

@@ -35,7 +35,8 @@ pub struct NewsletterSignUp {
     /// The subscriber's address.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
+    /// Language of the email, e.g. de. By default the shop's; GraphQL prefers the best supported match for
+    /// Accept-Language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
 }

@@ -56,7 +56,7 @@ fn is_address(text: &str, (): &()) -> garde::Result {
 #[derive(Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RevealGiftCard {
-    /// The id of one of the order's `giftCards`.
+    /// The id of one of the order's gift cards.
     pub gift_card_id: GiftCardId,
     /// The `token` in the fragment of the order's link. The order's customer needs none.
     #[serde(default, skip_serializing_if = "Option::is_none")]

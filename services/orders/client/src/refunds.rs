@@ -141,8 +141,8 @@ pub struct RefundOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
-    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
-    /// default it is recorded as made at once.
+    /// For a transfer or cash: true leaves the refund pending and due, until staff record it. By default it is recorded
+    /// as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
@@ -171,8 +171,8 @@ pub struct CancelOrderItems {
     /// The amount of the preview. If the amount differs now, the request fails with 409 `refund_amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<Money>,
-    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
-    /// default it is recorded as made at once.
+    /// For a transfer or cash: true leaves the refund pending and due, until staff record it. By default it is recorded
+    /// as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
@@ -188,7 +188,7 @@ pub struct WaiveBalance {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub reason: Option<String>,
-    /// The `Order.balanceDue` that staff were shown. If it differs now, the request fails with `balance_changed`.
+    /// The balance due that staff were shown. If it differs now, the request fails with `balance_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_balance_due: Option<Money>,
 }
@@ -213,7 +213,7 @@ pub struct PreviewRefund {
     /// Previews the refund of this received return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_id: Option<ReturnId>,
-    /// true previews `cancelOrderItems`. Empty `items` then means all unshipped units.
+    /// true previews a cancellation of the units. Empty `items` then means all unshipped units.
     #[serde(default)]
     pub cancel: bool,
     /// Whether the units go back into stock. Default: true with `cancel`, and otherwise false.

@@ -22,7 +22,8 @@ pub struct CheckoutReminder {
     /// The address of the shopper who has agreed. Null withdraws the consent.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: Option<String>,
-    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
+    /// Language of the email, e.g. de. By default the shop's; GraphQL prefers the best supported match for
+    /// Accept-Language.
     pub language: Option<Language>,
 }
 
@@ -35,7 +36,8 @@ pub struct StockRequest {
     /// The shopper's address.
     #[schema(max_length = 254, example = "ines@example.com")]
     pub email: String,
-    /// Language of the email, e.g. de. Defaults to the best supported match for the Accept-Language header.
+    /// Language of the email, e.g. de. By default the shop's; GraphQL prefers the best supported match for
+    /// Accept-Language.
     pub language: Option<Language>,
 }
 

@@ -128,7 +128,7 @@ pub struct OrderReturns {
 #[derive(Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct RequestReturn {
-    /// The units to return: for each line item, at most its `returnableQuantity`.
+    /// The units to return: for each line item, at most its returnable quantity.
     #[garde(length(min = 1, max = 1000))]
     pub items: Vec<ItemQuantity>,
     /// Up to 50 of the items that the shopper wants exchanged and not refunded. This reserves no stock and moves no
@@ -173,8 +173,8 @@ pub struct ApproveReturn {
     #[serde(default)]
     #[garde(inner(custom(lines(1000))))]
     pub message: Option<String>,
-    /// For a transfer or cash: true leaves the refund of a withdrawal's unshipped units PENDING, and in `refundsDue`
-    /// until `refundPayment` records it. By default it is recorded as made at once.
+    /// For a transfer or cash: true leaves the refund of a withdrawal's unshipped units pending and due, until staff
+    /// record it. By default it is recorded as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub record_later: bool,
@@ -243,8 +243,8 @@ pub struct RefundReturn {
     /// Refund destination. By default it goes back to the payments, newest first and gift cards last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub destination: Option<RefundDestination>,
-    /// For a transfer or cash: true leaves the refund PENDING, and in `refundsDue` until `refundPayment` records it. By
-    /// default it is recorded as made at once.
+    /// For a transfer or cash: true leaves the refund pending and due, until staff record it. By default it is recorded
+    /// as made at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub record_later: bool,
     /// Whether to email the customer; true by default.

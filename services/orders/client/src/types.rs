@@ -24,10 +24,10 @@ use crate::{BankTransferInstructions, OrderNumber, PaymentMethodKind};
 pub struct PlaceOrder {
     /// The cart to check out.
     pub cart_id: CartId,
-    /// The payment method: one of `PaymentOptions.pages`, such as hosted or paypal, bank_transfer, cash_on_delivery,
-    /// pay_at_pickup, none (if nothing is left to pay), or a card token such as pm_card_visa. If the shop does not
-    /// accept it, the request fails with `payment_method_unavailable`. A shopper who already has `Shop.maxOpenOrders`
-    /// orders that await payment gets TOO_MANY_OPEN_ORDERS for another.
+    /// The payment method: `hosted`, `paypal`, a payment app's `app_…`, `bank_transfer`, `cash_on_delivery`,
+    /// `pay_at_pickup`, `none` (if nothing is left to pay), or a card token such as `pm_card_visa`. If the shop does
+    /// not accept it, the request fails with `payment_method_unavailable`. If the shopper has the most orders that may
+    /// await payment, another fails with `too_many_open_orders`.
     #[schema(example = "pm_card_visa", min_length = 1, max_length = 100)]
     pub payment_method: String,
     /// Shipping address. If nothing is shipped, give the billing address here.
@@ -36,17 +36,17 @@ pub struct PlaceOrder {
     /// Billing address, if it differs from the shipping address. It decides the tax on products that are not shipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub billing_address: Option<Address>,
-    /// The total that the shopper was shown: `Charges.total`. If the total has changed since, no order is placed and
-    /// the request fails with `cart_changed`, also if the cart is already being checked out for another total. The
-    /// order never costs more; it costs less if a price has fallen.
+    /// The total that the shopper was shown, including shipping and tax. If the total has changed since, no order is
+    /// placed and the request fails with `cart_changed`, also if the cart is already being checked out for another
+    /// total. The order never costs more; it costs less if a price has fallen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_total: Option<Money>,
     /// Language of the order's emails, e.g. de or de-AT; English if it is unsupported. In GraphQL the default is the
     /// Prost-Language header, or else the best supported match for Accept-Language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
-    /// The `Page.version` of the terms that the shopper accepted, which the order stores. If it is not the current
-    /// version of the published terms, no order is placed and the request fails with `terms_changed`.
+    /// The version of the terms that the shopper accepted, which the order stores. If it is not the current version of
+    /// the published terms, no order is placed and the request fails with `terms_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms_version: Option<Uuid>,
     /// The shopper's note on the order, at most 1,000 characters.
@@ -60,7 +60,7 @@ pub struct PlaceOrder {
     /// Without it, the downloads are delivered all the same, and the right remains.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download_consent: bool,
-    /// The buyer's EU VAT ID, checked as in `setCartVatId`; by default the cart's. A blank removes it.
+    /// The buyer's EU VAT ID, checked as a cart's is; by default the cart's. A blank removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub vat_id: Option<String>,
@@ -103,7 +103,7 @@ pub struct CorrectAddress {
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, Validate, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct ShipOrder {
-    /// The shipment's tracking details. If the order is already SHIPPED, only these are updated.
+    /// The shipment's tracking details. If the order is already shipped, only these are updated.
     #[serde(default)]
     #[garde(dive)]
     pub tracking: Option<Tracking>,

@@ -28,7 +28,8 @@ pub struct SubmitWithdrawal {
     #[garde(length(max = 254), email)]
     #[schema(example = "ines@example.com")]
     pub email: String,
-    /// Language of the receipt, e.g. de. Defaults to the best supported match for the Accept-Language header.
+    /// Language of the receipt, e.g. de. By default the shop's; GraphQL prefers the best supported match for
+    /// Accept-Language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub language: Option<Language>,

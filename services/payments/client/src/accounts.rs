@@ -31,7 +31,8 @@ pub struct PayBalance {
     /// A payment method from `PaymentOptions.pages`, e.g. hosted.
     #[schema(example = "hosted", max_length = 36)]
     pub payment_method: String,
-    /// Language of the payment page, e.g. de or de-AT. Defaults to the request's Accept-Language header.
+    /// Language of the payment page, e.g. de or de-AT. In GraphQL, the default is the best supported match for
+    /// Accept-Language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
     /// The order's shipping address, for PayPal or an app. Defaults to the one that the checkout's provider got.

@@ -199,7 +199,7 @@ pub struct MarkPaid {
     /// Whether to confirm an order that waits for its transfer even if a balance stays due.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub confirm: bool,
-    /// The `Order.balanceDue` that staff were shown. If it differs now, the request fails with `balance_changed`.
+    /// The balance due that staff were shown. If it differs now, the request fails with `balance_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_balance_due: Option<Money>,
 }

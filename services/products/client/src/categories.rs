@@ -158,11 +158,11 @@ pub struct CreateCategory {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub sort: Option<CategorySort>,
-    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
+    /// The ids of up to 1,000 product groups that come first if the sort is manual. This adds none to the category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
     pub product_order: Option<Vec<ProductGroupId>>,
-    /// Products that match these rules are in the category too. A discount on the category does not cover them.
+    /// Products that match these rules are in the category too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub rules: Option<CategoryRules>,
@@ -209,12 +209,12 @@ pub struct UpdateCategory {
     #[garde(skip)]
     #[schema(value_type = Option<CategorySort>)]
     pub sort: Option<Option<CategorySort>>,
-    /// The ids of up to 1,000 product groups that come first if the sort is MANUAL. This adds none to the category.
+    /// The ids of up to 1,000 product groups that come first if the sort is manual. This adds none to the category.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(max = 1000)))]
     #[graphql(with = null_clears)]
     pub product_order: Option<Vec<ProductGroupId>>,
-    /// Products that match these rules are in the category too. A discount on the category does not cover them.
+    /// Products that match these rules are in the category too.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(dive)]
     #[schema(value_type = Option<CategoryRules>)]

@@ -85,7 +85,7 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_price)))]
     pub cost: Option<Money>,
-    /// Whether stock limits sales; TRACKED for a new product by default.
+    /// Whether stock limits sales; a new product's is tracked by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub stock_policy: Option<StockPolicy>,
@@ -93,27 +93,28 @@ pub struct CreateProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 0)))]
     pub weight_grams: Option<i32>,
-    /// Tax class of up to 100 characters, such as reduced-rate. Null or blank is the standard class. A new variant
-    /// inherits it by default.
+    /// Tax class of up to 100 characters, such as reduced-rate. Blank is the standard class, as is null in GraphQL. A
+    /// new variant inherits it by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_tax_class)))]
     #[schema(max_length = 100)]
     #[graphql(with = null_clears)]
     pub tax_class: Option<String>,
-    /// Shipping class of up to 100 characters, such as bulky. Null or blank is none. A new variant inherits it by
-    /// default.
+    /// Shipping class of up to 100 characters, such as bulky. Blank is none, as is null in GraphQL. A new variant
+    /// inherits it by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(custom(is_tax_class)))]
     #[schema(max_length = 100)]
     #[graphql(with = null_clears)]
     pub shipping_class: Option<String>,
-    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Null or blank is none. A new variant
-    /// inherits it by default.
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Blank is none, as is null in GraphQL. A
+    /// new variant inherits it by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 30))]
     #[graphql(with = null_clears)]
     pub tariff_code: Option<String>,
-    /// ISO 3166-1 alpha-2 code of the country of origin. Null or empty is none. A new variant inherits it by default.
+    /// ISO 3166-1 alpha-2 code of the country of origin. Empty is none, as is null in GraphQL. A new variant inherits
+    /// it by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(chars, max = 2))]
     #[graphql(with = null_clears)]
@@ -157,7 +158,7 @@ pub struct CreateProduct {
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
     /// Formatted description, up to 100,000 characters. It is sanitised, and its text becomes the description unless
-    /// that is given. For a product with several variants, use updateProductGroup.
+    /// that is given. For a product with several variants, change the group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = MAX_HTML_CHARS)))]
     pub description_html: Option<String>,
@@ -287,7 +288,7 @@ pub struct UpdateProduct {
     #[garde(inner(inner(custom(is_price))))]
     #[schema(value_type = Option<Money>)]
     pub cost: Option<Option<Money>>,
-    /// Whether stock limits sales; TRACKED for a new product by default.
+    /// Whether stock limits sales; a new product's is tracked by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub stock_policy: Option<StockPolicy>,
@@ -301,25 +302,22 @@ pub struct UpdateProduct {
     #[garde(inner(inner(range(min = 0))))]
     #[schema(value_type = Option<i32>)]
     pub weight_grams: Option<Option<i32>>,
-    /// Tax class of up to 100 characters, such as reduced-rate. Null or blank is the standard class. A new variant
-    /// inherits it by default.
+    /// Tax class of up to 100 characters, such as reduced-rate. Null or blank is the standard class.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub tax_class: Option<Option<String>>,
-    /// Shipping class of up to 100 characters, such as bulky. Null or blank is none. A new variant inherits it by
-    /// default.
+    /// Shipping class of up to 100 characters, such as bulky. Null or blank is none.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(custom(is_tax_class))))]
     #[schema(value_type = Option<String>, max_length = 100)]
     pub shipping_class: Option<Option<String>>,
-    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Null or blank is none. A new variant
-    /// inherits it by default.
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. Null or blank is none.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(length(chars, max = 30)))]
     #[schema(value_type = Option<String>)]
     pub tariff_code: Option<Option<String>>,
-    /// ISO 3166-1 alpha-2 code of the country of origin. Null or empty is none. A new variant inherits it by default.
+    /// ISO 3166-1 alpha-2 code of the country of origin. Null or empty is none.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(length(chars, max = 2)))]
     #[schema(value_type = Option<String>)]
@@ -364,7 +362,7 @@ pub struct UpdateProduct {
     #[schema(min_length = 1, max_length = 255)]
     pub slug: Option<String>,
     /// Formatted description, up to 100,000 characters. It is sanitised, and its text becomes the description unless
-    /// that is given. For a product with several variants, use updateProductGroup.
+    /// that is given. For a product with several variants, change the group.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[garde(inner(inner(length(chars, max = MAX_HTML_CHARS))))]
     #[schema(value_type = Option<String>)]

@@ -70,7 +70,7 @@ pub struct SkuUpdate {
     /// The location of `on_hand`. Default: the default location.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location_id: Option<LocationId>,
-    /// The `Product.version` that the client last read. If it has changed since, the item fails with `product_changed`.
+    /// The product's version that the client last read. If it has changed since, the item fails with `product_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub expected_version: Option<i64>,

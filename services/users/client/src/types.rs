@@ -107,7 +107,7 @@ pub struct Logout {
 /// `POST /password`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct ChangePassword {
-    /// The current password. Empty if the account has none (see `hasPassword`).
+    /// The current password. Empty if the account has none.
     pub current_password: Secret,
     /// New password of at least 8 characters and at most 72 bytes.
     #[schema(value_type = String, format = Password, min_length = 8, max_length = 72)]
