@@ -36,6 +36,7 @@ async fn a_node_supports_adoption_vhosts_kill_9_and_stop() {
     assert!(!rabbit.is_alive());
     let mut dying = dying(&folder.join("rabbitmq/pid"), &marker(&folder));
     assert!(rabbit.is_alive(), "it appears to be running");
+    drop(dying.stdin.take());
     assert_eq!(rabbit.revive(&progress()).await.expect("revive"), Started::Fresh);
     dying.wait().expect("it ended");
     rabbit.destroy(&progress()).await.expect("destroy");

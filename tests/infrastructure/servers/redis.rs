@@ -26,6 +26,7 @@ async fn redis_supports_adoption_kill_9_and_stop() {
     let conf = folder.join("redis/redis.conf").canonicalize().expect("find its settings");
     let mut dying = dying(&folder.join("redis/pid"), &conf.to_string_lossy());
     assert!(redis.is_alive(), "it appears to be running");
+    drop(dying.stdin.take());
     assert_eq!(redis.revive(&progress()).await.expect("revive"), Started::Fresh);
     dying.wait().expect("it ended");
 

@@ -1,6 +1,8 @@
 //! Test fixture: a temporary directory whose servers are stopped when the test ends, even if it fails.
 
+use std::io::Read;
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -49,11 +51,14 @@ impl Drop for TestFolder {
     }
 }
 
-/// Spawns a process that imitates a just-killed server: it has the same command line and directory, and exits shortly.
+/// Spawns a process that imitates a just-killed server: it has the same command line and directory, and exits shortly
+/// after its stdin is closed.
 pub fn dying(pid_file: &Path, marker: &str) -> std::process::Child {
-    let mut sleep = std::process::Command::new("sh");
-    let folder = pid_file.parent().expect("in a folder");
-    let dying = sleep.args(["-c", "sleep 0.3; true", marker]).current_dir(folder).spawn().expect("spawn a stand-in");
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", "echo; read line; sleep 0.3; true", marker]).current_dir(pid_file.parent().expect("in a folder"));
+    let mut dying = shell.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("spawn a stand-in");
+    // Its command line is empty until it runs.
+    dying.stdout.as_mut().expect("piped").read_exact(&mut [0]).expect("it runs");
     std::fs::write(pid_file, dying.id().to_string()).expect("write its process id");
     dying
 }

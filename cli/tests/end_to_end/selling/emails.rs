@@ -70,7 +70,7 @@ async fn order_emails_are_sent_in_the_shoppers_language() {
 
     assert_pickup_emails(&admin, &shopper, &mut mail, &cart, address.clone()).await;
     assert_attachments_images_and_tracking(&admin, &shopper, &mut mail, address.clone()).await;
-    Box::pin(staff_actions::each_sends_one_email(&admin, &shopper, &mut mail, address)).await;
+    Box::pin(staff_actions::each_sends_one_email(&shop, &admin, &shopper, &mut mail, address)).await;
 
     let listed: Value = serde_json::from_str(&shop.run(&["mail", "list", "--json", "--about", &order])).expect("JSON");
     let templates: Vec<&Value> =

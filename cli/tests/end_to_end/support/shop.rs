@@ -349,6 +349,18 @@ impl Shop {
         }
     }
 
+    /// Waits until the processes of orders and payments have the latest shop settings, which they poll.
+    pub async fn settings_are_known(&self) {
+        let owner = self.database.owner().await;
+        let sql = "SELECT FROM cart.shop_settings JOIN orders.shop_settings_cache USING (revision)
+            JOIN payments.shop_settings_cache USING (revision)";
+        eventually(Duration::from_secs(60), || async {
+            let known = owner.query_opt(sql, &[]).await.expect("compare the revisions");
+            known.map(drop).ok_or_else(|| "a service has older settings".to_owned())
+        })
+        .await;
+    }
+
     /// Publishes raw messages, given as routing keys and bodies, bypassing the outbox.
     pub async fn publish(&self, exchange: &str, messages: &[(&str, &str)]) {
         match &self.broker {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use testkit::{MailServer, eventually};
 
 use super::SOON;
-use crate::support::Client;
+use crate::support::{Client, Shop};
 
 struct Desk<'a> {
     admin: &'a Client,
@@ -16,7 +16,13 @@ struct Desk<'a> {
 
 /// Needs a shop with bank transfer, an automatic 10 % discount, 4.90 for shipping and 20 % added tax. Every email is read,
 /// so a further one fails the next step.
-pub async fn each_sends_one_email(admin: &Client, shopper: &Client, mail: &mut MailServer, address: Value) {
+pub async fn each_sends_one_email(
+    shop: &Shop,
+    admin: &Client,
+    shopper: &Client,
+    mail: &mut MailServer,
+    address: Value,
+) {
     let seller = json!({"company": "Teahouse", "line1": "Graben 1", "city": "Wien", "countryCode": "AT", "vatId": "ATU12345678"});
     let settings = json!({"seller": seller, "languages": ["en", "fr"], "invoices": {"footer": "Thanks"},
         "returns": {"instructions": "Use the box"}, "cashOnDelivery": {"enabled": true}, "withdrawalForm": true});
@@ -30,6 +36,7 @@ pub async fn each_sends_one_email(admin: &Client, shopper: &Client, mail: &mut M
             .mutate("SetTranslation", "", json!({"id": edge["node"]["objectId"], "language": "fr", "fields": fields}))
             .await;
     }
+    shop.settings_are_known().await;
     let mut desk = Desk { admin, shopper, mail, address, mug: admin.create_product("Mug", "50.00", 9).await };
     Box::pin(desk.a_french_order_is_paid_and_swapped()).await;
     Box::pin(desk.each_parcel_asks_for_its_own_amount_and_a_return_sends_one_email()).await;
