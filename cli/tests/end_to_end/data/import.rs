@@ -64,6 +64,7 @@ async fn an_imported_variant_is_sold_and_stays_sold() {
 
     let change = r#"mutation { updateShop(input: {currency: "USD"}) { userErrors { code } } }"#;
     shop.client().signed_in(Role::Admin).graphql(change, json!({})).await;
+    shop.settings_are_known().await;
     let (code, text) = import(&shop, &CAPS.replace("cap", "hat").replace("Cap", "Hat"), &["--dry-run"]);
     assert!(code == Some(0) && text.contains("10.00 USD"), "{text}");
 

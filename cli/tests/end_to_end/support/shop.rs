@@ -349,11 +349,11 @@ impl Shop {
         }
     }
 
-    /// Waits until the processes of orders and payments have the latest shop settings, which they poll.
+    /// Waits until the processes of products, orders and payments have the latest shop settings, which they poll.
     pub async fn settings_are_known(&self) {
         let owner = self.database.owner().await;
         let sql = "SELECT FROM cart.shop_settings JOIN orders.shop_settings_cache USING (revision)
-            JOIN payments.shop_settings_cache USING (revision)";
+            JOIN payments.shop_settings_cache USING (revision) JOIN catalog.shop_settings_cache USING (revision)";
         eventually(Duration::from_secs(60), || async {
             let known = owner.query_opt(sql, &[]).await.expect("compare the revisions");
             known.map(drop).ok_or_else(|| "a service has older settings".to_owned())
