@@ -379,6 +379,7 @@ pub(crate) struct Vocabulary {
     medusa: Dictionary,
     prost: Dictionary,
     kinds: HashMap<Kind, Dictionary>,
+    count: Dictionary,
     mapped: HashSet<String>,
 }
 
@@ -395,6 +396,7 @@ impl Vocabulary {
             medusa: Dictionary::new(headings::MEDUSA.iter().copied()),
             prost: Dictionary::new(headings::PROST.iter().chain(headings::PROST_ALIASES).copied()),
             kinds: Kind::ALL.into_iter().map(|kind| (kind, Dictionary::new(kinds::headings(kind)))).collect(),
+            count: Dictionary::new(kinds::count_headings()),
             mapped: options.heading_map.iter().map(|(heading, _)| Key::new(heading).pattern).collect(),
         }
     }

@@ -91,15 +91,32 @@ fn the_headings_tell_a_count_from_products_and_from_shopifys_inventory() {
         ("EAN;On hand\n1;1\n", true),
         ("sku,location,on_hand,available,cost\nA,Shop,1,1,1\n", true),
         ("SKU,Location,Committed,On hand\nA,Shop,1,3\n", false),
-        ("SKU,Location,On hand\nA,Shop,3\n", false),
         ("Handle,SKU,On hand\na,A,3\n", false),
     ] {
         assert_eq!(matches!(records(file)[0], Record::Count(_)), is_count, "{file}");
     }
     assert_eq!(read("sku,price,on_hand\nA,5,3\n").products[0].variants[0].on_hand, Some(3));
-    for list in ["sku,name,price,stock,On hand\nA,Cap,5,2,3\n", "SKU,Name,On hand\nA,Cap,3\n"] {
-        let list = read(list);
-        assert_eq!(list.products[0].variants[0].on_hand, None);
-        assert_eq!(list.unused_columns, ["On hand"]);
+    let list = read("sku,name,price,stock,On hand\nA,Cap,5,2,3\n");
+    assert_eq!((list.products[0].variants[0].on_hand, list.unused_columns), (None, vec!["On hand".to_owned()]));
+    assert_eq!(read("SKU,Quantity\nA,3\n").products.len(), 1);
+    assert_eq!(open("Handle,Option1 Value,Option3 Value,SKU,Warehouse,Store\ncap,S,,A,1,2\n").locations.len(), 2);
+}
+
+#[test]
+fn a_count_has_its_columns_in_any_order_and_spelling() {
+    for (file, location) in [
+        ("SKU,Location,On hand\nA,Shop,3\n", Some("Shop")),
+        ("ON-HAND;Notes;location;Variant SKU\n3;Top shelf;Shop;A\n", Some("Shop")),
+        ("Warehouse,Title,SKU,Description,Qty on hand\nShop,Cap,A,Red,3\n", Some("Shop")),
+        ("SKU,Location name,Quantity\nA,Shop,3\n", Some("Shop")),
+        ("SKU,Location,Stock,Counted\nA,Shop,9,3\n", Some("Shop")),
+        ("SKU,Location,On hand (current),On hand (new)\nA,Shop,9,3\n", Some("Shop")),
+        ("Artikelnummer;Standort;Bestand\nA;Shop;3\n", Some("Shop")),
+        ("SKU,Name,On hand\nA,Cap,3\n", None),
+        ("Stock on hand,SKU\n3,A\n", None),
+    ] {
+        let (sku, location) = (Some("A".to_owned()), location.map(str::to_owned));
+        let count = StockCount { sku, barcode: None, location, on_hand: 3, expected_on_hand: None };
+        assert_eq!(records(file), [Record::Count(count)], "{file}");
     }
 }

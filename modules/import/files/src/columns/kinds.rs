@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use spreadsheets::Record;
 
 use super::Column::{self, *};
-use super::{Key, Part, Side, Vocabulary};
+use super::{Key, Part, Side, Vocabulary, headings as products, translations};
 use crate::Kind;
 use crate::records::inventory;
 
@@ -43,6 +43,13 @@ const INVENTORY: &[(&str, Column)] = &[
     ("EAN", Barcode),
     ("Cost per item", Unread),
     ("Total", Unread),
+];
+
+/// A stock count has these too. In Shopify's inventory, they could be the names of locations.
+const COUNT: &[(Column, &[&str])] = &[
+    (OnHand, &["On hand (new)", "Counted", "Count", "Stock count", "Counted quantity", "Physical count", "On hand"]),
+    (OnHand, &["Quantity on hand", "Qty on hand", "Stock on hand", "Units on hand", "On hand quantity", "On hand qty"]),
+    (Location, &["Location", "Location name", "Stock location", "Warehouse", "Store", "Standort", "Lager", "Lagerort"]),
 ];
 
 const REDIRECTS: &[(&str, Column)] =
@@ -216,17 +223,30 @@ impl Kind {
     }
 }
 
+/// The headings of a stock count. A product file's quantity is the last choice for the count.
+pub(super) fn count_headings() -> impl Iterator<Item = (String, Column)> {
+    let own = COUNT.iter().flat_map(|&(column, headings)| headings.iter().map(move |&it| (it.to_owned(), column)));
+    let english = [products::SHOPIFY, products::WOOCOMMERCE, products::PROST_ALIASES].into_iter().flatten();
+    let of_products = english.map(|&(heading, column)| (heading.to_owned(), column)).chain(translations::all());
+    let of_products = of_products.filter(|(_, column)| matches!(column, Sku | Barcode | Stock));
+    own.chain(headings(Kind::Inventory))
+        .chain(of_products.map(|(it, column)| (it, if column == Stock { OnHand } else { column })))
+}
+
 /// Whether the headings are those of a stock count, rather than of Shopify's inventory or of products with `on_hand`.
 pub(super) fn is_count(keys: &[&Key], has_own_heading: bool, vocabulary: &Vocabulary) -> bool {
-    let columns: Vec<_> = keys.iter().filter_map(|key| vocabulary.kinds[&Kind::Inventory].get(key)).collect();
-    let has = |wanted: &[Column]| columns.iter().any(|(column, _)| wanted.contains(column));
+    let columns: Vec<Column> = keys.iter().filter_map(|key| Some(vocabulary.count.get(key)?.0)).collect();
+    let has = |wanted: &[Column]| columns.iter().any(|column| wanted.contains(column));
     let of_products: Vec<Column> = keys.iter().filter_map(|key| vocabulary.product_column(key)).collect();
-    let has_only_stock = of_products.iter().all(|column| matches!(column, Sku | Barcode | Name | OnHand))
-        || (has(&[Location]) && !of_products.contains(&Price));
-    // Beside other columns, "On hand" is Shopify's, or belongs to a list of products.
-    keys.iter().any(|key| key.pattern == "onhand")
+    let own = COUNT.iter().filter(|(column, _)| *column == OnHand).flat_map(|(_, headings)| *headings);
+    let says_count = own.map(|heading| Key::new(heading)).any(|key| keys.contains(&&key));
+    let has_only_stock = of_products.iter().all(|column| matches!(column, Sku | Barcode | Name | OnHand | Stock));
+    let is_shopifys = !has_own_heading && has(&[Handle, Available, Committed, Unavailable]);
+    // One sign is not enough: a product file can have a quantity, or `on_hand` beside other columns.
+    let signs = [says_count, has(&[Location]), has_only_stock].into_iter().filter(|&it| it).count();
+    has(&[OnHand])
         && has(&[Sku, Barcode])
-        && (has(&[ExpectedOnHand]) || (has_only_stock && (has_own_heading || keys.len() == 2)))
+        && (has(&[ExpectedOnHand]) || (signs >= 2 && !is_shopifys && !of_products.contains(&Price)))
 }
 
 /// `None` for a product file, or an unknown one.

@@ -72,13 +72,15 @@ impl Layout {
             Heading::Mapped(_, target) => is_on_hand(target),
             other => other.key().is_some() && is_on_hand(text),
         });
-        let (kind, format) = if kinds::is_count(&keys, has_on_hand, vocabulary) {
+        let is_count = kinds::is_count(&keys, has_on_hand, vocabulary);
+        let (kind, format) = if is_count {
             (Some(Kind::Inventory), Format::Prost)
         } else {
             let kind = kinds::detect(&keys, first_row, vocabulary);
             (kind, kind.map_or_else(|| detect_format(&headings, type_position, vocabulary), Kind::format))
         };
         let dictionary = kind.map_or(vocabulary.of(format), |kind| &vocabulary.kinds[&kind]);
+        let dictionary = if is_count { &vocabulary.count } else { dictionary };
         let meaning = |(heading, text): (&Heading, &String)| match heading {
             Heading::Mapped(key, target) => {
                 target_column(key, target, kind, vocabulary).map(|column| Some((column, MAPPED)))
