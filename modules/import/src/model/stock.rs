@@ -63,6 +63,19 @@ pub struct Figures {
     pub counted: Option<i32>,
 }
 
+impl Figures {
+    /// The file's figure, if it is new and yet leaves the stock as it was.
+    pub fn unused(self, after: i32) -> Option<i32> {
+        let is_unchanged = after == self.current && self.counted.is_none();
+        self.file.filter(|&file| is_unchanged && Some(file) != self.last && file != after.max(0))
+    }
+}
+
+/// The notice of an [unused](Figures::unused) figure.
+pub fn unused(stock: i32, file: i32) -> String {
+    format!("The stock stays {stock}, not {file}. To change it, import a count, or choose to overwrite the stock.")
+}
+
 /// The stock after the import, or why the row is refused.
 pub fn after_import(mode: StockMode, Figures { current, last, file, counted }: Figures) -> Result<i32, String> {
     // An export shows backordered variants with stock 0.
@@ -104,6 +117,13 @@ pub fn recorded(mode: StockMode, Figures { current, last, file, .. }: Figures, a
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_new_figure_that_changes_nothing_is_named() {
+        let unused = |last, file, after| Figures { current: 7, last, file: Some(file), counted: None }.unused(after);
+        assert_eq!(unused(None, 20, 7), Some(20));
+        assert_eq!([unused(Some(10), 10, 7), unused(Some(10), 20, 17), unused(None, 7, 7)], [None; 3]);
+    }
 
     #[test]
     fn sold_units_stay_sold() {

@@ -45,6 +45,8 @@ pub struct Update {
     pub stock_after: i32,
     /// Whether `stock_after` is the file's figure, regardless of sales.
     pub replaces_stock: bool,
+    /// A new figure in the file that leaves the stock as it is.
+    pub unused_stock: Option<i32>,
     /// The units on hand at the default location, if the row counts them.
     pub on_hand: Option<i32>,
     /// The stock that the next import is compared with.
@@ -112,6 +114,7 @@ pub fn plan(context: &Context<'_>, row: &file::Variant, old: Option<&Product>) -
     let update = old.map(|old| update(context, row, origin, &last, old, &variant, changes)).transpose()?;
     if let Some((update, before)) = update.as_ref().zip(context.snapshot.stock.get(&variant.id)) {
         notices.extend(stock::replaced(before.committed).filter(|_| update.replaces_stock));
+        notices.extend(update.unused_stock.map(|units| stock::unused(update.stock_after, units)));
         let available = update.on_hand.map(|units| before.available + units - default_on_hand(before));
         let dropped = before.levels.iter().fold(-before.committed, |sum, level| sum.saturating_add(level.on_hand));
         if components.is_some() && old.is_some_and(|old| old.components.is_empty()) && dropped > 0 {
@@ -319,7 +322,10 @@ fn update(
             "The product with this SKU has another id. Clear the id and the version to overwrite it.".to_owned()
         );
     }
+    // An export's stock is only as old as the export.
+    let is_counted = row.version.is_none() && new.stock_policy != StockPolicy::Untracked && new.components.is_empty();
     Ok(Update {
+        unused_stock: figures.unused(stock_after).filter(|_| is_counted),
         changes,
         changes_variant: old != new,
         changes_options: old.options != new.options,
