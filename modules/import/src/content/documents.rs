@@ -7,11 +7,13 @@ use cart_client::posts::{PostFilter, PostsApi, SavePost};
 use cart_client::storefront::{
     LayoutQuery, MenuHandle, MenuItem, SaveMenu, SaveSections, Section, SectionKind, StorefrontApi,
 };
+use catalogue_values::html;
 use products_client::redirects::{RedirectsApi, ResolveRedirects};
 use serde::Serialize;
 use service::imports::{Effect, Outcome};
 use service::{Error, Found, PageQuery, validate};
 
+use super::html::liquid_notice;
 use super::model::{BLOGS, Content, Document, Listing, PAGES, cut, decoded, is_empty};
 use super::{Run, markdown};
 use crate::remembered::{Decision, Fingerprint, Last};
@@ -118,6 +120,10 @@ impl Run<'_> {
         let Document { id, path, excerpt, published_at, .. } = document;
         let (html, image_url) = self.localise(&document.html, document.image).await?;
         let markdown = if has_form && is_empty(&html) { ONLY_FORM.to_owned() } else { markdown::of(&html)? };
+        self.notices.extend(liquid_notice(&format!("{} {}", document.title, excerpt.as_deref().unwrap_or_default())));
+        if document.kind.is_some() && html::text_of_sanitized(&html).contains("Shopify") {
+            self.notices.push("This legal text names Shopify. Rewrite it before you go live.".to_owned());
+        }
         let post = post_at(&path);
         let title = if cut(&document.title, 1).is_empty() {
             path.rsplit('/').next().unwrap_or_default()

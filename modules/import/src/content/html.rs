@@ -7,7 +7,11 @@ use catalogue_values::html::{self, ImageUrl, TooComplex};
 use service::Error;
 use url::{Position, Url};
 
+use super::model::cut;
 use crate::model::images::Stored;
+
+/// The longest Liquid tag that is looked for.
+const LIQUID_CHARS: usize = 500;
 
 /// The addresses of the old shop, its main one first.
 #[derive(Debug, Clone, Default)]
@@ -75,7 +79,8 @@ impl Site {
             .map(|name| format!("An embedded <{name}> cannot move, and is left out."));
         let files =
             files.iter().map(|url| format!("The linked file {url} does not move, and may end with the old shop."));
-        Ok(Cleaned { notices: lost.chain(files).collect(), images, html })
+        let liquid = liquid_notice(&html.replace("%7B", "{").replace("%7D", "}").replace("%20", " "));
+        Ok(Cleaned { notices: lost.chain(files).chain(liquid).collect(), images, html })
     }
 }
 
@@ -84,6 +89,17 @@ impl Cleaned {
     pub fn with_images(&self, stored: &Stored) -> String {
         html::replace_images(&self.html, |(ImageUrl::Shown(url) | ImageUrl::Linked(url))| Some(stored.shown(&url)))
     }
+}
+
+/// Names some of the Liquid tags in a text, such as `{{ shop_name }}` or `{% if … %}`, which Shopify fills in.
+pub fn liquid_notice(text: &str) -> Option<String> {
+    let tags = text.match_indices('{').filter_map(|(at, _)| {
+        let end = [("{{", "}}"), ("{%", "%}")].into_iter().find(|(start, _)| text[at..].starts_with(start))?.1;
+        let tag = String::from_iter(text[at..].chars().take(LIQUID_CHARS));
+        Some(cut(&tag[..tag.find(end)? + end.len()], 60))
+    });
+    let tags = Vec::from_iter(BTreeSet::from_iter(tags).into_iter().take(5)).join(", ");
+    (!tags.is_empty()).then(|| format!("It has Liquid tags, which Prost shows as they are. Replace them: {tags}"))
 }
 
 fn host(url: &Url) -> &str {
@@ -105,4 +121,24 @@ pub fn as_xml(sanitised: &str) -> String {
         if is_empty { piece.replacen('>', "/>", 1) } else { piece.to_owned() }
     });
     format!("<div>{}</div>", Vec::from_iter(pieces).join("<").replace("&nbsp;", "\u{a0}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn liquid_tags_are_named() {
+        let site = Site(vec!["https://shop.example".parse().unwrap()]);
+        for (source, tags) in [
+            ("<p>{{ shop_name }} and {{ shop_name }}</p>", Some("{{ shop_name }}")),
+            ("<p>{%- if eu -%}Yes{% endif %}</p>", Some("{% endif %}, {%- if eu -%}")),
+            ("<p>&#123;&#123;email\n| escape}}</p>", Some("{{email | escape}}")),
+            ("<a href=\"/pages/{{ page }}\">More</a>", Some("{{ page }}")),
+            ("<p>{a} {{ 5 % }</p><style>@media print {p {top: 0}}</style>", None),
+        ] {
+            let notices = site.clean(source).unwrap().notices;
+            assert_eq!(notices.iter().find_map(|it| Some(it.split_once("Replace them: ")?.1)), tags, "{source}");
+        }
+    }
 }

@@ -14,7 +14,7 @@ use service::{Error, PageQuery};
 use translation::TranslatableKind::{self as Kind, Category, Menu, Page, Product, ShippingMethod};
 use translation::{SaveTranslations, TextChange, TextFormat, Translation, TranslationField, TranslationFilter};
 
-use super::html::Site;
+use super::html::{Site, liquid_notice};
 use super::model::{BLOGS, Content, Listing, PAGES, Subject, page_slug, policy_id, post_slug};
 use super::{Run, markdown, repository, unreachable};
 use crate::batch::Stop;
@@ -302,6 +302,8 @@ impl Run<'_> {
                 TextFormat::Markdown => markdown::of(&text)?,
                 TextFormat::Line | TextFormat::Text => html::text_of_sanitized(&text),
             };
+        } else {
+            self.notices.extend(liquid_notice(&text));
         }
         let (key, value) = (format!("text {language} {id} {}", field.key), Some(text.clone()));
         // Several rows can have one wording, and the first counts.
