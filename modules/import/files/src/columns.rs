@@ -162,6 +162,7 @@ pub(crate) enum Column {
     DiscountAmount,
     ShippingMethod,
     PaymentMethod,
+    Channel,
     ItemName,
     ItemQuantity,
     ItemDiscount,

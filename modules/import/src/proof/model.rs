@@ -125,7 +125,7 @@ fn new_delivery(offer: &Offer<'_>, all: &[Offer<'_>]) -> Option<Difference> {
 fn difference(offer: &Offer<'_>) -> Option<Difference> {
     use DifferenceCause::{NotServed, Rounding, Shipping, Tax, Total};
     let (sale, slack) = (offer.sale, rounding_slack(offer.sale));
-    let Some(price) = offer.chosen else { return Some((NotServed, None, sale.total, None)) };
+    let Some(price) = offer.chosen else { return Some((NotServed, offer.method(), sale.total, None)) };
     let is_near = |one: Money, other: Money| (one.minor() - other.minor()).abs() <= slack;
     let rates = || sale.lines.iter().zip(&price.rates);
     let wrong_rates = rates().filter(|(line, rate)| line.taxed.is_some_and(|taxed| !gives(rate.as_ref(), taxed)));
@@ -143,9 +143,7 @@ fn difference(offer: &Offer<'_>) -> Option<Difference> {
         None if price.total == sale.total && !has_other_tax => return None,
         None if has_same_shipping && has_other_tax && sale.tax.is_zero() => other_tax(),
         None if has_same_shipping && is_other_mode => (Total, None, sale.total, Some(price.total)),
-        None if offer.saving(price).abs() > 1 => {
-            (Shipping, price.method.clone(), sale.shipping, Some(offer.shipping(price)))
-        }
+        None if offer.saving(price).abs() > 1 => (Shipping, offer.method(), sale.shipping, Some(offer.shipping(price))),
         None if is_near(price.total, sale.total) && !has_other_tax => (Rounding, None, sale.total, Some(price.total)),
         None if has_other_tax && sale.lines.iter().all(|line| line.taxed.is_none()) => other_tax(),
         None => (Total, None, sale.total, Some(price.total)),

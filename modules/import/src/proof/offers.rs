@@ -7,7 +7,7 @@ use cart_client::trials::TrialPrice;
 use catalogue_files::PastSale;
 use domain::Money;
 
-use crate::settings::proposal::is_fast;
+use crate::settings::proposal::ENOUGH;
 
 /// A paid method is usual if at least one in this many buyers chose it over a more expensive one.
 const USUAL_ONE_IN: usize = 10;
@@ -22,8 +22,7 @@ pub struct Offer<'a> {
 
 impl<'a> Offer<'a> {
     pub fn new(sale: &'a PastSale, prices: &'a [TrialPrice]) -> Offer<'a> {
-        let name = sale.method.as_deref().map(str::to_lowercase);
-        let is_named = |price: &TrialPrice| name.is_some() && price.method.as_deref().map(str::to_lowercase) == name;
+        let is_named = |price: &TrialPrice| has_name(sale, price.method.as_deref());
         // A pickup does not replace a delivery.
         let is_usable = |price: &&TrialPrice| !price.pickup || sale.pickup || sale.waives_shipping || is_named(price);
         // The merchant may have given the method another name.
@@ -37,6 +36,13 @@ impl<'a> Offer<'a> {
             ))
         };
         Offer { sale, prices, chosen: prices.iter().filter(is_usable).min_by_key(likeness) }
+    }
+
+    /// The name of the method that the buyer would get, after that of the buyer's own if it is another.
+    pub fn method(&self) -> Option<String> {
+        let new = self.chosen.and_then(|price| price.method.as_deref());
+        let old = self.sale.method.as_deref().filter(|_| !has_name(self.sale, new));
+        Some(Vec::from_iter(old.into_iter().chain(new)).join(" → ")).filter(|names| !names.is_empty())
     }
 
     /// A method's shipping as the old shop stated it: with tax if its prices included tax.
@@ -67,33 +73,37 @@ impl<'a> Offer<'a> {
     fn is_usual(&self, method: &TrialPrice, all: &[Offer<'_>]) -> bool {
         let is_free = method.shipping.is_zero();
         let is_alike = |it: &&TrialPrice| it.method_id == method.method_id && it.shipping.is_zero() == is_free;
-        // The subtotals of the orders that used it, and of those that paid more for another.
+        // The subtotals of the orders that used it, and of those that took another.
         let (mut used, mut declined) = (Vec::new(), Vec::new());
-        let is_ordinary = |sale: &PastSale| !sale.method.as_deref().is_some_and(is_fast);
         for other in all.iter().filter(|it| !it.sale.pickup && !it.sale.waives_shipping) {
             let Some(price) = other.prices.iter().find(is_alike) else { continue };
             match other.saving(price) {
                 -1..=1 if other.chosen.is_some_and(|it| it.method_id == price.method_id) => {
                     used.push(other.sale.goods())
                 }
-                2.. => declined.push(other.sale),
+                2.. => declined.push(other.sale.goods()),
+                // The buyer's own method was free for this order, so it is the shop's way to give free shipping.
+                _ if is_free && has_name(other.sale, self.sale.method.as_deref()) => declined.push(other.sale.goods()),
                 _ => {}
             }
         }
         let Some(&lowest) = used.iter().min() else { return false };
         let is_majority = used.len() >= declined.len();
         if !is_free {
-            // If only larger or only smaller orders paid more for ordinary shipping, they had no choice.
-            let others = Vec::from_iter(declined.iter().filter(|it| is_ordinary(it)).map(|it| it.goods()));
-            let is_tier = others.iter().all(|it| *it < lowest) || others.iter().min() > used.iter().max();
-            if is_tier && others.len() > 1 && is_ordinary(self.sale) {
+            // If only larger or only smaller orders paid more, they had no choice.
+            let is_tier = declined.iter().all(|it| *it < lowest) || declined.iter().min() > used.iter().max();
+            if is_tier && declined.len() >= ENOUGH {
                 return false;
             }
             return is_majority || (used.len() > 1 && used.len() * USUAL_ONE_IN >= used.len() + declined.len());
         }
         // If the smallest orders all paid, the old shop had a higher threshold. A single one may have wanted express.
-        is_majority && (self.sale.goods() >= lowest || declined.iter().filter(|it| it.goods() < lowest).count() < 2)
+        is_majority && (self.sale.goods() >= lowest || declined.iter().filter(|it| **it < lowest).count() < 2)
     }
+}
+
+fn has_name(sale: &PastSale, method: Option<&str>) -> bool {
+    method.is_some() && sale.method.as_deref().map(str::to_lowercase) == method.map(str::to_lowercase)
 }
 
 pub fn net_shipping(price: &TrialPrice) -> Money {

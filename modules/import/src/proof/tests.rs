@@ -85,7 +85,7 @@ fn a_pickup_that_became_a_delivery_is_a_difference() {
         with_methods(&sales, &[("Parcel", 6, 0), ("Old Town", 0, 0)]),
         "3 CheaperMethod Old Town; 2 Pickup Old Town"
     );
-    assert_eq!(with_methods(&sales, &[("Pickup", 0, 0)]), "3 NotServed");
+    assert_eq!(with_methods(&sales, &[("Pickup", 0, 0)]), "3 NotServed Parcel");
 }
 
 #[test]
@@ -108,12 +108,27 @@ fn express_orders_are_no_difference_but_a_lower_threshold_is() {
 
 #[test]
 fn a_price_for_other_subtotals_is_no_free_choice() {
-    let with = |costlier, subtotals: [i64; 2]| {
-        let sales = [[20, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, costlier, 6))];
-        with_methods(&sales.concat(), &[("Letter", 2, 0), (costlier, 6, 0)])
+    let with = |subtotals: [i64; 3]| {
+        let sales = [[20, 25, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, "Parcel", 6))];
+        with_methods(&sales.concat(), &[("Letter", 2, 0), ("Parcel", 6, 0)])
     };
-    assert_eq!([with("Parcel", [40, 50]), with("Parcel", [5, 10])], ["2 CheaperMethod Letter"; 2]);
-    assert_eq!([with("Parcel", [25, 50]), with("Express", [40, 50])], [""; 2]);
+    assert_eq!([with([40, 50, 60]), with([5, 10, 15])], ["3 CheaperMethod Letter"; 2]);
+    assert_eq!(with([25, 50, 60]), "");
+}
+
+#[test]
+fn a_method_for_subscriptions_is_named_whether_or_not_it_is_offered() {
+    let mut sales = Vec::from_iter([21, 24, 27, 30, 33, 36].map(|goods| sale(goods, "Club", 0)));
+    sales.extend([25, 35, 45].map(|goods| sale(goods, "Standard", 5)));
+    sales.extend([55, 60, 70, 80].map(|goods| sale(goods, "Standard", 0)));
+    let with = |more: &[Method]| {
+        differences(&sales, |sale| {
+            let standard = ("Standard", if sale.goods() < 50.into() { 5 } else { 0 }, 0);
+            prices(sale, &[&[standard], more].concat())
+        })
+    };
+    assert_eq!(with(&[]), "6 Shipping Club → Standard");
+    assert_eq!(with(&[("Club", 0, 0)]), "3 CheaperMethod Club");
 }
 
 #[test]

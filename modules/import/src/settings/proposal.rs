@@ -4,6 +4,8 @@
 //! otherwise listed for the merchant.
 
 mod methods;
+mod prices;
+mod shipments;
 mod taxes;
 #[cfg(test)]
 mod tests;
@@ -11,7 +13,6 @@ mod tests;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use cart_client::shipping::ShippingTerms;
 use cart_client::taxes::Place;
 use cart_client::{Rate, Region, ShippingTax};
 use catalogue_files::PastSale;
@@ -20,11 +21,12 @@ use rust_decimal::Decimal;
 use shop_settings::Seller;
 
 use self::methods::Shipments;
-pub use self::methods::is_fast;
 use super::model::{Settings, TO_DELIVER, Tariff, Zone, no_delivery, zone_rate};
 
 /// The number of orders that show a present price or rate.
 const LATEST: usize = 50;
+/// The number of orders that show a term to be no exception.
+pub const ENOUGH: usize = 3;
 
 /// Proposes the terms that these sales show. They come newest first. `unsure` has the numbers of those that were stored
 /// without saying whether they were collected.
@@ -38,6 +40,12 @@ pub fn propose(mut sales: Vec<PastSale>, unsure: &[String], seller: &Seller) -> 
         wanted.notices.push("There are no imported orders with an address to propose zones from.".to_owned());
         return wanted;
     };
+    for (other, sales) in grouped(&Vec::from_iter(&sales), |sale| sale.total.currency().to_string()) {
+        if sales[0].total.currency() != currency {
+            let reason = format!("{} used this currency. Add zones for it if you sell in it.", orders(sales.len()));
+            wanted.leave_out(format!("Shipping in {other}"), reason);
+        }
+    }
     sales.retain(|sale| sale.total.currency() == currency);
     // A pickup is a sale at the shop, wherever the buyer lives.
     for sale in sales.iter_mut().filter(|sale| sale.pickup) {
@@ -69,7 +77,7 @@ pub fn propose(mut sales: Vec<PastSale>, unsure: &[String], seller: &Seller) -> 
     Settings { tariff: Some(Tariff { currency, zones, rates }), ..wanted }
 }
 
-/// A country shares the zone of one with more orders, if its own orders confirm all terms of that zone.
+/// Countries with equal terms share a zone.
 fn zones(
     sales: &[&PastSale],
     currency: Currency,
@@ -90,36 +98,26 @@ fn zones(
     let mut zones = Vec::<Zone>::new();
     for (code, sales) in countries {
         let country = sales.first().map_or(home, |sale| sale.place.country_code);
-        let mut listed = Settings::default();
-        let mut methods = shipments.deliveries(country, &mut listed);
+        let mut methods = shipments.deliveries(country, wanted);
         // Downloads need a zone for their tax.
         let has_downloads = sales.iter().any(|sale| sale.shipping.is_zero() && !needs_shipping(sale));
         let needs_method = if country == home { pickups.is_empty() } else { has_downloads };
         methods.extend((methods.is_empty() && needs_method).then(|| no_delivery(currency)));
         let Some(default) = methods.first().or(pickups.first().filter(|_| country == home)) else {
             let reason = "No order shows what shipping there costs. Add a zone if you ship there.";
-            wanted.left_out.append(&mut listed.left_out);
             wanted.leave_out(format!("Shipping to {}", country_name(country)), reason);
             continue;
         };
         let tax_included = includes_tax(&sales).unwrap_or(shop_includes_tax);
-        let rate = |default: &ShippingTerms| Rate {
+        let rate = Rate {
             tax_included,
             shipping_tax: Some(ShippingTax::HighestRate),
             ..zone_rate(default, seller_country, [&code].into_iter())
         };
-        let suits = |zone: &&mut Zone| {
-            zone.methods.first().is_some_and(|default| zone.rate == rate(default))
-                && (zone.methods == methods || shipments.confirm(country, &zone.methods, &methods))
-        };
-        match zones.iter_mut().find(suits) {
-            Some(zone) => {
-                zone.countries.push(country);
-                listed.left_out.retain(|(label, _)| !methods::is_offered(label, country, &zone.methods));
-            }
-            None => zones.push(Zone { name: String::new(), countries: vec![country], rate: rate(default), methods }),
+        match zones.iter_mut().find(|zone| zone.rate == rate && zone.methods == methods) {
+            Some(zone) => zone.countries.push(country),
+            None => zones.push(Zone { name: String::new(), countries: vec![country], rate, methods }),
         }
-        wanted.left_out.append(&mut listed.left_out);
     }
     for zone in &mut zones {
         zone.countries.sort_by_key(Region::to_string);
@@ -169,7 +167,7 @@ fn present<T>(orders: &[T], amount: impl Fn(&T) -> Decimal) -> &[T] {
     let Some(now) = orders.first().map(&amount) else { return orders };
     let (since, earlier) = orders.split_at(orders.iter().take_while(|it| amount(it) == now).count());
     let is_new = earlier.iter().filter(|it| amount(it) == now).count() * 10 <= earlier.len();
-    let needed = if earlier.first().is_some_and(|it| amount(it) < now) { 3 } else { 10 };
+    let needed = if earlier.first().is_some_and(|it| amount(it) < now) { ENOUGH } else { 10 };
     if is_new && since.len() >= needed { since } else { orders }
 }
 

@@ -221,7 +221,10 @@ async fn zones_and_rates_are_proposed_from_shopify_orders() {
         #9,paid,0,3.19,20,Free with STAFF40,2024-05-01,1,Cap,20,DE,DE\n";
     assert_eq!(import(&shop, file, &["--yes"]).0, Some(0));
     let text = shop.run(&["import", "--propose-zones", "--yes"]);
-    assert!(text.contains("Old Town shop 0.00 EUR (pickup)") && text.contains("contain a discount code"), "{text}");
+    assert!(
+        text.contains("Old Town shop 0.00 EUR (pickup)") && text.contains("Free with STAFF40 to Germany"),
+        "{text}"
+    );
     let blamed = blamed_after(&admin, "Old Town shop", json!({"pickup": false})).await;
     assert!(blamed.contains(&"2 PICKUP DE".to_owned()), "{blamed:?}");
     assert_eq!(blamed_after(&admin, "Old Town shop", json!({"pickup": true})).await, [""; 0]);

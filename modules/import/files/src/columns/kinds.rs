@@ -101,6 +101,7 @@ const ORDERS: &[(&str, Column)] = &[
     ("Cancelled at", CancelledAt),
     ("Canceled at", CancelledAt),
     ("Payment Method", PaymentMethod),
+    ("Source", Channel),
     ("Refunded Amount", Refunded),
     ("Phone", Phone),
 ];

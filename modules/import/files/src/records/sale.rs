@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::columns::{Column, Part, Side};
 use crate::sheet::Row;
-use crate::values::flag;
+use crate::values::{flag, text};
 
 /// An order's amounts and tax places, without its customer.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -38,6 +38,9 @@ pub struct PastSale {
     /// Whether the buyer collected the goods. `place` can then be only the billing address.
     #[serde(default)]
     pub pickup: bool,
+    /// Shopify only: the sales channel, such as a marketplace or an app's id. `None` for the online store.
+    #[serde(default)]
+    pub channel: Option<String>,
     /// All tax.
     pub tax: Money,
     /// Shopify only: the taxes that were charged. Empty unless the file states the rate of each.
@@ -96,6 +99,7 @@ impl PastSale {
             waives_shipping: order.shipping_method.is_none() && order.shipping.is_zero(),
             pickup: false,
             cheapest_delivery: None,
+            channel: None,
             tax: order.tax,
             taxes: Vec::new(),
             tax_included: order.tax_included,
@@ -135,7 +139,10 @@ pub(super) fn of_rows(order: &OrderRecord, rows: &[Row<'_>]) -> Option<PastSale>
         && sale.shipping.is_zero()
         && sale.lines.iter().any(|line| line.requires_shipping);
     sale.taxes = taxes(rows).unwrap_or_default();
-    // The file gives a free shipping code as a discount of that amount.
+    let channel = rows.iter().find_map(|&row| text::short(row, Column::Channel));
+    sale.channel = channel.filter(|name| !name.eq_ignore_ascii_case("web"));
+    // The file gives a free shipping code as a discount of that amount, or as a code that took nothing off.
+    sale.waives_shipping |= !order.discount_codes.is_empty() && sale.discount.is_zero() && sale.shipping.is_zero();
     if !sale.shipping.is_zero() && sale.discount == sale.shipping {
         let zero = Money::zero(sale.total.currency());
         (sale.discount, sale.shipping, sale.waives_shipping) = (zero, zero, true);

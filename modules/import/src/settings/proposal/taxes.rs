@@ -128,35 +128,35 @@ fn of_area(area: Area, sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRul
     }));
     let latest = present(&orders, |it| total(&it.taxes));
     let taxed = Vec::from_iter(latest.iter().filter(|it| !it.taxes.is_empty()));
+    let mean = taxed.iter().map(|it| total(&it.taxes)).sum::<Decimal>() / Decimal::from(taxed.len().max(1));
     // Within a country, lower rates are those of reduced classes. Within a state, other rates are local.
     let rank = |(percent, used): &(Decimal, Vec<&Taxed<'_>>)| {
         let is_common = used.len() * 4 >= taxed.len() || (used.len() >= 2 && used.len() * 10 >= taxed.len());
-        ((area.region.is_none() && is_common).then_some(*percent), used.len(), *percent)
+        ((area.region.is_none() && is_common).then_some(*percent), used.len(), Reverse((percent - mean).abs()))
     };
     let best = grouped(&taxed, |it| total(&it.taxes)).into_iter().max_by_key(rank);
-    let (percent, used) = best.filter(|_| taxed.len() * 3 >= latest.len()).unwrap_or_default();
-    let mut taxes = commonest(used.iter().map(|it| &it.taxes)).cloned().unwrap_or_default();
+    let (_, used) = best.filter(|_| taxed.len() * 3 >= latest.len()).unwrap_or_default();
+    let taxes = commonest(used.iter().map(|it| &it.taxes)).cloned().unwrap_or_default();
+    let taxes = if area.country.code == "US" { statewide(&taxes) } else { taxes };
+    let percent = total(&taxes);
     let others = Vec::from_iter(orders.iter().filter(|it| !it.taxes.is_empty() && total(&it.taxes) != percent));
-    if area.country.code == "US" && !taxes.is_empty() {
-        // One city's tax does not name that of the whole state.
-        taxes.retain(|tax| used.iter().filter(|it| it.taxes.contains(tax)).count() * 2 > used.len());
-        let local = Percent::from_decimal(percent - total(&taxes)).filter(|it| *it != Percent::ZERO);
-        taxes.extend(local.map(|percent| PastTax { name: "Local tax".to_owned(), percent }));
-        if local.is_some() || !others.is_empty() {
-            let (state, percent) = (area.name(), percent.normalize());
-            wanted.notices.push(format!("{state}: local rates vary, and {percent} % is proposed for the whole state."));
-        }
+    if area.country.code == "US" && !taxes.is_empty() && (taxes.len() > 1 || !others.is_empty()) {
+        let (state, percent) = (area.name(), percent.normalize());
+        wanted.notices.push(format!("{state}: local rates vary, and {percent} % is proposed for the whole state."));
     }
     for (percent, paid) in grouped(&others, |it| total(&it.taxes)) {
         let scope = if area.region.is_some() { "the places" } else { "the products" };
         let reason = format!("{} paid it. Add it for {scope} that have it.", share(paid.len(), orders.len()));
         wanted.leave_out(format!("Tax of {} % in {}", percent.normalize(), area.name()), reason);
     }
-    // A bit per tax. Without orders that tell, shipping is taxed.
-    let fitting = |on_shipping: &u32| used.iter().filter(|it| fits(it.sale, &taxes, *on_shipping)).count();
-    let on_shipping = (0..1_u32 << taxes.len()).max_by_key(fitting).unwrap_or_default();
-    let rule = |(tax, at): (&PastTax, i32)| {
-        let rule = area.rule(tax, at + 1, Some(on_shipping & (1 << at) != 0));
+    // Shipping has all taxes or none, or in Canada only the GST. Without orders that tell, it is taxed.
+    let fitting = |on_shipping: usize| orders.iter().filter(|it| fits(it.sale, &it.taxes, on_shipping)).count();
+    let choices = (area.country.code == "CA").then_some(1).into_iter().chain([0, MAX_TAXES]);
+    let on_shipping = choices.max_by_key(|&it| fitting(it)).unwrap_or_default();
+    let is_guess = on_shipping == MAX_TAXES && fitting(0) == fitting(MAX_TAXES);
+    let doubt = if is_guess { " No order shows whether shipping is taxed, so check that." } else { "" };
+    let rule = |(tax, at): (&PastTax, u8)| {
+        let rule = area.rule(tax, i32::from(at) + 1, Some(usize::from(at) < on_shipping));
         let evidence = if is_stated {
             let count = orders.iter().filter(|it| it.taxes.contains(tax) || total(&it.taxes) == percent).count();
             format!("The file states this tax for {}.", share(count, orders.len()))
@@ -164,17 +164,27 @@ fn of_area(area: Area, sales: &[&PastSale], wanted: &mut Settings) -> Vec<TaxRul
             let count = orders.iter().filter(|it| fits(it.sale, &taxes, on_shipping)).count();
             format!("The file states no rate. This one gives the tax of {}.", share(count, orders.len()))
         };
-        wanted.evidence.insert(label(&rule.rate), evidence);
+        wanted.evidence.insert(label(&rule.rate), evidence + doubt);
         rule
     };
     taxes.iter().zip(0..).map(rule).collect()
+}
+
+/// A state's own tax, and one "Local tax" for the rest, because the tax of one town does not name that of all. None if
+/// only a city or county taxed the order. Shopify names each tax after the place that levies it.
+fn statewide(taxes: &[PastTax]) -> Vec<PastTax> {
+    let says = |tax: &PastTax, word: &str| tax.name.split_whitespace().any(|it| it.eq_ignore_ascii_case(word));
+    let candidates = taxes.iter().filter(|tax| !says(tax, "city") && !says(tax, "county"));
+    let Some(state) = candidates.max_by_key(|tax| (says(tax, "state"), tax.percent)) else { return Vec::new() };
+    let local = Percent::from_decimal(total(taxes) - state.percent.decimal()).filter(|it| *it != Percent::ZERO);
+    [state.clone()].into_iter().chain(local.map(|percent| PastTax { name: "Local tax".to_owned(), percent })).collect()
 }
 
 /// The stated taxes that apply to one product, with Canada's GST first. An order can also have products of several rates.
 fn stacked(sale: &PastSale, area: Area) -> Vec<PastTax> {
     let mut taxes = Vec::from_iter(sale.taxes.iter().take(MAX_TAXES).cloned());
     taxes.sort_by_key(|tax| area.country.code == "CA" && tax.percent.thousandths() != GST_THOUSANDTHS);
-    if area.region.is_some() || [0, u32::MAX].into_iter().any(|on_shipping| fits(sale, &taxes, on_shipping)) {
+    if area.region.is_some() || [0, MAX_TAXES].into_iter().any(|on_shipping| fits(sale, &taxes, on_shipping)) {
         return taxes;
     }
     Vec::from_iter(taxes.into_iter().max_by_key(|tax| tax.percent))
@@ -183,15 +193,15 @@ fn stacked(sale: &PastSale, area: Area) -> Vec<PastTax> {
 /// The roundest of the rates that give the tax of most orders.
 fn infer(sales: &[&PastSale]) -> Option<Percent> {
     let taxed = Vec::from_iter(sales.iter().copied().filter(|sale| !sale.tax.is_zero()).take(LATEST));
-    let mut candidates = Vec::<(Percent, u32)>::new();
-    for (sale, on_shipping) in taxed.iter().flat_map(|sale| [(sale, 1_u32), (sale, 0)]) {
+    let mut candidates = Vec::<(Percent, usize)>::new();
+    for (sale, on_shipping) in taxed.iter().flat_map(|sale| [(sale, 1_usize), (sale, 0)]) {
         let included = if sale.tax_included { sale.tax.decimal() } else { Decimal::ZERO };
         let net = taxable(sale) + sale.shipping.decimal() * Decimal::from(on_shipping) - included;
         let Some(exact) = (sale.tax.decimal() * Decimal::ONE_HUNDRED).checked_div(net) else { continue };
         let rounded = (0..=3).filter_map(|digits| Percent::from_decimal(exact.round_dp(digits)));
         candidates.extend(rounded.filter(|percent| *percent != Percent::ZERO).map(|percent| (percent, on_shipping)));
     }
-    let rank = |&(percent, on_shipping): &(Percent, u32)| {
+    let rank = |&(percent, on_shipping): &(Percent, usize)| {
         let tax = [PastTax { name: String::new(), percent }];
         let count = taxed.iter().filter(|sale| fits(sale, &tax, on_shipping)).count();
         (count, Reverse(percent.decimal().normalize().scale()), on_shipping, percent)
@@ -199,14 +209,13 @@ fn infer(sales: &[&PastSale]) -> Option<Percent> {
     candidates.into_iter().max_by_key(rank).map(|(percent, _)| percent)
 }
 
-/// Whether these taxes give an order's tax. Those with a bit in `on_shipping` also apply to shipping.
-fn fits(sale: &PastSale, taxes: &[PastTax], on_shipping: u32) -> bool {
+/// Whether these taxes give an order's tax. The first `on_shipping` of them also apply to shipping.
+fn fits(sale: &PastSale, taxes: &[PastTax], on_shipping: usize) -> bool {
     let tax_on = |amount: Decimal, percent: Decimal| {
         amount * percent / (Decimal::ONE_HUNDRED + if sale.tax_included { percent } else { Decimal::ZERO })
     };
-    let of_shipping = taxes.iter().enumerate().filter(|(at, _)| on_shipping & (1 << at) != 0);
-    let expected = tax_on(taxable(sale), total(taxes))
-        + tax_on(sale.shipping.decimal(), of_shipping.map(|(_, tax)| tax.percent.decimal()).sum());
+    let of_shipping = total(&taxes[..on_shipping.min(taxes.len())]);
+    let expected = tax_on(taxable(sale), total(taxes)) + tax_on(sale.shipping.decimal(), of_shipping);
     // Each tax is rounded for each line and for shipping.
     let roundings = Decimal::from((sale.lines.len() + 1) * taxes.len());
     (expected - sale.tax.decimal()).abs() <= roundings * Decimal::new(5, sale.tax.currency().digits() + 1)

@@ -1,3 +1,4 @@
+use cart_client::shipping::ShippingTerms;
 use catalogue_files::{Contents, ReadOptions};
 use chrono::{NaiveDate, TimeDelta};
 use domain::Money;
@@ -21,12 +22,31 @@ struct Order {
     taxes_shipping: bool,
     tax_included: bool,
     states_taxes: bool,
+    source: &'static str,
+    postal_code: &'static str,
+    code: &'static str,
+    currency: &'static str,
 }
 
 fn order(place: &'static str, goods: i64, method: &'static str, shipping: i64) -> Order {
     let (lines, taxes) = (vec![goods], Vec::new());
     let (has_address, taxes_shipping, tax_included, states_taxes) = (true, true, false, true);
-    Order { place, lines, method, shipping, has_address, taxes, taxes_shipping, tax_included, states_taxes }
+    let (source, postal_code, code, currency) = ("web", "", "", "EUR");
+    Order {
+        place,
+        lines,
+        method,
+        shipping,
+        has_address,
+        taxes,
+        taxes_shipping,
+        tax_included,
+        states_taxes,
+        source,
+        postal_code,
+        code,
+        currency,
+    }
 }
 
 /// Orders of 11.00, 15.00 and so on.
@@ -41,6 +61,21 @@ fn from(lowest: i64, count: i64, place: &'static str, method: &'static str, ship
 
 fn taxed(place: &'static str, taxes: &[(&'static str, i64)]) -> Order {
     Order { lines: vec![1010, 1210, 3010], taxes: taxes.to_vec(), ..order(place, 0, "Standard", 990) }
+}
+
+fn with(orders: Vec<Order>, change: impl Fn(&mut Order)) -> Vec<Order> {
+    orders
+        .into_iter()
+        .map(|mut order| {
+            change(&mut order);
+            order
+        })
+        .collect()
+}
+
+/// Standard costs 5.00, and is free from 50.00.
+fn standard() -> Vec<Order> {
+    [several(10, "US", "Standard", 500), from(5200, 6, "US", "Standard", 0)].concat()
 }
 
 fn pickup(place: &'static str) -> Order {
@@ -65,8 +100,9 @@ impl Order {
         let (address, method) = (if self.has_address { billing.as_str() } else { "," }, self.method);
         let [shipping, tax, total] = [self.shipping, tax, total].map(amount);
         let cells = format!("paid,{shipping},{tax},{total},{method},{billing},{address},{first},{second}");
+        let cells = [&cells, self.source, self.postal_code, self.code, self.currency].join(",");
         let row = |(at, price): (usize, &i64)| {
-            let cells = if at == 0 { cells.clone() } else { ",".repeat(12) };
+            let cells = if at == 0 { cells.clone() } else { ",".repeat(16) };
             format!("#{number},{placed_at},1,Item {at},{},{cells}\n", amount(*price))
         };
         self.lines.iter().enumerate().map(row).collect()
@@ -78,7 +114,7 @@ fn sales(hours: i64, orders: &[Order]) -> Vec<PastSale> {
     let mut file =
         "Name,Created at,Lineitem quantity,Lineitem name,Lineitem price,Financial Status,Shipping,Taxes,Total,\
         Shipping Method,Billing Country,Billing Province,Shipping Country,Shipping Province,\
-        Tax 1 Name,Tax 1 Value,Tax 2 Name,Tax 2 Value\n"
+        Tax 1 Name,Tax 1 Value,Tax 2 Name,Tax 2 Value,Source,Shipping Zip,Discount Code,Currency\n"
             .to_owned();
     let start = NaiveDate::from_ymd_opt(2024, 1, 1).unwrap();
     for (at, order) in orders.iter().enumerate().rev() {
@@ -152,9 +188,9 @@ fn a_threshold_of_one_country_is_not_given_to_another() {
     orders.extend([free("DE", 5200), free("DE", 8000), order("BE", 2000, "Standard", 490), free("BE", 9000)]);
     orders.push(free("FR", 9000));
     let settings = proposed("DE", &orders);
-    assert_eq!(zones(&settings), ["BE, DE: Standard 4.90, free over 50.00", "AT: Standard 4.90"]);
+    assert_eq!(zones(&settings), ["DE: Standard 4.90, free over 50.00", "AT, BE: Standard 4.90"]);
     assert_says(&settings, "Shipping to France: No order shows");
-    assert!(settings.left_out.iter().all(|(label, _)| !label.contains("Belgium")));
+    assert_says(&settings, "Free shipping with Standard to Belgium: 1 of 2 orders paid nothing");
 }
 
 #[test]
@@ -178,7 +214,7 @@ fn rare_and_doubtful_methods_are_listed() {
         (2, "GB", "Letter", 100),
         (1, "GB", "Courier", 3000),
         (6, "GB", "Local Delivery", 200),
-        (60, "GB", "Click & Collect", 0),
+        (13, "GB", "Click & Collect", 0),
         (3, "FR", "Free with STAFF40", 0),
         (1, "FR", "Friends", 0),
         (1, "FR", "Friends", 100),
@@ -200,11 +236,89 @@ fn retired_methods_and_former_prices_are_not_offered() {
 }
 
 #[test]
-fn a_price_that_varies_covers_most_orders() {
-    let orders = Vec::from_iter((0..20).map(|at| order("GB", 2000, "Parcel", [400, 400, 900, 400, 900][at % 5])));
-    let settings = proposed("GB", &orders);
-    assert_eq!(zones(&settings), ["GB: Parcel 9.00"]);
-    assert_says(&settings, "12 of 20 orders paid another price than 9.00 EUR, such as 4.00 EUR");
+fn the_price_that_most_paid_is_proposed_and_the_others_are_named() {
+    let orders = [(7, 650), (2, 1100), (1, 1900)].map(|(count, price)| several(count, "GB", "Standard", price));
+    let settings = proposed("GB", &orders.concat());
+    assert_eq!(zones(&settings), ["GB: Standard 6.50"]);
+    assert_says(
+        &settings,
+        "Other prices of Standard to United Kingdom: 2 orders paid 11.00 EUR, 1 order paid 19.00 EUR.",
+    );
+}
+
+#[test]
+fn a_carriers_prices_are_covered_for_the_usual_method_and_listed_for_others() {
+    let rated = |count: i64, method, lowest: i64| (0..count).map(move |at| order("GB", 2000, method, lowest + 50 * at));
+    let settings = proposed("GB", &Vec::from_iter(rated(10, "Parcel", 400).chain(rated(5, "Air", 2000))));
+    assert_eq!(zones(&settings), ["GB: Parcel 7.50"]);
+    assert_says(
+        &settings,
+        "Shipping method Air to United Kingdom: 5 of 15 orders used it, for 21.50 EUR. Its prices differ",
+    );
+}
+
+#[test]
+fn a_free_method_of_subscriptions_or_exchanges_is_listed() {
+    // Below the threshold, above it, more than all others, and without goods.
+    for (lowest, count) in [(2100, 6), (6000, 3), (2100, 30), (0, 3)] {
+        let own = with(from(lowest, count, "US", "Club", 0), |it| {
+            it.lines[0] = lowest + it.lines[0] % 1500 * lowest.signum()
+        });
+        for orders in [[standard(), own.clone()], [own.clone(), standard()]] {
+            let settings = proposed("US", &orders.concat());
+            assert_eq!(zones(&settings), ["US: Standard 5.00, free over 50.00"], "{count} from {lowest}");
+            assert_says(&settings, &format!("Shipping method Club to United States: {count} of"));
+        }
+    }
+    let always_free = [several(30, "US", "Ground", 0), several(3, "US", "Exchange", 0)].concat();
+    assert_eq!(zones(&proposed("US", &always_free)), ["US: Ground 0.00"]);
+}
+
+#[test]
+fn a_channel_with_other_terms_shows_nothing_however_many_orders_it_has() {
+    for (method, price) in [("Marketplace", 0), ("Marketplace", 300), ("Standard", 0)] {
+        let channel = with(vec![order("US", 2000, method, price); 90], |it| it.source = "4711");
+        let settings = proposed("US", &[standard(), channel].concat());
+        assert_eq!(zones(&settings), ["US: Standard 5.00, free over 50.00"], "{method}");
+        assert_says(&settings, &format!("{method} to United States: 90 of 106 orders"));
+    }
+    let app = with(standard(), |it| it.source = "4711");
+    let settings = proposed("US", &[several(3, "US", "Standard", 500), app].concat());
+    assert_eq!(zones(&settings), ["US: Standard 5.00, free over 50.00"]);
+}
+
+#[test]
+fn codes_and_other_currencies_show_no_terms() {
+    let with_code = with(several(60, "US", "Standard", 0), |it| it.code = "SHIPFREE");
+    let in_pounds = with(several(5, "US", "Standard", 300), |it| it.currency = "GBP");
+    let settings = proposed("US", &[standard(), with_code, in_pounds].concat());
+    assert_eq!(zones(&settings), ["US: Standard 5.00, free over 50.00"]);
+    assert_says(&settings, "Shipping in GBP: 5 orders used this currency");
+}
+
+#[test]
+fn a_method_for_one_area_is_listed_or_a_pickup() {
+    let to = |postal_code, orders| with(orders, |it| it.postal_code = postal_code);
+    let far = ["20095", "50667", "80331"].map(|code| to(code, several(3, "DE", "Standard", 500))).concat();
+    let orders = [to("10115", several(30, "DE", "Berlin", 0)), far.clone()].concat();
+    let settings = proposed("DE", &orders);
+    assert_eq!(zones(&settings), ["DE: Standard 5.00"]);
+    assert_says(&settings, "30 of 39 orders used it, for 0.00 EUR. It went to other places");
+
+    // Nobody pays for a delivery that their neighbours get for free.
+    let near = [several(6, "DE", "Berlin", 0), several(4, "DE", "Standard", 500)].concat();
+    assert_eq!(zones(&proposed("DE", &[to("10115", near), far].concat())), ["DE: Standard 5.00; Berlin 0.00 (pickup)"]);
+}
+
+#[test]
+fn a_paid_service_beside_a_free_one_is_no_minimum_whatever_its_name() {
+    for subtotals in [[5000, 6000, 7000], [3000, 5000, 6000], [20_000, 21_000, 22_000]] {
+        let ground = Vec::from_iter((0..12).map(|at| order("US", 4500 + 1000 * at, "Ground", 0)));
+        let air = subtotals.map(|goods| order("US", goods, "Blue", 2400)).to_vec();
+        for orders in [[ground.clone(), air.clone()], [air.clone(), ground.clone()]] {
+            assert_eq!(zones(&proposed("US", &orders.concat())), ["US: Ground 0.00; Blue 24.00"], "{subtotals:?}");
+        }
+    }
 }
 
 #[test]
@@ -239,7 +353,7 @@ fn a_shared_zone_does_not_undercut_a_countrys_own_terms() {
 }
 
 #[test]
-fn a_cheaper_method_beside_an_ordinary_one_is_listed_and_keeps_to_its_subtotals() {
+fn the_usual_method_keeps_to_its_subtotals_if_all_others_paid_more() {
     for (lowest, expected) in [
         (6000, "GB: Large Letter 2.00; Parcel 6.00"),
         (20_000, "GB: Parcel 6.00; Large Letter 2.00 up to 187.00"),
@@ -248,7 +362,12 @@ fn a_cheaper_method_beside_an_ordinary_one_is_listed_and_keeps_to_its_subtotals(
         let orders = [from(10_000, 30, "GB", "Large Letter", 200), from(lowest, 20, "GB", "Parcel", 600)];
         let settings = proposed("GB", &orders.concat());
         assert_eq!(zones(&settings), [expected]);
-        assert_says(&settings, "20 orders paid more, such as 6.00 EUR, although Large Letter costs 2.00 EUR");
+        if lowest == 6000 {
+            assert_says(
+                &settings,
+                "20 orders paid more than the cheapest method would cost, such as 6.00 EUR for Parcel",
+            );
+        }
     }
 }
 
@@ -266,9 +385,9 @@ fn a_threshold_ends_when_large_orders_pay_in_a_row() {
 #[test]
 fn higher_prices_are_listed() {
     for (runs, expected) in [
-        ([(10, 1500), (40, 400)], "10 of 50 orders paid another price than 4.00 EUR, such as 15.00"),
-        ([(30, 400), (2, 500)], "2 of 32 orders paid another price than 4.00 EUR, such as 5.00"),
-        ([(30, 400), (1, 500)], "1 of 31 orders paid another price than 4.00 EUR, such as 5.00"),
+        ([(10, 1500), (40, 400)], "10 orders paid 15.00"),
+        ([(30, 400), (2, 500)], "2 orders paid 5.00"),
+        ([(30, 400), (1, 500)], "1 order paid 5.00"),
     ] {
         let orders = runs.map(|(count, price)| several(count, "GB", "Standard", price));
         assert_says(&proposed("GB", &orders.concat()), expected);
@@ -285,6 +404,35 @@ fn a_citys_tax_does_not_name_that_of_its_state() {
         assert_says(&settings, "Texas: local rates vary, and 8.25 %");
         orders.push(taxed("US-TX", &[state]));
     }
+}
+
+#[test]
+fn a_towns_tax_is_local_however_many_orders_paid_it() {
+    let to = |town, rate| taxed("US-WA", &[("Washington State Tax", 6500), (town, rate)]);
+    let (elm, others) =
+        (to("Elm City Tax", 3000), [to("Oak City Tax", 2000), to("Ash County Tax", 2500), to("Yew", 7000)]);
+    for orders in [vec![elm.clone()], vec![elm.clone(); 5], [&[elm.clone(), elm][..], &others].concat()] {
+        assert_eq!(rates(&proposed("US", &orders)), ["US-WA 1 Washington State Tax 6.5", "US-WA 2 Local tax 3"]);
+    }
+    let only_local = proposed("US", &[taxed("US-WA", &[("Elm City Tax", 1000)])]);
+    assert_eq!(rates(&only_local), [""; 0]);
+    assert_says(&only_local, "Tax of 1 % in Washington: 1 of 1 order paid it");
+}
+
+#[test]
+fn a_small_tax_follows_the_others_on_shipping() {
+    let to = |rate, shipping| Order {
+        shipping,
+        taxes_shipping: false,
+        ..taxed("US-CA", &[("State Tax", 6000), ("County Tax", rate)])
+    };
+    for orders in [vec![to(250, 700); 3], vec![to(250, 0), to(250, 0), to(1000, 700)]] {
+        assert_eq!(
+            rates(&proposed("US", &orders)),
+            ["US-CA 1 State Tax 6 on goods", "US-CA 2 Local tax 0.25 on goods"]
+        );
+    }
+    assert_says(&proposed("US", &[to(250, 0)]), "No order shows whether shipping is taxed");
 }
 
 #[test]
