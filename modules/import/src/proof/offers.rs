@@ -77,10 +77,11 @@ impl<'a> Offer<'a> {
         let (mut used, mut declined) = (Vec::new(), Vec::new());
         for other in all.iter().filter(|it| !it.sale.pickup && !it.sale.waives_shipping) {
             let Some(price) = other.prices.iter().find(is_alike) else { continue };
+            let is_chosen = other.chosen.is_some_and(|it| it.method_id == price.method_id);
             match other.saving(price) {
-                -1..=1 if other.chosen.is_some_and(|it| it.method_id == price.method_id) => {
-                    used.push(other.sale.goods())
-                }
+                -1..=1 if is_chosen => used.push(other.sale.goods()),
+                // Its own terms are gone, which is a difference already.
+                _ if is_chosen => {}
                 2.. => declined.push(other.sale.goods()),
                 // The buyer's own method was free for this order, so it is the shop's way to give free shipping.
                 _ if is_free && has_name(other.sale, self.sale.method.as_deref()) => declined.push(other.sale.goods()),

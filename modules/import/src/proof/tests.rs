@@ -107,6 +107,12 @@ fn express_orders_are_no_difference_but_a_lower_threshold_is() {
 }
 
 #[test]
+fn orders_of_a_former_method_are_no_evidence_against_the_present_one() {
+    let sales = [vec![sale(20, "Express", 9)], vec![sale(20, "Free", 0); 3], vec![sale(20, "Parcel", 5); 9]].concat();
+    assert_eq!(with_methods(&sales, &[("Free", 0, 0), ("Express", 9, 0)]), "9 Shipping Parcel → Free");
+}
+
+#[test]
 fn a_price_for_other_subtotals_is_no_free_choice() {
     let with = |subtotals: [i64; 3]| {
         let sales = [[20, 25, 30].map(|it| sale(it, "Letter", 2)), subtotals.map(|it| sale(it, "Parcel", 6))];
