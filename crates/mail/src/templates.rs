@@ -45,9 +45,9 @@ pub(crate) struct Templates {
 }
 
 impl Templates {
-    /// Loads the built-in templates, overrides them with files of the same name in the shop's directory `own`, and
-    /// test-renders each with all of its example data, in English and in the languages of those files. Other languages
-    /// are compiled on first use.
+    /// Loads the built-in templates, and overrides them with files of the same name in the shop's directory `own`. In
+    /// the languages of those files, it test-renders each template with all of its example data. Otherwise a template
+    /// is compiled on first use: a unit test renders the built-in ones.
     ///
     /// Errors: the invalid template, with line and reason.
     pub fn load(
@@ -81,7 +81,7 @@ impl Templates {
             backend_url: backend_url.to_owned(),
         };
         texts.environment.set_loader(move |name| Ok(sources.get(name).cloned()));
-        let mut languages = BTreeSet::from([Language::English]);
+        let mut languages = BTreeSet::new();
         for (name, source) in own.map(|own| read_overrides(own, &texts.names)).transpose()?.unwrap_or_default() {
             match parse_name(&name) {
                 Some((_, language)) => languages.extend([language]),
@@ -435,9 +435,10 @@ mod tests {
                 };
                 let examples =
                     if template.starts_with('_') { Vec::new() } else { examples_of(folder, template).unwrap() };
-                for &language in &Language::ALL[1..] {
+                for language in Language::ALL {
                     // For staff: the first of the shop's languages that the console has.
-                    let written = if template.starts_with("staff_") { Language::German } else { language };
+                    let is_for_staff = template.starts_with("staff_") && language != Language::English;
+                    let written = if is_for_staff { Language::German } else { language };
                     assert_eq!(variables(written), variables(Language::English), "{template}.{written}.txt");
                     for data in &examples {
                         let email = templates.write(&shop, template, language, "Ada", data).unwrap().unwrap();
