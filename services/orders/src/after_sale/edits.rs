@@ -1,6 +1,6 @@
 //! Order edits and exchanges: the implementation of [`OrderEditsApi`]. See ADR 60.
 
-mod app_discounts;
+mod discounts;
 mod model;
 mod price;
 pub(crate) mod repository;
@@ -11,7 +11,7 @@ mod terms;
 
 use std::sync::Arc;
 
-use app_discounts::Undiscounted;
+use discounts::Undiscounted;
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
 use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
 use database::audit::Action;

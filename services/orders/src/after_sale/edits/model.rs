@@ -15,7 +15,7 @@ use serde_json::json;
 use service::{Error, validate};
 use shop_settings::Shop;
 
-use super::app_discounts::AppShare;
+use super::discounts::AppShare;
 use super::price::{Origin, Origins, Pricing, Stored};
 use super::shipping::ShippingChange;
 use crate::after_sale::sale::{Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};

@@ -13,7 +13,7 @@ use pricing::{HUNDRED_PERCENT, allocate, share, tax_on};
 use products_client::MAX_PRICE_MINOR;
 use service::Error;
 
-use super::app_discounts::AppShare;
+use super::discounts::AppShare;
 use super::swaps::{self, Added, Removed, percent_of};
 use super::terms::has_rates;
 use crate::after_sale::sale::{AddedLine, Addition, RefundPart};
