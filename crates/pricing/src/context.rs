@@ -33,20 +33,12 @@ pub fn percent_discounts(context: &PricingContext) -> Vec<Discount> {
             category_ids: terms.category_ids.iter().copied().collect(),
         };
         Discount {
-            id: terms.id,
             name: terms.name.clone(),
             code: terms.code.clone(),
-            app: None,
-            target: terms.target,
-            value: DiscountValue::Percent(terms.percent),
             priority,
-            combinable: true,
             selection: (selection != Selection::default()).then_some(selection),
-            min_subtotal: None,
-            min_quantity: None,
-            buy_x_get_y: None,
-            country_codes: Vec::new(),
             exclude_sale_items: terms.exclude_sale_items,
+            ..Discount::plain(terms.id, terms.target, DiscountValue::Percent(terms.percent))
         }
     };
     context.discounts.iter().zip(0..).map(discount).collect()

@@ -87,6 +87,26 @@ pub enum Skipped {
 }
 
 impl Discount {
+    /// Returns a combinable discount without a name or conditions.
+    pub fn plain(id: DiscountId, target: DiscountTarget, value: DiscountValue) -> Discount {
+        Discount {
+            id,
+            name: None,
+            code: None,
+            app: None,
+            target,
+            value,
+            priority: 0,
+            combinable: true,
+            selection: None,
+            exclude_sale_items: false,
+            min_subtotal: None,
+            min_quantity: None,
+            buy_x_get_y: None,
+            country_codes: Vec::new(),
+        }
+    }
+
     /// Returns whether the discount is valid for shipping to a country, which may not be known yet.
     pub fn is_valid_in(&self, country_code: Option<&str>) -> bool {
         self.country_codes.is_empty() || self.country_codes.iter().any(|code| Some(code.as_str()) == country_code)

@@ -5,7 +5,8 @@ use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::sync::{Arc, Mutex};
 
 use cart_client::order_edits::{
-    EditPrices, EditPricesApi, EditShipping, EditShippingTerms, EditTerms, EditedVariant, VariantOffer, VariantPrice,
+    EditDiscountTerms, EditDiscounts, EditPrices, EditPricesApi, EditShipping, EditShippingTerms, EditTerms,
+    EditedVariant, VariantOffer, VariantPrice,
 };
 use domain::{
     AppliedRate, OrderEditId, OrderId, OrderStatus, Percent, ProductGroupId, ProductId, RefundDestination,
@@ -84,6 +85,10 @@ impl EditPricesApi for Catalogue {
             offer: Some(offer.clone()),
         };
         Ok(EditPrices { variants: terms.variants.iter().map(variant).collect(), ..EditPrices::default() })
+    }
+
+    async fn edit_discounts(&self, _: &Caller, _: EditDiscountTerms) -> Result<EditDiscounts, Error> {
+        Ok(EditDiscounts::default())
     }
 
     /// Each unit ships for 2.00. With four more units, cart goes down.

@@ -256,7 +256,7 @@ impl DraftQueries {
                 user_id: Some(id_of(&account, "account_id")?),
                 email: draft.email,
                 terms: draft.terms,
-                metadata: Vec::new(),
+                metadata: draft.metadata,
                 saved: None,
             };
             scope.clients.cart.price_draft(&caller, request).await

@@ -42,7 +42,10 @@ pub struct EditTerms {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 2), dive)]
     pub versions: Option<Vec<OrderSummary>>,
-    /// The edited order before the discounts of apps, if those are to be asked.
+    /// True if the edited order gets an app's discount, so that no discount applies that is not combinable.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub combinable_only: bool,
+    /// The edited order, if the apps' discounts on it are to be returned. `POST /edit-discounts` supersedes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(dive)]
     pub undiscounted: Option<OrderSummary>,
@@ -113,7 +116,7 @@ pub struct EditPrices {
     /// variant's last line, and otherwise null.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lines: Vec<Option<VariantPrice>>,
-    /// The apps' offers for the lines of `undiscounted` that have no redemption key, each with the most that it saves.
+    /// The apps' discounts on the lines of `undiscounted` that have no redemption key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub app_discounts: Vec<AppliedDiscount>,
 }
@@ -167,6 +170,90 @@ pub struct VariantOffer {
     pub inputs: Vec<ProductInput>,
 }
 
+/// An order before and after an edit, whose discounts are to be quoted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct EditDiscountTerms {
+    /// The order's market, customer group and percentage discounts.
+    #[garde(dive)]
+    pub context: PricingContext,
+    /// The order before the edit.
+    #[garde(dive)]
+    pub before: QuotedOrder,
+    /// The order after the edit.
+    #[garde(dive)]
+    pub after: QuotedOrder,
+    /// That order without the added units that replace none; by default `before`.
+    #[garde(dive)]
+    pub kept: Option<QuotedOrder>,
+    /// The order's shipping method, which may no longer exist; null for the zone's default.
+    pub method_id: Option<ShippingMethodId>,
+    /// The shop's discounts that the order has.
+    #[garde(length(max = 1000), dive)]
+    pub discounts: Vec<UsedDiscount>,
+}
+
+/// An order that is quoted as a cart, at its lines' unit prices.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+pub struct QuotedOrder {
+    /// The order.
+    #[garde(dive)]
+    pub order: OrderSummary,
+    /// The positions of the lines whose price staff set, from 0.
+    #[garde(length(max = 100), inner(range(max = 99)))]
+    #[schema(maximum = 99)]
+    pub priced_by_staff: Vec<u32>,
+}
+
+/// One of the shop's discounts in an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+pub struct UsedDiscount {
+    /// Id of the discount.
+    #[garde(skip)]
+    pub id: DiscountId,
+    /// The code that was entered; null for an automatic discount.
+    #[garde(length(chars, max = 500))]
+    pub code: Option<String>,
+}
+
+/// The discounts that a cart would get today, before and after an edit.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct EditDiscounts {
+    /// Those of the order before the edit.
+    pub before: QuotedDiscounts,
+    /// Those of the order after the edit.
+    pub after: QuotedDiscounts,
+    /// Those of the units that the edit keeps or swaps.
+    pub kept: QuotedDiscounts,
+}
+
+/// The discounts of a quoted order. None needs a new redemption.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct QuotedDiscounts {
+    /// The discounts that apply, with the positions of the order's lines.
+    pub applied: Vec<AppliedDiscount>,
+    /// True if the one discount in `applied` is not combinable.
+    pub is_exclusive: bool,
+    /// The apps' offers on shipping.
+    pub shipping: Vec<ShippingDiscount>,
+}
+
+/// A discount on shipping that has no conditions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+#[garde(allow_unvalidated)]
+pub struct ShippingDiscount {
+    /// Id of the discount.
+    pub id: DiscountId,
+    /// Its percentage, if it has one.
+    pub percent: Option<Percent>,
+    /// Otherwise, the most that it saves.
+    pub amount: Money,
+}
+
 /// An order before and after an edit, whose shipping is to be quoted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
@@ -189,6 +276,14 @@ pub struct EditShippingTerms {
     /// The order's discounts on shipping.
     #[garde(length(max = 1000))]
     pub shipping_discount_ids: Vec<DiscountId>,
+    /// Further discounts on shipping before the edit. One that the shop still stores has its stored terms instead.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 1000), dive)]
+    pub discounts_before: Vec<ShippingDiscount>,
+    /// Likewise, after the edit.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 1000), dive)]
+    pub discounts_after: Vec<ShippingDiscount>,
     /// An amount that staff add to the shipping cost.
     pub entered: Option<Money>,
 }
@@ -197,18 +292,23 @@ pub struct EditShippingTerms {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct EditShipping {
     /// The quote after the edit less the one before it, with tax if the order's prices include it. Null if the method
-    /// has no price for one of them, or one of the order's shipping discounts or shipped products was deleted.
+    /// has no price for one of them, or the terms of a shipping discount or a shipped product are unknown.
     pub change: Option<Money>,
     /// The entered amount, or else the quote after the edit, by tax rate.
     pub parts: Vec<ShippingPart>,
 }
 
-/// Prices the variants and the shipping of order edits.
+/// Prices the variants, discounts and shipping of order edits.
 #[service::api(client = CartClient)]
 pub trait EditPricesApi: Send + Sync {
     /// Prices variants in the context of an order (ADMIN role). Stores nothing. For the orders service only.
     #[post("/edit-prices", admin, ignores_key, idempotent, errors(409))]
     async fn edit_prices(&self, caller: &Caller, terms: EditTerms) -> Result<EditPrices, Error>;
+
+    /// Quotes an order's discounts before and after an edit (ADMIN role). Stores nothing. For the orders service only.
+    #[post("/edit-discounts", admin, ignores_key, idempotent,
+        errors(409 = "`app_discount_unavailable` if an app does not reply"))]
+    async fn edit_discounts(&self, caller: &Caller, terms: EditDiscountTerms) -> Result<EditDiscounts, Error>;
 
     /// Quotes an order's shipping before and after an edit (ADMIN role). Stores nothing. For the orders service only.
     #[post("/edit-shipping", admin, ignores_key, idempotent, errors(409))]

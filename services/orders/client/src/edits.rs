@@ -140,7 +140,7 @@ pub struct OrderEditPreview {
     pub shipping: Option<Money>,
     /// Today's shipping quote after the edit less today's quote before it, with tax if the order's unit prices include
     /// it. It refunds at most the remaining shipping cost. Null if the request leaves shipping alone, for an exchange or
-    /// a shipping price that staff set, after an edit that did not apply its proposal, and if there is no quote.
+    /// a shipping price that staff set in a draft, and if there is no quote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proposed_shipping_change: Option<Money>,
     /// The added amount less the removed one, with the change in shipping; negative if the order becomes cheaper.
@@ -149,6 +149,23 @@ pub struct OrderEditPreview {
     pub refund: Money,
     /// The order's balance due afterwards.
     pub balance_due: Money,
+    /// The discounts that the paid units keep, although a cart with the edited order's items would not earn them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unearned_discounts: Vec<DiscountDifference>,
+    /// The discounts that would save more in a cart with the edited order's items, such as the shop's free units.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missed_discounts: Vec<DiscountDifference>,
+}
+
+/// A discount that saves another amount in an edited order than in a cart with the same items.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+pub struct DiscountDifference {
+    /// The discount's name; null if it has none.
+    pub name: Option<String>,
+    /// The discount's code; null if it is automatic.
+    pub code: Option<String>,
+    /// The difference that the edit causes, with tax if the order's unit prices include it.
+    pub amount: Money,
 }
 
 /// The result of an edit.

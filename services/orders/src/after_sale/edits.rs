@@ -11,9 +11,8 @@ mod terms;
 
 use std::sync::Arc;
 
-use discounts::Undiscounted;
 use cart_client::order_checks::{ActiveApps, OrderCheck, OrderSource, is_from_app};
-use cart_client::order_edits::{EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
+use cart_client::order_edits::{EditDiscounts, EditPrices, EditPricesApi, EditShipping, EditTerms, OrderTax};
 use database::audit::Action;
 use database::{Connection, Transaction};
 use domain::{Market, OrderEditId, OrderId};
@@ -25,7 +24,7 @@ use products_client::order_stock::OrderStockApi;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, TokenKeys, async_methods};
 
-use super::sale::{PaymentView, Removal, Sale};
+use super::sale::{AddedLine, PaymentView, Removal, Sale};
 use super::{addresses, apps, fulfillments, returns, stockroom};
 use crate::record::invoicing::Reason;
 use crate::record::repository::invoice_queue;
@@ -56,11 +55,7 @@ impl OrderEditsApi for Edits {
 
     async fn preview_edit(&self, caller: &Caller, id: OrderId, input: EditOrder) -> Result<OrderEditPreview, Error> {
         model::check(&input)?;
-        let active = if input.add.is_empty() && !asks_shipping(&input) {
-            ActiveApps::default()
-        } else {
-            self.orders.active_apps().await?
-        };
+        let active = self.orders.active_apps().await?;
         let (_, preview, _) = Box::pin(self.plan(caller, id, OrderEditId::new(), input, active)).await?;
         Ok(preview)
     }
@@ -166,46 +161,50 @@ impl Edits {
             removed,
             bundles,
         };
+        let mut in_language = service.in_market(Market::default(), sale.language);
+        in_language.correlation_id = caller.correlation_id;
+        let mut terms = None;
         if !plan.input.add.is_empty() {
             sale.require_room(plan.input.add.len())?;
-            let mut terms = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
-            let mut in_language = service.in_market(Market::default(), sale.language);
-            in_language.correlation_id = caller.correlation_id;
-            // The previous release refuses a billing address, so it is sent only if it decides a rate.
-            if let Some(billing) = terms.tax.as_mut().and_then(|tax| tax.billing.take()) {
-                let estimate = EditTerms { versions: active.tax.then(Vec::new), ..terms.clone() };
-                let variants = self.pricing.edit_prices(&in_language, estimate).await?.variants;
-                let has_services = variants.iter().flat_map(|it| &it.offer).any(|offer| !offer.requires_shipping);
-                terms.tax = terms.tax.map(|tax| OrderTax { billing: has_services.then_some(billing), ..tax });
-            }
+            let all = terms::of(&sale, &checkout, &stored.details, &plan.input.add, &credit)?;
             // The apps' discounts and rates can depend on the prices of the added lines, so those are found first.
-            let estimate = EditTerms { versions: active.tax.then(Vec::new), ..terms.clone() };
+            let estimate = EditTerms { versions: active.tax.then(Vec::new), ..all };
+            let estimate = terms.insert(self.with_needed_billing(&in_language, estimate).await?);
             plan.prices = self.pricing.edit_prices(&in_language, estimate.clone()).await?;
-            let try_out = |plan: &Plan| {
-                let (addition, origins) = plan.pricing(&sale.order, &stored).addition(&plan.input.add, &credit)?;
-                let mut edited = sale.clone();
-                edited.edit(id, Some(&addition), &removal, plan.refund_options())?;
-                Ok::<_, Error>((edited, origins))
-            };
-            if active.discounts {
-                let (edited, origins) = try_out(&plan)?;
-                let seen = Undiscounted::of(&edited, summary(&edited)?).map_err(Error::internal)?;
-                let asking = EditTerms { undiscounted: Some(seen.order.clone()), ..estimate };
-                let offers = self.pricing.edit_prices(&in_language, asking).await?.app_discounts;
-                plan.app_shares = seen.shares(&offers, &origins, &plan.input.add).map_err(Error::internal)?;
+        }
+        let try_out = |plan: &Plan| plan.try_out(&sale, &stored, &credit, &removal);
+        let versions = |edited: &Sale| {
+            let [before, after] = [&sale, edited].map(|it| summary(it).map(|it| terms::for_quote(&sale.order, it)));
+            Ok::<_, Error>([before?, after?])
+        };
+        let (edited, added, _) = try_out(&plan)?;
+        let quotes = async {
+            let (sales, context) = ([&sale, &edited], checkout.pricing_context());
+            let terms = discounts::terms(sales, &stored, &added, context, versions(&edited)?);
+            self.pricing.edit_discounts(&in_language, terms).await
+        };
+        let quotes = usable_quotes(quotes.await, &added, active)?;
+        if let Some(mut terms) = terms {
+            if let Some(quotes) = quotes.as_ref().filter(|it| it.after.applied.iter().any(|it| it.app.is_some())) {
+                terms.combinable_only = true;
+                plan.prices = self.pricing.edit_prices(&in_language, terms.clone()).await?;
+                let (edited, added, origins) = try_out(&plan)?;
+                plan.app_shares = discounts::app_shares(quotes, &edited, &added, &origins).map_err(Error::internal)?;
             }
             if active.tax {
-                let (edited, origins) = try_out(&plan)?;
+                let (edited, _, origins) = try_out(&plan)?;
                 let before = (!credit.is_empty()).then_some(&sale);
                 terms.versions = Some(before.into_iter().chain([&edited]).map(summary).collect::<Result<_, _>>()?);
                 plan.set_prices(self.pricing.edit_prices(&in_language, terms).await?, before, origins);
             }
         }
+        let (edited, ..) = try_out(&plan)?;
+        let differences = quotes.as_ref().map(|quotes| discounts::differences(quotes, [&sale, &edited]));
+        let [unearned_discounts, missed_discounts] =
+            differences.transpose().map_err(Error::internal)?.unwrap_or_default();
         if asks_shipping(&plan.input) {
-            let (mut edited, addition) = (sale.clone(), plan.addition(&sale.order, &stored, &credit)?);
-            edited.edit(id, addition.as_ref(), &removal, plan.refund_options())?;
-            let versions = [summary(&sale)?, summary(&edited)?];
-            let terms = shipping::terms(&sale.order, checkout.pricing_context(), versions, plan.input.shipping_change)?;
+            let (context, entered) = (checkout.pricing_context(), plan.input.shipping_change);
+            let terms = shipping::terms(&sale.order, context, versions(&edited)?, quotes.as_ref(), entered)?;
             let needs_tax = terms.entered.is_some();
             let quoted = match self.pricing.edit_shipping(&service, terms).await {
                 // An outage of cart is no reason to leave out a change that was asked for.
@@ -223,7 +222,33 @@ impl Edits {
         let preview = plan.apply(&mut sale, addition.as_ref(), &removal)?;
         let order = active.checkout_rules.then(|| summary(&sale)).transpose()?;
         let check = |order| OrderCheck { source: OrderSource::Edit, order, same_tax_as: None, same_shipping_as: None };
-        Ok((plan, preview, order.map(check)))
+        Ok((plan, OrderEditPreview { unearned_discounts, missed_discounts, ..preview }, order.map(check)))
+    }
+
+    /// Prost 0.4.0 refuses a billing address, so it is sent only if it decides a rate.
+    async fn with_needed_billing(&self, caller: &Caller, mut terms: EditTerms) -> Result<EditTerms, Error> {
+        let Some(billing) = terms.tax.as_mut().and_then(|tax| tax.billing.take()) else { return Ok(terms) };
+        let variants = self.pricing.edit_prices(caller, terms.clone()).await?.variants;
+        let has_services = variants.iter().flat_map(|it| &it.offer).any(|offer| !offer.requires_shipping);
+        terms.tax = terms.tax.map(|tax| OrderTax { billing: has_services.then_some(billing), ..tax });
+        Ok(terms)
+    }
+}
+
+/// An edit can do without the quotes, unless an app's discounts may apply to its further units.
+fn usable_quotes(
+    quotes: Result<EditDiscounts, Error>,
+    added: &[AddedLine],
+    active: ActiveApps,
+) -> Result<Option<EditDiscounts>, Error> {
+    match quotes {
+        Ok(quotes) => Ok(Some(quotes)),
+        Err(error) if !active.discounts || added.iter().all(|it| it.further == 0 || it.priced_by_staff) => {
+            tracing::warn!(%error, "could not quote the discounts of an edit; the preview does not compare them");
+            Ok(None)
+        }
+        Err(error) if stockroom::is_unknown_route(&error) => Err(Error::unavailable(error)),
+        Err(error) => Err(error),
     }
 }
 
@@ -257,7 +282,7 @@ async fn carry_out(tx: &Transaction, config: &OrdersConfig, caller: &Caller, pla
     }
     let OrderEditPreview { added, removed, shipping, difference, .. } = preview;
     let edit = OrderEdit { id, order_id, added, removed, shipping, difference, return_id, created_at: sale.now };
-    repository::insert(tx, &edit, plan.follows_quote()).await?;
+    repository::insert(tx, &edit).await?;
     if let Some(addition) = &addition {
         if !addition.lines.is_empty() && !repository::keep_stock(tx, id).await? {
             return Err(Error::unavailable("the edit took too long, and its stock was given back"));

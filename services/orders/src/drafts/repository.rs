@@ -37,7 +37,15 @@ database::statements! {
     END_COMPLETION = "DELETE FROM draft_completions WHERE order_id = $1";
     OVERDUE_COMPLETIONS = "SELECT order_id FROM draft_completions WHERE due_at <= now() ORDER BY due_at LIMIT 100";
     ABANDON_COMPLETIONS = "DELETE FROM draft_completions WHERE order_id = ANY ($1) AND due_at <= now() RETURNING order_id";
-    DELETE_DRAFT = "DELETE FROM draft_orders WHERE id = $1";
+    /// Edits of its order need to know which prices staff entered.
+    DELETE_DRAFT = "WITH kept AS (
+            UPDATE orders SET price_details = coalesce(price_details, '{}') || (
+                SELECT jsonb_build_object('draft_prices', jsonb_build_object('shipping_price', content #> '{terms,shipping_price}',
+                    'items', (SELECT jsonb_agg(jsonb_build_object('product_id', item -> 'product_id', 'unit_price', item -> 'unit_price'))
+                              FROM jsonb_array_elements(content #> '{terms,items}') AS item)))
+                FROM draft_orders WHERE id = $1)
+            WHERE id = (SELECT order_id FROM draft_orders WHERE id = $1))
+        DELETE FROM draft_orders WHERE id = $1";
     FORGET_DRAFTS = concat!("WITH page AS MATERIALIZED (
             SELECT id, updated_at > now() - make_interval(days => $2) AS waits FROM draft_orders
             WHERE id > $1 AND id < ", database::first_id_days_ago!("$2"), " ORDER BY id LIMIT 1000),

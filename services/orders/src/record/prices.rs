@@ -42,6 +42,26 @@ pub struct OrderDetails {
     /// By position, the shortfalls of swapped lines.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) shortfalls: BTreeMap<usize, Shortfall>,
+    /// The positions of the lines that an edit added at a price set by staff.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) priced_by_staff: Vec<usize>,
+    /// Set when the order's draft is deleted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) draft_prices: Option<DraftPrices>,
+}
+
+/// The prices that staff entered in a draft: a part of its terms.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DraftPrices {
+    pub items: Vec<DraftPrice>,
+    pub shipping_price: Option<Money>,
+}
+
+/// A line of [`DraftPrices`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct DraftPrice {
+    pub product_id: Option<domain::ProductId>,
+    pub unit_price: Option<Money>,
 }
 
 /// How far a swap would have taken a line below zero, in minor units. The next swap deducts it.

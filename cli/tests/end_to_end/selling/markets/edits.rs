@@ -1,6 +1,7 @@
 //! The prices of swapped and added units.
 
 mod app_discounts;
+mod like_a_cart;
 mod shipping;
 mod surcharges;
 mod with_app;
@@ -28,6 +29,7 @@ async fn edits_are_priced_in_the_context_of_their_order() {
         desk.admin.mutate("SetDestination", "", zone).await;
     }
     Box::pin(app_discounts::cases(&desk, shop.client())).await;
+    Box::pin(like_a_cart::cases(&desk)).await;
     a_fixed_amount_is_kept_and_not_given_again(&desk).await;
     free_units_swap_evenly(&desk).await;
     a_swap_survives_the_old_variant_and_its_discount(&desk).await;
@@ -40,6 +42,8 @@ async fn edits_are_priced_in_the_context_of_their_order() {
     the_percentage_of_a_deleted_list_reduces_each_difference(&desk).await;
     Box::pin(with_app::cases(&desk)).await;
     oracle::holds(&shop, 0, SOON).await;
+    // The oracle needs each order's draft.
+    shipping::a_price_set_in_a_draft_outlives_the_draft(&desk).await;
 }
 
 impl Desk {

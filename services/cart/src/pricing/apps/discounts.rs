@@ -1,17 +1,14 @@
 //! The apps' discounts. No I/O. See ADR 88.
 
 use apps::Capability;
-use apps::protocol::{Line, ListDiscounts, OfferedDiscount, Purchase, Reduced};
-use domain::{
-    AppDiscount, AppId, AppliedDiscount, DiscountId, DiscountTarget, DiscountValue, GIFT_CARD_TAX_CLASS, Market,
-    ProductId,
-};
+use apps::protocol::{ListDiscounts, OfferedDiscount, Reduced, Source};
+use domain::{AppDiscount, AppId, AppliedDiscount, DiscountId, DiscountTarget, DiscountValue, Market, ProductId};
 use pricing::{Discount, Selection};
 use service::Error;
 use uuid::Uuid;
 
 use super::facts::Subject;
-use super::{Pending, Replies, purchase};
+use super::{Pending, Replies};
 use crate::pricing::rules::Rules;
 
 /// After the shop's discounts, and before a draft's manual one.
@@ -32,67 +29,16 @@ pub fn for_cart(
     let claimed = replies.claimed(offered.iter().filter_map(key).collect())?;
     offered.retain(|it| key(it).is_none_or(|key| !claimed.contains(&key)));
     let discount = |it: AppliedDiscount| Discount {
-        id: it.id,
         name: it.name,
-        code: None,
         app: it.app,
-        target: it.target,
-        value: DiscountValue::Amount(it.amount),
         priority: PRIORITY,
-        combinable: true,
         selection: (!it.lines.is_empty()).then(|| Selection {
             product_ids: it.lines.iter().filter_map(|at| products.get(*at as usize).copied()).collect(),
             ..Selection::default()
         }),
-        exclude_sale_items: false,
-        min_subtotal: None,
-        min_quantity: None,
-        buy_x_get_y: None,
-        country_codes: Vec::new(),
+        ..Discount::plain(it.id, it.target, DiscountValue::Amount(it.amount))
     };
     Ok(offered.into_iter().map(discount).collect())
-}
-
-/// Returns the offers that can extend to the added units of an edited order. An edit claims no key. Apps see only the
-/// lines that can get a share: no gift cards, no custom lines, and none of the `excluded` variants.
-///
-/// Errors: [`Pending`].
-pub fn for_edit(
-    rules: &Rules,
-    replies: &Replies,
-    order: Purchase,
-    excluded: &[ProductId],
-) -> Result<Vec<AppliedDiscount>, Error> {
-    let Purchase { source, currency_code, language, lines, discount_codes, customer, metadata, .. } = order;
-    let is_eligible = |line: &Line| {
-        line.product_id.is_some_and(|id| !excluded.contains(&id))
-            && line.tax_class.as_deref() != Some(GIFT_CARD_TAX_CLASS)
-    };
-    let (lines, positions): (Vec<_>, Vec<u32>) =
-        lines.into_iter().zip(0..).filter(|(line, _)| is_eligible(line)).unzip();
-    if lines.is_empty() {
-        return Ok(Vec::new());
-    }
-    let subtotal = purchase::subtotal(&lines, currency_code)?;
-    let country_code = Some(order.shipping_address.country_code);
-    let request = ListDiscounts {
-        source,
-        currency_code,
-        language,
-        lines,
-        subtotal,
-        discount_codes,
-        country_code,
-        customer,
-        metadata,
-    };
-    let mut offered = offered(rules, replies, request)?;
-    offered.retain(|it| it.target != DiscountTarget::Shipping && it.app.as_ref().is_some_and(|app| app.key.is_none()));
-    for it in &mut offered {
-        let covered = positions.iter().zip(0..).filter(|(_, at)| it.lines.is_empty() || it.lines.contains(at));
-        it.lines = covered.map(|(position, _)| *position).collect();
-    }
-    Ok(offered)
 }
 
 /// Returns the 409 error for a checkout that would lose a discount.
@@ -112,6 +58,11 @@ fn offered(rules: &Rules, replies: &Replies, mut request: ListDiscounts) -> Resu
     let apps = || rules.apps_with(Capability::Discounts);
     let (received, mut offers) = (Pending::join(apps().map(|app| replies.to(app, &request)))?, Vec::new());
     for (app, reply) in apps().zip(received) {
+        // An edit compares replies, so a missing one would change its price.
+        if reply.is_none() && request.source == Source::Edit {
+            let message = format!("{} did not return its discounts; try again, or set the price yourself", app.name);
+            return Err(Error::conflict("app_discount_unavailable", message));
+        }
         offers.extend(reply.iter().flat_map(|reply| &reply.discounts).map(|it| offer(app.id, it, &request)));
     }
     Ok(offers)

@@ -18,7 +18,7 @@ use shop_settings::Shop;
 use super::discounts::AppShare;
 use super::price::{Origin, Origins, Pricing, Stored};
 use super::shipping::ShippingChange;
-use crate::after_sale::sale::{Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};
+use crate::after_sale::sale::{AddedLine, Addition, PaymentView, Refund, RefundOptions, RefundPart, Removal, Sale};
 use crate::record::occasions::{self, Occasion};
 
 /// An edit, with everything that it needs from other services.
@@ -100,8 +100,22 @@ impl Plan {
         Ok(Some(Addition { shipping, ..self.pricing(order, stored).addition(add, credit)?.0 }))
     }
 
+    /// Edits a copy of a sale, without a change in shipping. Also returns the added lines and their origins.
+    pub fn try_out(
+        &self,
+        sale: &Sale,
+        stored: &Stored,
+        credit: &[RefundPart],
+        removal: &Removal,
+    ) -> Result<(Sale, Vec<AddedLine>, Origins), Error> {
+        let (addition, origins) = self.pricing(&sale.order, stored).addition(&self.input.add, credit)?;
+        let mut edited = sale.clone();
+        edited.edit(self.id, Some(&addition).filter(|it| !it.lines.is_empty()), removal, self.refund_options())?;
+        Ok((edited, addition.lines, origins))
+    }
+
     /// Returns the order with the plan's prices.
-    pub fn pricing<'a>(&'a self, order: &'a Order, stored: &'a Stored) -> Pricing<'a> {
+    fn pricing<'a>(&'a self, order: &'a Order, stored: &'a Stored) -> Pricing<'a> {
         Pricing {
             order,
             stored,
@@ -134,13 +148,6 @@ impl Plan {
         let shipping = self.input.shipping_change.map(|change| format!("shipping changed by {change}"));
         let set = Vec::from_iter(self.input.add.iter().filter_map(describe).chain(shipping));
         (!set.is_empty()).then(|| format!("Prices set by staff: {}", set.join(", ")))
-    }
-
-    /// Returns whether the shipping cost keeps up with the units. If not, undoing the edit would propose a wrong change.
-    pub fn follows_quote(&self) -> bool {
-        let EditOrder { add, remove, shipping_change, .. } = &self.input;
-        (add.is_empty() && remove.is_empty())
-            || self.shipping.proposed.is_some_and(|proposed| shipping_change.is_none_or(|it| it == proposed))
     }
 
     /// Returns the options of the refund for the removed units.
@@ -192,6 +199,8 @@ impl Plan {
             difference,
             refund: refund.as_ref().map_or(zero, Refund::paid_out),
             balance_due: sale.order.amount_due(),
+            unearned_discounts: Vec::new(),
+            missed_discounts: Vec::new(),
         })
     }
 

@@ -1,6 +1,6 @@
 //! The lines that an edit adds, from the cart service's prices and the credit for the removed units. No I/O.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use cart_client::order_edits::{EditPrices, VariantOffer, VariantPrice};
 use domain::{
@@ -17,14 +17,38 @@ use super::discounts::AppShare;
 use super::swaps::{self, Added, Removed, percent_of};
 use super::terms::has_rates;
 use crate::after_sale::sale::{AddedLine, Addition, RefundPart};
-use crate::record::prices::OrderDetails;
+use crate::record::prices::{DraftPrices, OrderDetails};
 
 /// The stored data that an edit needs beside its sale.
 pub struct Stored {
     pub details: OrderDetails,
     pub private_metadata: MetadataWithLines,
-    /// Whether staff set the shipping price in the order's draft, or an edit changed units without its proposal.
+    /// Whether staff set the shipping price in the order's draft.
     pub has_staff_shipping: bool,
+    /// The positions of the lines whose price staff set.
+    pub priced_by_staff: BTreeSet<usize>,
+}
+
+impl Stored {
+    /// `draft` has the prices of the order's draft, if that still exists.
+    pub fn new(
+        order: &Order,
+        details: OrderDetails,
+        private_metadata: MetadataWithLines,
+        draft: Option<DraftPrices>,
+    ) -> Stored {
+        let draft = draft.or_else(|| details.draft_prices.clone()).unwrap_or_default();
+        let is_from_draft = |item: &OrderItem| {
+            let entered = draft.items.iter().filter(|it| it.product_id == Some(item.product_id));
+            let prices = Vec::from_iter(entered.map(|it| it.unit_price));
+            // Reverse charge changes a price, so it only tells two lines of a product apart.
+            let is_entered = !prices.contains(&None) || prices.contains(&Some(item.unit_price));
+            item.edit_id.is_none() && !prices.is_empty() && is_entered
+        };
+        let from_draft = order.items.iter().enumerate().filter(|(_, item)| is_from_draft(item)).map(|(at, _)| at);
+        let priced_by_staff = from_draft.chain(details.priced_by_staff.iter().copied()).collect();
+        Stored { details, private_metadata, has_staff_shipping: draft.shipping_price.is_some(), priced_by_staff }
+    }
 }
 
 /// An order with today's prices.
@@ -47,6 +71,13 @@ pub struct Origin {
     pub entry: Option<usize>,
     /// The position of the line that they leave or replace.
     pub position: Option<usize>,
+}
+
+impl Origin {
+    /// Returns the entry in `add`, if these units replace none.
+    pub fn further_entry(&self) -> Option<usize> {
+        self.entry.filter(|_| self.position.is_none())
+    }
 }
 
 /// The origins of each line's units.
@@ -158,6 +189,9 @@ impl Pricing<'_> {
             added.metadata = new.metadata.as_ref().unwrap_or(&item.metadata).clone();
             added.private_metadata = self.stored.private_metadata.line(item.line_key()).cloned().unwrap_or_default();
         }
+        let replaces_staff_price = old.is_some_and(|old| self.stored.priced_by_staff.contains(&old.position));
+        added.priced_by_staff = new.input.unit_price.is_some() || replaces_staff_price;
+        added.further = if old.is_some() { 0 } else { quantity };
         fill_inputs(&mut added, offer, old.map(|old| old.item), &format!("add[{entry}].metadata"))?;
         match (new.input.unit_price, old) {
             (Some(price), _) => {
@@ -185,16 +219,22 @@ impl Pricing<'_> {
             .filter(|price| price.minor() > offer.unit_price.minor())
             .map(surcharged)
             .transpose()?;
-        for discount in &offer.discounts {
-            let saved = self.money(discount.percent.map_or(0, |percent| percent_of(amount(added), percent)))?;
-            added.price.discount = added.price.discount.plus(saved)?;
-            added.discounts.push(AppliedDiscount { amount: saved, ..discount.clone() });
-        }
-        for AppShare { discount, units, .. } in self.app_shares.iter().filter(|it| it.entry == entry) {
-            let saved = share(discount.amount.minor(), added.line.quantity.into(), (*units).into());
-            let saved = self.money(saved.min(amount(added)))?;
-            added.price.discount = added.price.discount.plus(saved)?;
-            added.discounts.extend((!saved.is_zero()).then(|| AppliedDiscount { amount: saved, ..discount.clone() }));
+        // As in a draft, the manual discount, which has the nil id, comes after the apps'.
+        let (manual, own): (Vec<_>, Vec<_>) = offer.discounts.iter().partition(|it| it.id.0.is_nil());
+        let of_apps = self.app_shares.iter().filter(|it| it.entry == entry).map(|it| (&it.discount, Some(it.units)));
+        for (discount, units) in
+            own.into_iter().map(|it| (it, None)).chain(of_apps).chain(manual.into_iter().map(|it| (it, None)))
+        {
+            let saved = match units {
+                Some(units) => {
+                    share(discount.amount.minor(), added.line.quantity.into(), units.into()).min(added.amount())
+                }
+                None => discount.percent.map_or(0, |percent| percent_of(added.amount(), percent)),
+            };
+            added.price.discount = added.price.discount.plus(self.money(saved)?)?;
+            if saved > 0 || units.is_none() {
+                added.discounts.push(AppliedDiscount { amount: self.money(saved)?, ..discount.clone() });
+            }
         }
         Ok(())
     }
@@ -207,7 +247,7 @@ impl Pricing<'_> {
         old.pass_on(self.order, paid, step, added)?;
         // A swap keeps the right to return the line that it replaces.
         added.line.final_sale &= old.item.final_sale;
-        let (amount, price) = (amount(added), &mut added.price);
+        let (amount, price) = (added.amount(), &mut added.price);
         let is_alike = price.tax_class == old.variant.tax_class
             && price.needs_no_shipping != old.item.requires_shipping
             && (!self.taxed_by_app || price.rate == old.variant.rate);
@@ -227,7 +267,7 @@ impl Pricing<'_> {
                 return Err(Error::conflict("order_not_editable", message));
             }
             let group = Vec::from_iter(parts.iter_mut().filter(|it| it.tax.is_none() && it.added.price.rate == rate));
-            let amounts = Vec::from_iter(group.iter().map(|part| amount(&part.added)));
+            let amounts = Vec::from_iter(group.iter().map(|part| part.added.amount()));
             let tax = tax_on(amounts.iter().sum(), rate.as_ref(), self.stored.details.tax_included);
             group.into_iter().zip(allocate(tax, &amounts)).for_each(|(part, tax)| part.tax = Some(tax));
         }
@@ -240,7 +280,7 @@ impl Pricing<'_> {
         for Part { origin, mut added, tax } in parts {
             let tax = tax.unwrap_or(0);
             let on_top = if self.stored.details.tax_included { 0 } else { tax };
-            (added.price.gross, added.price.tax) = (self.money(amount(&added) + on_top)?, self.money(tax)?);
+            (added.price.gross, added.price.tax) = (self.money(added.amount() + on_top)?, self.money(tax)?);
             // Tax lines must cover all of an order or none of it.
             added.price.rate.take_if(|_| !has_rates(self.order));
             let same = lines.iter_mut().find(|(of, line)| of[0].entry == origin.entry && have_same_terms(line, &added));
@@ -321,21 +361,18 @@ fn saving(price: Money, regular: Money) -> Option<Percent> {
     Percent::from_millionths(share(HUNDRED_PERCENT, saved.minor(), regular.minor()).try_into().ok()?)
 }
 
-/// Returns a line's amount after discounts, in minor units.
-fn amount(added: &AddedLine) -> i64 {
-    added.line.unit_price.minor() * i64::from(added.line.quantity) - added.price.discount.minor()
-}
-
 fn have_same_terms(one: &AddedLine, other: &AddedLine) -> bool {
     let terms = |discount: &AppliedDiscount| (discount.id, discount.percent);
     (one.line.unit_price, one.percent_off, &one.price.rate, one.shortfall.unit_price)
         == (other.line.unit_price, other.percent_off, &other.price.rate, other.shortfall.unit_price)
         && (&one.metadata, &one.private_metadata) == (&other.metadata, &other.private_metadata)
+        && one.priced_by_staff == other.priced_by_staff
         && one.discounts.iter().map(terms).eq(other.discounts.iter().map(terms))
 }
 
 fn join(line: &mut AddedLine, other: &AddedLine) -> Result<(), MoneyError> {
     line.line.quantity += other.line.quantity;
+    line.further += other.further;
     line.shortfall.amount += other.shortfall.amount;
     line.price.discount = line.price.discount.plus(other.price.discount)?;
     line.price.gross = line.price.gross.plus(other.price.gross)?;

@@ -17,10 +17,9 @@ database::statements! {
     EDITS_OF_ORDERS = "SELECT edit FROM order_edits e WHERE order_id = ANY ($1)
         AND ($2::uuid IS NULL OR (SELECT user_id FROM orders WHERE id = e.order_id) = $2) ORDER BY order_id, id";
     INSERT_EDIT = "WITH marked AS (UPDATE orders SET edited = true WHERE id = $2)
-        INSERT INTO order_edits (id, order_id, edit, follows_quote) VALUES ($1, $2, $3, $4)";
+        INSERT INTO order_edits (id, order_id, edit) VALUES ($1, $2, $3)";
     PRICE_DETAILS = "SELECT coalesce(price_details, '{}') FROM orders WHERE id = $1 AND priced_subtotal = subtotal";
-    HAS_STAFF_SHIPPING = "SELECT FROM draft_orders WHERE order_id = $1 AND content #>> '{terms,shipping_price}' IS NOT NULL
-        UNION ALL SELECT FROM order_edits WHERE order_id = $1 AND NOT follows_quote LIMIT 1";
+    DRAFT_TERMS = "SELECT content -> 'terms' FROM draft_orders WHERE order_id = $1";
     /// Stores the allocated tax of an order that has no breakdown, so that new lines do not change it.
     STORE_ALLOCATED = "UPDATE order_items i SET discount = 0, gross = line.gross, tax = line.tax, tax_percent = NULL,
             tax_category = NULL
@@ -63,8 +62,8 @@ pub async fn of_orders(db: &Connection, ids: &[OrderId], owner: Option<UserId>) 
     rows.iter().map(|row| Ok(row.try_get::<_, Json<OrderEdit>>("edit")?.0)).collect()
 }
 
-pub(super) async fn insert(tx: &Transaction, edit: &OrderEdit, follows_quote: bool) -> Result<(), Error> {
-    tx.execute(INSERT_EDIT, &[&edit.id, &edit.order_id, &Json(edit), &follows_quote]).await?;
+pub(super) async fn insert(tx: &Transaction, edit: &OrderEdit) -> Result<(), Error> {
+    tx.execute(INSERT_EDIT, &[&edit.id, &edit.order_id, &Json(edit)]).await?;
     Ok(())
 }
 
@@ -75,8 +74,8 @@ pub(super) async fn stored(db: &Connection, sale: &Sale) -> Result<Stored, Error
         None => OrderDetails::allocated(&sale.order, sale.shipping.clone()),
     };
     let private_metadata = metadata::repository::private(db, &[id]).await?.remove(&id).unwrap_or_default();
-    let has_staff_shipping = db.query_opt(HAS_STAFF_SHIPPING, &[&id]).await?.is_some();
-    Ok(Stored { details, private_metadata, has_staff_shipping })
+    let draft = db.query_opt(DRAFT_TERMS, &[&id]).await?.map(|row| row.try_get::<_, Json<_>>(0)).transpose()?;
+    Ok(Stored::new(&sale.order, details, private_metadata, draft.map(|terms| terms.0)))
 }
 
 /// Stores the lines and totals that an addition has given to a locked order.
@@ -96,6 +95,7 @@ pub(super) async fn add_lines(
         .map_err(service::Error::internal)?;
     details.shipping_parts.extend_from_slice(&addition.shipping);
     for (position, line) in (earlier.len()..).zip(&addition.lines) {
+        details.priced_by_staff.extend(line.priced_by_staff.then_some(position));
         details.percents_off.insert(position, line.percent_off);
         details.shortfalls.extend((line.shortfall.amount > 0).then_some((position, line.shortfall)));
     }

@@ -1,8 +1,7 @@
 //! An edit's change in shipping, from the cart service's quotes and the choice of staff. No I/O.
 
-use cart_client::SendTo;
 use cart_client::order_checks::OrderSummary;
-use cart_client::order_edits::{EditShipping, EditShippingTerms};
+use cart_client::order_edits::{EditDiscounts, EditShipping, EditShippingTerms, QuotedDiscounts, ShippingDiscount};
 use domain::{DiscountTarget, Money, MoneyError, PricingContext, ShippingPart};
 use orders_client::Order;
 use orders_client::edits::EditOrder;
@@ -28,23 +27,38 @@ pub struct ShippingChange {
 pub fn terms(
     order: &Order,
     context: PricingContext,
-    versions: [OrderSummary; 2],
+    [before, after]: [OrderSummary; 2],
+    quotes: Option<&EditDiscounts>,
     entered: Option<Money>,
 ) -> Result<EditShippingTerms, Error> {
     let most = Money::from_minor(MAX_PRICE_MINOR, order.total.currency()).map_err(Error::internal)?;
     if entered.is_some_and(|it| it.currency() != most.currency() || it.minor().abs() > most.minor()) {
         return Err(Error::invalid("shipping_change", "out_of_range", format!("the change must be at most {most}")));
     }
-    let [before, after] = versions.map(|summary| OrderSummary {
-        shipping_address: order.shipping_address.as_ref().map_or(summary.shipping_address, SendTo::address),
-        vat_id: summary.vat_id.filter(|_| order.is_reverse_charged()),
-        ..summary
-    });
     let (on_shipping, on_goods): (Vec<_>, Vec<_>) =
         order.discounts.iter().partition(|discount| discount.target == DiscountTarget::Shipping);
+    // A discount that neither the shop nor an app offers any more stays as it was agreed.
+    let with_agreed = |quotes: &EditDiscounts, quoted: &QuotedDiscounts| {
+        let is_offered = |id| quotes.before.shipping.iter().chain(&quotes.after.shipping).any(|it| it.id == id);
+        let agreed = on_shipping.iter().filter(|it| !is_offered(it.id));
+        let agreed = agreed.map(|it| ShippingDiscount { id: it.id, percent: it.percent, amount: it.amount });
+        Vec::from_iter(agreed.chain(quoted.shipping.iter().copied()))
+    };
+    let [discounts_before, discounts_after] =
+        quotes.map(|it| [&it.before, &it.after].map(|quoted| with_agreed(it, quoted))).unwrap_or_default();
     let [discount_ids, shipping_discount_ids] = [on_goods, on_shipping].map(|all| all.iter().map(|it| it.id).collect());
     let (method_id, entered) = (order.shipping_method.as_ref().map(|it| it.id), entered.filter(|it| it.minor() > 0));
-    Ok(EditShippingTerms { context, before, after, method_id, discount_ids, shipping_discount_ids, entered })
+    Ok(EditShippingTerms {
+        context,
+        before,
+        after,
+        method_id,
+        discount_ids,
+        shipping_discount_ids,
+        discounts_before,
+        discounts_after,
+        entered,
+    })
 }
 
 /// Decides the change for a sale that is not edited yet. Errors: 422 for an increase that cannot be taxed.

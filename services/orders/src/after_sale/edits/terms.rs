@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use cart_client::SendTo;
+use cart_client::order_checks::OrderSummary;
 use cart_client::order_edits::{EditTerms, EditedVariant, FilledInput, OrderTax};
 use cart_client::taxes::Place;
 use domain::FieldType;
@@ -48,8 +50,18 @@ pub fn of(
         variants: variants.into_values().collect(),
         inputs,
         versions: None,
+        combinable_only: false,
         undiscounted: None,
     })
+}
+
+/// Gives a summary the order's current address, and a VAT ID only if that decided the tax.
+pub fn for_quote(order: &Order, summary: OrderSummary) -> OrderSummary {
+    OrderSummary {
+        shipping_address: order.shipping_address.as_ref().map_or(summary.shipping_address, SendTo::address),
+        vat_id: summary.vat_id.filter(|_| order.is_reverse_charged()),
+        ..summary
+    }
 }
 
 /// An order of a shop that had no zones stays without tax.

@@ -39,6 +39,10 @@ pub struct AddedLine {
     pub percent_off: Percent,
     /// The part of a swap's saving that did not fit.
     pub shortfall: Shortfall,
+    /// The number of its units that replace none.
+    pub further: u32,
+    /// Whether staff set its price, or that of the units that it replaces.
+    pub priced_by_staff: bool,
     /// Its public metadata.
     pub metadata: Metadata,
     /// Its private metadata.
@@ -48,8 +52,24 @@ pub struct AddedLine {
 impl AddedLine {
     /// Returns a line without discounts and metadata.
     pub fn new(line: OrderLine, price: PricedLine) -> AddedLine {
-        let (discounts, shortfall, metadata, private_metadata) = Default::default();
-        AddedLine { line, price, discounts, percent_off: Percent::ZERO, shortfall, metadata, private_metadata }
+        let (discounts, shortfall, further, priced_by_staff, metadata, private_metadata) = Default::default();
+        let percent_off = Percent::ZERO;
+        AddedLine {
+            line,
+            price,
+            discounts,
+            percent_off,
+            shortfall,
+            further,
+            priced_by_staff,
+            metadata,
+            private_metadata,
+        }
+    }
+
+    /// Returns its amount after discounts, in minor units.
+    pub fn amount(&self) -> i64 {
+        self.line.unit_price.minor() * i64::from(self.line.quantity) - self.price.discount.minor()
     }
 }
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useQuery } from '@urql/vue'
 import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -31,6 +32,7 @@ import EditRow from './EditRow.vue'
 const props = defineProps<{ order: ConsoleOrder; request?: ConsoleReturn }>()
 
 const read = useReading()
+const { t } = useI18n()
 const { money } = useFormat()
 const { can } = useSession()
 const action = useAction(EditOrderMutation)
@@ -60,6 +62,13 @@ const { preview, errors, fault, loading, reload } = usePreview(
 const proposed = computed(() => preview.value?.proposedShippingChange)
 const lacksProposal = computed(() => !props.request && preview.value && !proposed.value)
 const refunds = computed(() => preview.value !== null && !isZero(preview.value.refund.amount))
+const discountNotes = computed(() =>
+  (['unearned', 'missed'] as const).flatMap((kind) =>
+    (preview.value?.[`${kind}Discounts`] ?? []).map(({ name, code, amount }) =>
+      t(`consoleEdits.${kind}`, { name: name ?? code ?? t('consoleEdits.discount'), amount: money(amount) }),
+    ),
+  ),
+)
 
 watch(preview, (loaded) => {
   if (loaded) isWithheld.value = Number(loaded.proposedShippingChange?.amount) < 0 && !can('REFUNDS_WRITE')
@@ -180,6 +189,7 @@ async function confirm() {
       </template>
       <p v-else>{{ $t(loading ? 'consoleAfterSale.preview.loading' : `consoleEdits.${mode}.empty`) }}</p>
     </div>
+    <p v-for="note in discountNotes" :key="note" role="status" class="text-sm text-warning">{{ note }}</p>
     <DestinationSelect v-if="refunds" v-model="destination" :order="order" />
     <UCheckbox
       v-if="!lacksEmail(order)"

@@ -40,6 +40,8 @@ export const OrderEditPreviewQuery = graphql(`
         }
         shipping { ...MoneyFields }
         proposedShippingChange { ...MoneyFields }
+        unearnedDiscounts { name code amount { ...MoneyFields } }
+        missedDiscounts { name code amount { ...MoneyFields } }
         difference { ...MoneyFields }
         refund { ...MoneyFields }
         balanceDue { ...MoneyFields }

@@ -172,6 +172,11 @@ impl Club<'_> {
     }
 
     async fn an_edit_extends_a_percentage_and_redeems_nothing(&self, order: &Value) {
+        self.app.books().is_down = true;
+        let input = json!({"orderId": order["id"], "add": [units(&self.tea, 2)]});
+        let error = self.desk.admin.try_mutate("EditOrder", "", input).await.expect_err("refused");
+        assert!(error.contains("APP_DISCOUNT_UNAVAILABLE"), "{error}");
+        self.app.books().is_down = false;
         self.app.books().redemptions = 1;
         assert_eq!(self.desk.edit(order, &[], &[units(&self.tea, 2)]).await, "72.00", "only the 10 %");
         assert_eq!(self.desk.edit(order, &[(1, 2)], &[]).await, "-72.00");
@@ -187,6 +192,12 @@ impl Club<'_> {
         let saved = admin.mutate("CreateDraftOrder", "draftOrder { prices { total { amount } } }", input).await;
         assert_eq!(saved["draftOrder"]["prices"]["total"]["amount"], "50.00", "40 - 4 - 2 + 10 + 6");
         assert_eq!(self.app.books().metadata, json!({"club": "gold"}));
+
+        let account = get(&self.member, "me { id }").await["id"].take();
+        let query = "query($input: OrderTermsInput!, $account: ID) { draftOrderPreview(input: $input, accountId: $account) { userErrors { code } } }";
+        let input = json!({"items": [units(&self.tea, 1)], "shippingAddress": address(), "metadata": [{"key": "club", "value": "silver"}]});
+        admin.graphql(query, json!({"input": input, "account": account})).await;
+        assert_eq!(self.app.books().metadata, json!({"club": "silver"}), "in a preview for an account");
 
         let rival = self.desk.discount(&[&self.tea], json!({"percent": "12", "combinable": false})).await;
         let input = draft_input(email, json!({"items": [units(&self.tea, 1)], "shippingAddress": address()}));

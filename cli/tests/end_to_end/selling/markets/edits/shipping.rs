@@ -58,11 +58,26 @@ pub async fn cases(desk: &Desk) {
     desk.admin.mutate("UpdateProduct", "", json!({"id": stool, "draft": true})).await;
     assert_eq!(desk.remove_one(&order).await, json!(["-35.70", "-154.70"]), "an unpublished product");
     assert_eq!(desk.edit(&order, &[], &[units(&chair, 2)]).await, "238.00", "a client that sends no choice");
-    assert_eq!(desk.remove_one(&order).await, json!([null, "-119.00"]), "after an edit that kept the cost");
+    assert_eq!(desk.remove_one(&order).await, json!(["-35.70", "-154.70"]), "after an edit that kept the cost");
+    assert_eq!(
+        desk.edit_shipping(&order, json!({"add": [units(&chair, 1)], "shippingChange": eur("0")})).await[1],
+        "119.00"
+    );
+    assert_eq!(desk.edit_shipping(&order, more(1)).await, json!(["35.70", "154.70"]), "after a change of zero");
 
     let limited = json!({"countryCode": "DE", "price": eur("9"), "freeFrom": eur("200"), "maxSubtotal": eur("300")});
     let (order, _) = desk.order_with(&chair, 2, limited).await;
     assert_eq!(desk.remove_one(&order).await, json!(["9.00", "-91.00"]), "below the threshold");
     assert_eq!(desk.edit_shipping(&order, more(1)).await, json!(["-9.00", "91.00"]));
     assert_eq!(desk.edit_shipping(&order, more(2)).await, json!([null, "200.00"]), "beyond the method's limit");
+}
+
+pub async fn a_price_set_in_a_draft_outlives_the_draft(desk: &Desk) {
+    let ([chair], admin) = (desk.variants(["100.00"]).await, &desk.admin);
+    let terms = json!({"items": [units(&chair, 1)], "shippingAddress": address_in("LU"), "shippingPrice": eur("7")});
+    let draft = admin.draft("freight@example.com", terms).await;
+    let order = admin.complete(&draft, "paid").await;
+    admin.order_in(&order, &["CONFIRMED"], SOON).await;
+    admin.mutate("DeleteDraftOrder", "", json!({"id": draft})).await;
+    assert_eq!(desk.edit_shipping(&json!({"id": order}), json!({"add": [units(&chair, 1)]})).await[0], Value::Null);
 }

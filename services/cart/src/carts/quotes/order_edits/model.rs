@@ -5,25 +5,26 @@ use std::collections::HashMap;
 use apps::Capability;
 use apps::protocol::Source;
 use cart_client::MAX_QUANTITY;
+use cart_client::order_checks::OrderSummary;
 use cart_client::order_edits::{
     EditPrices, EditTerms, EditedVariant, FilledInput, OrderTax, VariantOffer, VariantPrice,
 };
 use cart_client::taxes::Place;
 use chrono::{DateTime, Utc};
 use domain::{
-    AppliedDiscount, CartId, DiscountTarget, DiscountValue, Metadata, Money, Percent, PricedLine, ProductId,
-    STANDARD_TAX_CLASS, VatIdCheck, tax_class_key,
+    AppliedDiscount, CartId, DiscountId, DiscountTarget, DiscountValue, Metadata, Money, Percent, PricedLine,
+    ProductId, STANDARD_TAX_CLASS, VatIdCheck, tax_class_key,
 };
 use pricing::{Discount, Priced, Skipped};
 use products_client::prices::RegularPrice;
 use service::Error;
 
+use super::quoter::running;
 use crate::carts::model::{Pricer, Sources, StoredCart};
 use crate::catalogue::{CatalogueProduct, ProductDetails};
 use crate::pricing::apps::tax::{TaxApp, tax_unavailable};
-use crate::pricing::apps::{Pending, Replies, discounts, purchase};
+use crate::pricing::apps::{Pending, Replies, purchase};
 use crate::pricing::discounts::Rule;
-use crate::pricing::discounts::model::Uses;
 use crate::pricing::markets::ListPrices;
 use crate::pricing::shipping::tariff::{AppMethod, AppTerms, seller_place};
 use crate::pricing::shipping::zones::plain_method;
@@ -75,18 +76,18 @@ impl EditPricer<'_> {
         Ok(lines.collect())
     }
 
-    /// Returns [`EditPrices::app_discounts`], except on variants whose discount in `prices` is not combinable.
-    ///
-    /// Errors: [`Pending`].
-    pub fn app_discounts(&self, prices: &EditPrices, replies: &Replies) -> Result<Vec<AppliedDiscount>, Error> {
-        let Some(order) = &self.terms.undiscounted else { return Ok(Vec::new()) };
-        let details = self.products.iter().map(|(id, (_, details))| (*id, details.clone())).collect();
-        let purchase = purchase::of_order(Source::Edit, order, &details, self.sources.shop)?;
-        let rules = || self.stored_discounts.iter().chain(&self.sources.rules.automatic).map(|rule| &rule.discount);
-        let is_exclusive = |applied: &AppliedDiscount| rules().any(|it| it.id == applied.id && !it.combinable);
-        let excluded =
-            prices.variants.iter().filter(|it| it.offer.iter().flat_map(|it| &it.discounts).any(is_exclusive));
-        discounts::for_edit(self.sources.rules, replies, purchase, &Vec::from_iter(excluded.map(|it| it.product_id)))
+    /// Returns the positions of an order's lines whose variant has a discount in `prices` that is not combinable.
+    pub fn exclusive_lines(&self, prices: &EditPrices, order: &OrderSummary) -> Vec<u32> {
+        let is_exclusive = |id: Option<ProductId>| {
+            let offers = prices.variants.iter().filter(|it| Some(it.product_id) == id).flat_map(|it| &it.offer);
+            offers.flat_map(|it| &it.discounts).any(|it| !self.is_combinable(it.id))
+        };
+        order.lines.iter().zip(0..).filter(|(line, _)| is_exclusive(line.product_id)).map(|(_, at)| at).collect()
+    }
+
+    fn is_combinable(&self, id: DiscountId) -> bool {
+        let mut rules = self.stored_discounts.iter().chain(&self.sources.rules.automatic);
+        rules.all(|rule| rule.discount.id != id || rule.discount.combinable)
     }
 
     /// Prices all variants. Without a zone it leaves out the tax, because a swap can keep the order's.
@@ -179,19 +180,18 @@ impl EditPricer<'_> {
             }
             if discount.code.is_some() || discount.id.0.is_nil() {
                 current.retain(|automatic| automatic.id != discount.id);
-                current.push(Discount { combinable: stored.is_none_or(|it| it.combinable), ..discount.clone() });
+                current.push(Discount { combinable: self.is_combinable(discount.id), ..discount.clone() });
             }
+        }
+        for choice in [&mut agreed, &mut current] {
+            choice.retain(|it| !self.terms.combinable_only || self.is_combinable(it.id));
         }
         Ok([agreed, current])
     }
 
-    /// Returns the running percentages whose minimums the edited order meets. An edit records no redemption, so it
-    /// cannot use a discount that has a limit.
+    /// Returns the running percentages whose minimums the edited order meets.
     fn automatic_discounts(&self) -> Result<Vec<Discount>, Error> {
-        let today = self.now.with_timezone(&self.sources.shop.time_zone).date_naive();
-        let is_usable = |rule: &&Rule| !rule.is_limited() && rule.check(today, Uses::default()).is_ok();
-        let mut running =
-            Vec::from_iter(self.sources.rules.automatic.iter().filter(is_usable).map(|rule| &rule.discount));
+        let mut running = Vec::from_iter(running(self.sources, self.now));
         running.retain(|it| {
             matches!(it.value, DiscountValue::Percent(_))
                 && it.target != DiscountTarget::Shipping
