@@ -101,6 +101,8 @@ CREATE TABLE identities (
     user_id uuid NOT NULL,
     linked_at timestamp with time zone NOT NULL DEFAULT now(),
     last_login_at timestamp with time zone NOT NULL DEFAULT now(),
+    -- false if Prost 0.5.0 linked it by its address alone, and it has had no other proof since
+    is_proven boolean NOT NULL DEFAULT false,
     CONSTRAINT identities_pkey PRIMARY KEY (issuer, subject),
     CONSTRAINT identities_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id)
 );

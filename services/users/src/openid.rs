@@ -21,6 +21,20 @@ struct Person {
     issuer: String,
     subject: String,
     email: String,
+    #[serde(default)]
+    assurance: Assurance,
+}
+
+/// How sure the provider is that its user owns the email address today.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+enum Assurance {
+    /// It does not say, or it says that its check may be out of date.
+    None,
+    /// It has verified the address at some time.
+    #[default]
+    Verified,
+    /// It hosts the mailbox, or manages the accounts of its domain.
+    Authoritative,
 }
 
 /// The error for a login that fails at the provider, or whose account cannot be used.

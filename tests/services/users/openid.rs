@@ -82,7 +82,7 @@ impl Shop {
         let begun = begun.unwrap();
         let query: HashMap<_, _> = Url::parse(&begun.url).unwrap().query_pairs().into_owned().collect();
         let (state, code) = (Secret::new(&query["state"]), Secret::new(self.provider.authorize(query, claims)));
-        CompleteProviderLogin { attempt: begun.attempt, state, code, totp_code: None }
+        CompleteProviderLogin { attempt: begun.attempt, state, code, totp_code: None, password: None }
     }
 
     async fn complete(&self, input: CompleteProviderLogin) -> Result<ProviderLoginResult, Error> {
@@ -118,7 +118,6 @@ async fn a_wrong_response_of_the_provider_lets_nobody_in_and_says_why() {
         ("other_key", json!(true), "invalid_id_token", "wrong signature"),
         ("email_verified", json!(false), "provider_email_unverified", "not verified"),
         ("email_verified", json!("false"), "provider_email_unverified", "not verified"),
-        ("email_verified", Value::Null, "provider_email_unverified", "not verified"),
         ("email", json!("ada"), "provider_email_unverified", "no valid email address"),
     ];
     for (claim, value, expected, reason) in cases {
@@ -238,10 +237,45 @@ async fn recovering_an_account_unlinks_its_identities() {
 }
 
 #[tokio::test]
+async fn an_address_that_the_provider_does_not_vouch_for_needs_the_password_once() {
+    let shop = Shop::new().await;
+    shop.world.register("bob").await;
+    let unflagged = |name| json!({"sub": name, "userinfo": {"sub": name, "email": format!("{name}@example.com")}});
+    let with_password = async |claims: Value| {
+        let first = shop.visit(claims).await;
+        let result = shop.complete(first.clone()).await.unwrap();
+        assert!(result.needs_password && result.session.is_none());
+        let second = CompleteProviderLogin { attempt: result.attempt.unwrap(), ..first };
+        let with = |password| CompleteProviderLogin { password: Some(Secret::new(password)), ..second.clone() };
+        assert_eq!(shop.complete(with("not the password")).await.unwrap_err().fields[0].field, "password");
+        assert!(shop.complete(second.clone()).await.unwrap().needs_password);
+        shop.complete(with(PASSWORD)).await.unwrap().session.unwrap();
+        assert_eq!(code(shop.complete(second).await), is(409, "provider_login_failed"), "the attempt alone");
+    };
+    // Staff need it even if the address was verified.
+    for (name, claims) in [("owner", claims("owner")), ("bob", unflagged("bob"))] {
+        with_password(claims.clone()).await;
+        shop.log_in(claims).await.unwrap();
+        shop.world.login(name, PASSWORD).await.unwrap();
+    }
+    assert!(!shop.log_in(unflagged("eve")).await.unwrap().user.email_verified);
+    let another = with(with(unflagged("mallory"), "email", json!("eve@example.com")), "xms_edov", json!(false));
+    assert_eq!(code(shop.log_in(another.clone()).await), is(409, "provider_link_needs_password"));
+    assert!(shop.log_in(with(another, "xms_edov", json!(true))).await.unwrap().user.email_verified);
+
+    // As Prost 0.5.0 linked them. An account without a password has no other way in.
+    shop.log_in(unflagged("zoe")).await.unwrap();
+    shop.sql("UPDATE users.identities SET is_proven = false").await;
+    with_password(with(with(claims("owner"), "email", json!("moved@other.example")), "hd", json!("other.example")))
+        .await;
+    shop.log_in(unflagged("zoe")).await.unwrap();
+}
+
+#[tokio::test]
 async fn a_provider_login_of_staff_needs_their_second_factor() {
     let shop = Shop::new().await;
     let codes = shop.world.ada_with_totp().await.enabled.recovery_codes;
-    let first = shop.visit(claims("ada")).await;
+    let first = shop.visit(with(claims("ada"), "hd", json!("example.com"))).await;
     let result = shop.complete(first.clone()).await.unwrap();
     assert!(result.session.is_none());
     let second = CompleteProviderLogin { attempt: result.attempt.unwrap(), ..first };
@@ -280,6 +314,8 @@ async fn a_login_provider_is_tested_before_it_is_saved_and_returns_only_to_the_s
         refusal(ConnectLogin { password: Secret::new("wrong"), ..shop.form() }).await.fields[0].field,
         "password"
     );
+    let posting = ConnectLogin { issuer: format!("{}/posting", shop.provider.issuer), ..shop.form() };
+    assert!(shop.connect(posting).await.unwrap_err().message.contains("form_post"));
     let guarded = logins(shop.world.another(config())).connect_login(&shop.owner, shop.form()).await.unwrap_err();
     assert!(guarded.message.contains("LOGIN_ALLOW_PRIVATE"), "{guarded:?}");
 

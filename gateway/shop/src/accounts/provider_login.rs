@@ -73,8 +73,8 @@ impl ProviderLoginMutations {
         Ok((login.url, login.attempt.reveal().to_owned()))
     }
 
-    /// Completes a login with the provider's response, and starts a session like `loginUser`. The provider must have
-    /// verified the email address. An address without an account gets a customer account without a password.
+    /// Completes a login with the provider's response, and starts a session like `loginUser`. An address without an
+    /// account gets a customer account without a password. PASSWORD_REQUIRED and TOTP_REQUIRED ask for a second call.
     #[mutation(key = none)]
     async fn complete_provider_login(
         ctx: &Context<'_>,
@@ -86,11 +86,12 @@ impl ProviderLoginMutations {
         cart_id: Option<ID>,
     ) -> Result<CompleteProviderLoginPayload, Error> {
         let result = scope.clients.users.complete_provider_login(caller, input).await?;
+        let missing = result.missing();
         let Some(session) = result.session else {
             scope.session.mark_secret();
             return Ok(CompleteProviderLoginPayload {
                 attempt: result.attempt.map(|attempt| attempt.reveal().to_owned()),
-                user_errors: UserError::of(&users_client::totp::code_required()),
+                user_errors: UserError::of(&missing),
                 ..Default::default()
             });
         };

@@ -76,7 +76,7 @@ pub struct ProviderLogin {
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 pub struct CompleteProviderLogin {
-    /// The latest `attempt` of this login: from its start, or from the response that asked for a TOTP code.
+    /// The latest `attempt` of this login: from its start, or from the response that asked for a password or a TOTP code.
     #[schema(value_type = String, format = Password, max_length = 8000)]
     #[graphql(secret)]
     pub attempt: Secret,
@@ -91,15 +91,33 @@ pub struct CompleteProviderLogin {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = Password, max_length = 64)]
     pub totp_code: Option<Secret>,
+    /// The account's password, after a response that asked for it. Repeat it with a TOTP code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = Password, max_length = 8000)]
+    #[graphql(secret)]
+    pub password: Option<Secret>,
 }
 
-/// Response to [`CompleteProviderLogin`]. It has one of its fields.
+/// Response to [`CompleteProviderLogin`]. It has a session or an attempt.
 #[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
 pub struct ProviderLoginResult {
     /// The new session.
     pub session: Option<LoginAnswer>,
-    /// The account has two-factor authentication. Repeat the request with this `attempt` and a `totp_code`.
+    /// Repeat the request with this `attempt`, and with a `password` or else a `totp_code`.
     pub attempt: Option<Secret>,
+    /// True if the provider's word is not enough to link the account, so that its password is needed once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_password: bool,
+}
+
+impl ProviderLoginResult {
+    /// Returns the error that names what a result without a session lacks.
+    pub fn missing(&self) -> Error {
+        match self.needs_password {
+            true => Error::unprocessable("password_required", "enter this account's password once, to link it"),
+            false => crate::totp::code_required(),
+        }
+    }
 }
 
 /// `GET /password/status`

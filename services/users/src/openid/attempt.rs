@@ -21,7 +21,7 @@ pub(super) struct LoginAttempt {
     seed: String,
     expires_at: DateTime<Utc>,
     pub redirect_uri: String,
-    /// Set while the second factor is missing, because the provider's code works only once.
+    /// Set while the password or the second factor is missing, because the provider's code works only once.
     pub person: Option<Person>,
 }
 
@@ -110,7 +110,12 @@ mod tests {
         let other = Settings { issuer: "https://other.example".to_owned(), ..settings.clone() };
         assert_eq!(refusal(&other, &text, 0).unwrap(), "login_state_mismatch");
 
-        let person = Person { issuer: settings.issuer.clone(), subject: "1".into(), email: "a@example.com".into() };
+        let person = Person {
+            issuer: settings.issuer.clone(),
+            subject: "1".into(),
+            email: "a@example.com".into(),
+            assurance: Default::default(),
+        };
         let body = serde_json::to_vec(&LoginAttempt { person: Some(person), ..attempt }).unwrap();
         let changed = format!("{}.{}", BASE64URL_NOPAD.encode(&body), text.reveal().split_once('.').unwrap().1);
         assert_eq!(refusal(&settings, &Secret::new(changed), 0).unwrap(), "login_state_mismatch");

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use chrono::Utc;
-use reqwest::StatusCode;
 use service::{Caller, Error, async_methods};
 use users_client::Secret;
 use users_client::connections::{Confirmation, ConnectionSource, ConnectionStatus, checked};
@@ -90,7 +89,8 @@ impl ProviderLogins {
         let request =
             provider.token_request(&endpoints, settings, code.reveal(), &attempt.redirect_uri, &attempt.verifier(keys));
         let (status, body) = send("token endpoint", request.map_err(failed)?).await.map_err(failed)?;
-        if status == StatusCode::BAD_REQUEST && body["error"] != "invalid_client" {
+        // Providers reject a code with 400, 401, 403 or even 200.
+        if !body["id_token"].is_string() && !status.is_server_error() && body["error"] != "invalid_client" {
             database
                 .write_statement(move |db| Box::pin(async move { repository::fail(db, &counter, limit).await }))
                 .await?;
@@ -142,7 +142,8 @@ impl ProviderLoginApi for ProviderLogins {
         input: CompleteProviderLogin,
     ) -> Result<ProviderLoginResult, Error> {
         totp::check_code_length(input.totp_code.as_ref())?;
-        for (field, text) in [("attempt", &input.attempt), ("state", &input.state), ("code", &input.code)] {
+        let texts = [("attempt", &input.attempt), ("state", &input.state), ("code", &input.code)];
+        for (field, text) in texts.into_iter().chain(input.password.as_ref().map(|it| ("password", it))) {
             if text.reveal().chars().count() > MAX_INPUT_CHARS {
                 return Err(Error::invalid(field, "too_long", "must be at most 8,000 characters"));
             }
@@ -158,16 +159,28 @@ impl ProviderLoginApi for ProviderLogins {
         };
         let found = users.account_of_person(&person).await?;
         let needs_code = found.as_ref().is_some_and(|user| user.two_factor_enabled);
-        // An attempt can be presented repeatedly, so it must never be enough without a code.
-        if is_second_step && !needs_code {
+        let to_prove = match &found {
+            Some(user) => users.needs_password(&person, user).await?.then_some(user.id),
+            None => None,
+        };
+        // An attempt can be presented repeatedly, so it must never be enough by itself.
+        if is_second_step && !needs_code && to_prove.is_none() {
             return Err(changed());
         }
-        if needs_code && input.totp_code.as_ref().is_none_or(|code| code.reveal().is_empty()) {
+        let is_given = |secret: &Secret| !secret.reveal().is_empty();
+        let (password, totp_code) = (input.password.filter(is_given), input.totp_code.filter(is_given));
+        let needs_password = to_prove.is_some() && password.is_none();
+        let proof = match to_prove.zip(password) {
+            Some((id, password)) => Some(users.prove(caller, id, password).await?),
+            None => None,
+        };
+        if needs_password || needs_code && totp_code.is_none() {
             attempt.person = Some(person);
-            return Ok(ProviderLoginResult { session: None, attempt: Some(attempt.sign(&users.keys, &settings)?) });
+            let attempt = Some(attempt.sign(&users.keys, &settings)?);
+            return Ok(ProviderLoginResult { session: None, attempt, needs_password });
         }
-        let session = users.log_in_person(caller, person, found, input.totp_code).await?;
-        Ok(ProviderLoginResult { session: Some(session), attempt: None })
+        let session = users.log_in_person(caller, person, found, proof, totp_code).await?;
+        Ok(ProviderLoginResult { session: Some(session), attempt: None, needs_password: false })
     }
 
     async fn password_status(&self, caller: &Caller) -> Result<PasswordStatus, Error> {

@@ -5,7 +5,7 @@ use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPu
 use serde_json::Value;
 use service::{Error, email_address};
 
-use super::Person;
+use super::{Assurance, Person};
 
 /// The tolerance for the provider's clock.
 const LEEWAY_S: f64 = 60.0;
@@ -96,7 +96,7 @@ fn check_claims(claims: &Value, expected: &Expected<'_>) -> Result<(), Error> {
 
 /// Whether the claims say nothing about the address, which the UserInfo endpoint then may.
 pub(super) fn lacks_email(claims: &Value) -> bool {
-    claims["email"].is_null() || claims["email_verified"].is_null()
+    claims["email"].is_null() || claims["email_verified"].is_null() && claims["xms_edov"].is_null()
 }
 
 /// Returns the user of a verified token. `profile` has the email address: it is `claims`, or the UserInfo response.
@@ -109,11 +109,23 @@ pub(super) fn person(issuer: &str, claims: &Value, profile: &Value) -> Result<Pe
     let unverified = |message: &'static str| Error::unprocessable("provider_email_unverified", message);
     let email = profile["email"].as_str().and_then(|email| email_address::parse(email).ok());
     let email = email.ok_or_else(|| unverified("the provider has sent no valid email address"))?;
-    // Some providers send the flag as a string.
-    if profile["email_verified"] != true && profile["email_verified"] != "true" {
-        return Err(unverified("the provider has not verified the email address"));
-    }
-    Ok(Person { issuer: issuer.to_owned(), subject: subject.to_owned(), email })
+    let is_gmail = ["@gmail.com", "@googlemail.com"].iter().any(|domain| email.to_lowercase().ends_with(domain));
+    let assurance = match flag(&profile["email_verified"]) {
+        // Microsoft Entra sends this instead, if the address is in one of its tenant's verified domains.
+        _ if flag(&claims["xms_edov"]) == Some(true) => Assurance::Authoritative,
+        Some(false) => return Err(unverified("the provider has not verified the email address")),
+        None => Assurance::None,
+        Some(true) if claims["hd"].is_string() || issuer == GOOGLE && is_gmail => Assurance::Authoritative,
+        // Google keeps the flag after the mailbox has passed to somebody else.
+        Some(true) if issuer == GOOGLE => Assurance::None,
+        Some(true) => Assurance::Verified,
+    };
+    Ok(Person { issuer: issuer.to_owned(), subject: subject.to_owned(), email, assurance })
+}
+
+/// Some providers send a flag as a string or a number.
+fn flag(claim: &Value) -> Option<bool> {
+    (!claim.is_null()).then(|| *claim == true || *claim == 1 || *claim == "true" || *claim == "1")
 }
 
 #[cfg(test)]
@@ -154,5 +166,25 @@ mod tests {
             assert!(check(&token, &key).unwrap_err().ends_with("neither RS256 nor ES256"));
         }
         assert!(check("a.b", &key).unwrap_err().ends_with("malformed"));
+    }
+
+    #[test]
+    fn google_vouches_only_for_gmail_and_workspace_addresses() {
+        let assurance = |issuer, email: &str, mut claims: Value| {
+            (claims["sub"], claims["email"]) = ("1".into(), email.into());
+            person(issuer, &claims, &claims).unwrap().assurance
+        };
+        let (verified, other) = (serde_json::json!({"email_verified": true}), "https://id.example");
+        assert_eq!(assurance(GOOGLE, "info@shop.example", verified.clone()), Assurance::None);
+        assert_eq!(assurance(GOOGLE, "ada@notgmail.com", verified.clone()), Assurance::None);
+        assert_eq!(assurance(GOOGLE, "Ada@Gmail.com", verified.clone()), Assurance::Authoritative);
+        assert_eq!(assurance(other, "ada@gmail.com", verified), Assurance::Verified);
+        let of_workspace = serde_json::json!({"email_verified": true, "hd": "shop.example"});
+        assert_eq!(assurance(GOOGLE, "info@shop.example", of_workspace), Assurance::Authoritative);
+        assert_eq!(
+            assurance(other, "info@shop.example", serde_json::json!({"xms_edov": "1"})),
+            Assurance::Authoritative
+        );
+        assert_eq!(assurance(other, "info@shop.example", serde_json::json!({"xms_edov": false})), Assurance::None);
     }
 }

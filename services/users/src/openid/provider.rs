@@ -19,6 +19,7 @@ const POLICY: Policy = Policy {
     timeout: Duration::from_secs(6),
     connect_timeout: None,
 };
+const APPLE: &str = "https://appleid.apple.com";
 const MAX_RESPONSE_BYTES: usize = 256 * 1024;
 const DISCOVERY_KEPT: Duration = Duration::from_secs(600);
 /// Anybody can begin a login, so a provider that is down is not asked each time.
@@ -34,6 +35,8 @@ pub(super) struct Endpoints {
     pub userinfo: Option<Url>,
     /// Whether the client's secret goes into the form instead of the `Authorization` header.
     posts_secret: bool,
+    /// The reason why no login could succeed, if the document shows one.
+    obstacle: Option<&'static str>,
 }
 
 struct Discovered {
@@ -81,7 +84,23 @@ impl Provider {
         };
         let methods = document["token_endpoint_auth_methods_supported"].as_array();
         let offers = |name: &str| methods.is_some_and(|methods| methods.iter().any(|method| method == name));
+        let lacks = |list: &str, wanted: &[&str]| {
+            document[list].as_array().is_some_and(|all| !all.iter().any(|it| wanted.iter().any(|name| it == name)))
+        };
+        let obstacles = [
+            (
+                // Apple lists `query`, but refuses it together with the scope `email`.
+                named == APPLE || lacks("response_modes_supported", &["query"]),
+                "the provider returns a login only by form_post, which Prost does not support",
+            ),
+            (lacks("response_types_supported", &["code"]), "the provider does not offer the authorization code flow"),
+            (
+                lacks("id_token_signing_alg_values_supported", &["RS256", "ES256"]),
+                "the provider signs ID tokens with neither RS256 nor ES256",
+            ),
+        ];
         Ok(Endpoints {
+            obstacle: obstacles.into_iter().find_map(|(applies, reason)| applies.then_some(reason)),
             issuer: named.to_owned(),
             authorization: endpoint("authorization_endpoint")?,
             token: endpoint("token_endpoint")?,
@@ -94,6 +113,9 @@ impl Provider {
     /// Checks the provider's keys and the client's secret, and returns the provider's spelling of the issuer.
     pub(super) async fn test(&self, settings: &Settings, redirect_uri: &str) -> Result<String, String> {
         let endpoints = self.discover(&settings.issuer).await?;
+        if let Some(obstacle) = endpoints.obstacle {
+            return Err(obstacle.to_owned());
+        }
         let jwks = self.keys(&endpoints).await?;
         if !jwks["keys"].as_array().into_iter().flatten().any(|key| key["kty"] == "RSA" || key["crv"] == "P-256") {
             return Err("the provider has no key for RS256 or ES256".to_owned());

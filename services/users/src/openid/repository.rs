@@ -12,8 +12,9 @@ use crate::repository::{resets, user, user_columns};
 database::statements! {
     IDENTITY_OWNER = concat!("SELECT ", user_columns!(), " FROM users
         WHERE id = (SELECT user_id FROM identities WHERE issuer = $1 AND subject = $2) AND deleted_at IS NULL");
-    RECORD_LOGIN = "UPDATE identities SET last_login_at = now() WHERE issuer = $1 AND subject = $2 AND user_id = $3";
-    LINK_IDENTITY = "INSERT INTO identities (issuer, subject, user_id) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    IS_PROVEN = "SELECT is_proven FROM identities WHERE issuer = $1 AND subject = $2";
+    RECORD_LOGIN = "UPDATE identities SET last_login_at = now(), is_proven = true WHERE issuer = $1 AND subject = $2 AND user_id = $3";
+    LINK_IDENTITY = "INSERT INTO identities (issuer, subject, user_id, is_proven) VALUES ($1, $2, $3, true) ON CONFLICT DO NOTHING";
     UNLINK_IDENTITIES = "DELETE FROM identities WHERE user_id = $1";
     /// Also converts an imported guest to an account.
     END_PASSWORD = "UPDATE users SET password_hash = '', is_guest = false, username = $2, updated_at = now() WHERE id = $1";
@@ -24,6 +25,11 @@ database::statements! {
 
 pub(super) async fn owner(db: &Connection, person: &Person) -> Result<Option<User>, Error> {
     db.query_opt(IDENTITY_OWNER, &[&person.issuer, &person.subject]).await?.as_ref().map(user).transpose()
+}
+
+/// Returns whether a link is proven; `None` if the identity has none.
+pub(super) async fn is_proven(db: &Connection, person: &Person) -> Result<Option<bool>, Error> {
+    Ok(db.query_opt(IS_PROVEN, &[&person.issuer, &person.subject]).await?.map(|row| row.get("is_proven")))
 }
 
 /// Returns `false` if the identity is not linked to this account.

@@ -43,6 +43,7 @@ impl Provider {
         let router = Router::new()
             .route("/.well-known/openid-configuration", get(discovery))
             .route("/moved/.well-known/openid-configuration", get(discovery))
+            .route("/posting/.well-known/openid-configuration", get(posting_discovery))
             .route("/keys", get(keys))
             .route("/token", post(token))
             .route("/userinfo", get(userinfo))
@@ -57,6 +58,13 @@ impl Provider {
         self.grants.lock().unwrap().insert(code.clone(), (request, claims));
         code
     }
+}
+
+async fn posting_discovery(provider: State<Provider>) -> Json<Value> {
+    let issuer = format!("{}/posting", provider.issuer);
+    let mut document = discovery(provider).await;
+    (document["issuer"], document["response_modes_supported"]) = (json!(issuer), json!(["form_post"]));
+    document
 }
 
 async fn discovery(State(Provider { issuer, .. }): State<Provider>) -> Json<Value> {
@@ -84,7 +92,8 @@ async fn token(State(provider): State<Provider>, headers: HeaderMap, body: Strin
             && request["redirect_uri"] == form["redirect_uri"]
     });
     let Some((request, given)) = grant else {
-        return (StatusCode::BAD_REQUEST, Json(json!({"error": "invalid_grant"})));
+        // As Auth0 does.
+        return (StatusCode::FORBIDDEN, Json(json!({"error": "invalid_grant"})));
     };
     let expiry = chrono::Utc::now().timestamp() + 300;
     let mut claims = json!({"iss": provider.issuer, "aud": CLIENT_ID, "exp": expiry, "nonce": request["nonce"]});

@@ -69,12 +69,12 @@ export function useProviderLogin(onEntered: () => void) {
     return false
   }
 
-  /** Returns whether the login has succeeded or waits for the second factor. */
-  async function complete(totpCode?: string): Promise<boolean> {
-    const { data, error } = await completion.executeMutation({ input: { ...response, totpCode, cartId: cartId.value } })
+  /** Returns whether the login has succeeded or waits for the password or the second factor. */
+  async function complete(totpCode?: string, password?: string): Promise<boolean> {
+    const { data, error } = await completion.executeMutation({ input: { ...response, totpCode, password, cartId: cartId.value } })
     const payload = data?.completeProviderLogin
     response.attempt = payload?.attempt ?? response.attempt
-    const mayRetry = payload ? payload.userErrors.some(({ code }) => code.includes('TOTP')) : Boolean(totpCode)
+    const mayRetry = payload ? payload.userErrors.some(({ code, field }) => /TOTP|^PASSWORD_REQUIRED/.test(code) || field?.at(-1) === 'password') : Boolean(totpCode ?? password)
     if (!enter(payload, error)) return mayRetry
     if (isStaff.value) void offerPassword()
     onEntered()

@@ -248,14 +248,15 @@ test('a login provider is connected, and logs in a shopper with their cart, and 
   await logInAs('grace', `//${new URL(provider.issuer).host}/`)
   await page.waitForURL(`${shop.origin}/`)
 
-  // The admin's address was never verified, so this login ends their password.
+  // The provider's word does not open an account of staff.
   await logInAs('ada', '/console/settings/login')
+  await page.getByText('Enter its password once to link it to Acme ID.').waitFor()
+  await fill(page, { Password: 'not her password' })
+  await press(page, 'Log in')
+  await page.getByText('Incorrect email or password.').waitFor()
+  await fill(page, { Password: PASSWORD })
+  await press(page, 'Log in')
   await page.getByRole('heading', { name: 'Acme ID' }).waitFor()
-  await page.getByText('Your account has no password.').first().waitFor()
-  await page.goto('/account')
-  await fill(page, { 'New password': PASSWORD })
-  await press(page, 'Set a password')
-  await page.getByLabel('Current password').waitFor()
   await leave()
   assert.deepEqual(complaints.filter((complaint) => !complaint.startsWith(`asked for ${provider.issuer}/`)), [])
 })
