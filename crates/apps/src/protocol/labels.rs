@@ -1,7 +1,7 @@
 //! `label.buy`, `label.void` and `tracking.read`.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, Datelike, TimeDelta, Utc};
 use domain::{LabelId, Language, Money, OrderId, ShippingMethodId, Tracking};
 use garde::Validate;
 use openapi::ToSchema;
@@ -84,7 +84,7 @@ pub struct BuyLabel {
     pub callback_url: Option<String>,
 }
 
-/// The units of one line in a parcel.
+/// The units of one line in a parcel, or of one component of a bundle that has no customs data of its own.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LabelItem {
@@ -94,7 +94,8 @@ pub struct LabelItem {
     pub sku: Option<String>,
     /// The number of units.
     pub quantity: u32,
-    /// The value of one unit, after discounts and without tax. A gift has its price before discounts.
+    /// The value of one unit, after discounts and without tax. A gift has its price before discounts, or else
+    /// its regular price.
     #[serde(serialize_with = "Amount::write")]
     #[schema(value_type = Amount)]
     pub unit_value: Money,
@@ -231,7 +232,8 @@ pub struct ReadTracking {
 pub struct TrackingReport {
     /// The parcel's status.
     pub status: Progress,
-    /// When the carrier recorded it, in RFC 3339. Required unless the status is `pending`.
+    /// When the carrier recorded it, in RFC 3339. Required unless the status is `pending`. A time before 2000, or over a
+    /// day ahead, counts as now.
     pub at: Option<DateTime<Utc>>,
     /// The carrier's words, for staff.
     #[schema(max_length = 500)]
@@ -262,7 +264,25 @@ impl TrackingReport {
         let status = reply.get("status").parsed(rule, |text| json::from_value(text.into()).ok())?;
         let at =
             || reply.get("at").parsed("must be a time in RFC 3339", |text| DateTime::parse_from_rfc3339(text).ok());
-        let at = (status != Progress::Pending).then(at).transpose()?.map(|at| at.to_utc());
+        // Apps send the year 1 for an unknown time. Refusing that would lose the status.
+        let now = Utc::now();
+        let plausible = |at: DateTime<Utc>| if at.year() >= 2000 && at <= now + TimeDelta::days(1) { at } else { now };
+        let at = (status != Progress::Pending).then(at).transpose()?.map(|at| plausible(at.to_utc()));
         Ok(TrackingReport { status, at, message: reply.get("message").remark()? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_implausible_tracking_time_counts_as_now() {
+        let read = |at| ReadTracking::read(&serde_json::json!({"status": "delivered", "at": at})).unwrap().at.unwrap();
+        let start = Utc::now();
+        for at in ["0001-01-01T00:00:00+01:00", "1970-01-01T00:00:00Z", "9999-12-31T23:59:59-12:00"] {
+            assert!((start..start + TimeDelta::hours(1)).contains(&read(at)), "{at}");
+        }
+        assert_eq!(read("2026-03-01T10:00:00+01:00").to_rfc3339(), "2026-03-01T09:00:00+00:00");
     }
 }

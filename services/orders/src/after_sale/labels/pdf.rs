@@ -1,6 +1,7 @@
 //! Joins the PDFs of labels.
 
-use hayro_write::hayro_syntax::Pdf;
+pub mod limits;
+
 use hayro_write::pdf_writer::{self, Ref};
 use hayro_write::{ChunkSettings, ExtractionQuery};
 use service::Error;
@@ -12,16 +13,20 @@ pub struct File {
 }
 
 /// Returns one PDF with all pages, each in its own size. A single file is returned as it is, even if it is unreadable.
-pub fn merge(mut files: Vec<File>) -> Result<Vec<u8>, Error> {
+/// It gives up once the result is not `wanted` any more.
+pub fn merge(mut files: Vec<File>, wanted: &dyn Fn() -> bool) -> Result<Vec<u8>, Error> {
     if files.len() == 1 {
         return Ok(files.swap_remove(0).bytes);
     }
     let (mut merged, mut next) = (pdf_writer::Pdf::new(), Ref::new(1));
     let (catalog, root, mut kids, mut total) = (next.bump(), next.bump(), Vec::new(), 0);
     for File { order_number, bytes } in files {
+        if !wanted() {
+            return Err(Error::unavailable("joining the labels took too long"));
+        }
         let message = format!("the PDF of order {order_number} cannot be joined with others; print it alone");
         let unreadable = || Error::conflict("label_not_printable", message.clone());
-        let source = Pdf::new(bytes).map_err(|_| unreadable())?;
+        let source = limits::open(bytes).map_err(|_| unreadable())?;
         let queries = Vec::from_iter((0..source.pages().len()).map(ExtractionQuery::new_page));
         let copy = hayro_write::extract(&source, Box::new(|| next.bump()), ChunkSettings::default(), &queries);
         let copy = copy.map_err(|_| unreadable())?;

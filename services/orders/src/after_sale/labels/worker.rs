@@ -16,6 +16,7 @@ use service::jobs::{Jobs, Next};
 use service::{Caller, Error};
 
 use super::model::Stored;
+use super::pdf::limits::{self, Refusal};
 use super::repository::{self, Release};
 use super::{Labels, lock};
 use crate::after_sale::fulfillments::{self, Checks};
@@ -75,7 +76,9 @@ impl Labels {
             (LabelStatus::Pending, Some(_), ..) => return self.ship(label).await,
             (LabelStatus::Pending, None, Some(request), _) => {
                 let reply = self.call(label, RelayedType::Buy, request.clone()).await?;
-                read::<BuyLabel>(reply)?.map_or(Finding::Unknowable, Finding::Purchase)
+                let purchase = read::<BuyLabel>(reply)?;
+                let checked = tokio::task::spawn_blocking(|| purchase.map(without_large_files)).await;
+                checked.map_err(Error::internal)?.map_or(Finding::Unknowable, Finding::Purchase)
             }
             (LabelStatus::Pending, None, None, _) => Finding::Unknowable,
             (LabelStatus::Voiding, Some(reference), ..) => {
@@ -139,6 +142,17 @@ fn read<R: Standalone>(reply: Option<Value>) -> Result<Option<R::Reply>, Error> 
     reply.map(|reply| R::read(&reply)).transpose().map_err(Error::internal)
 }
 
+/// Empties the PDFs of a label if one of them exceeds the limits. One that is only unreadable can be printed alone.
+fn without_large_files(mut purchase: LabelPurchase) -> LabelPurchase {
+    let is_large = |file: &Vec<u8>| limits::open(file.clone()).is_err_and(|refusal| refusal == Refusal::TooLarge);
+    if let LabelPurchase::Bought { pdf, customs_pdf, .. } = &mut purchase
+        && (is_large(pdf) || customs_pdf.iter().any(is_large))
+    {
+        (*pdf, *customs_pdf) = (Vec::new(), None);
+    }
+    purchase
+}
+
 /// Applies a finding, unless the label has moved on since it was `leased`.
 async fn apply(
     tx: &Transaction,
@@ -160,9 +174,12 @@ async fn apply(
         ) if is_unsold => {
             (label.status, label.reference, label.tracking, label.cost) =
                 (Pending, Some(reference), Some(tracking), cost);
-            if test != label.plan.test {
-                label.status = Voiding;
-                label.message = Some("The app's test mode differs from its provider's.".to_owned());
+            let flaws = [
+                (test != label.plan.test, "The app's test mode differs from its provider's."),
+                (pdf.is_empty(), "The app's PDF has more than 50 pages, or unpacks to more than 8 MB."),
+            ];
+            if let Some((_, flaw)) = flaws.into_iter().find(|(applies, _)| *applies) {
+                (label.status, label.message) = (Voiding, Some(flaw.to_owned()));
             }
             repository::save_files(tx, &label, &pdf, customs_pdf.as_deref()).await?;
         }

@@ -1,0 +1,2 @@
+-- The repaired times are valid in every release.
+SELECT;
