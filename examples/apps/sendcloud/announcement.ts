@@ -26,6 +26,9 @@ export function announcement(request: BuyLabel, options: Map<string, string>) {
   const option = optionOf(request, options)
   const export_type = request.recipient.company ? 'commercial_b2b' : 'commercial_b2c'
   const customs = { invoice_number: request.orderNumber, export_reason: 'commercial_goods', export_type }
+  // Under the Windsor Framework, carriers declare the contents of parcels from Great Britain to Northern Ireland.
+  const entersNorthernIreland = request.sender.countryCode === 'GB' && !inNorthernIreland(request.sender) && inNorthernIreland(request.recipient)
+  const parcel_items = request.needsCustoms ? request.items.map(customsItem) : entersNorthernIreland ? request.items.map((item) => describedItem(item, request)) : undefined
   const weight = { value: (request.weightGrams / 1000).toFixed(3), unit: 'kg' }
   return {
     order_number: request.orderNumber,
@@ -34,7 +37,7 @@ export function announcement(request: BuyLabel, options: Map<string, string>) {
     ship_with: { type: 'shipping_option_code', properties: { shipping_option_code: request.test ? TEST_OPTION : option } },
     label_details: { mime_type: 'application/pdf', dpi: 72 },
     customs_information: request.needsCustoms ? customs : undefined,
-    parcels: [{ weight, parcel_items: request.needsCustoms ? request.items.map(customsItem) : undefined }],
+    parcels: [{ weight, parcel_items }],
   }
 }
 
@@ -72,20 +75,33 @@ function addressOf(address: Address, english: string, german: string) {
   }
 }
 
-function customsItem({ name, sku, quantity, unitValue, weightGrams, tariffCode, originCountry }: Item) {
+const inNorthernIreland = ({ countryCode, postalCode }: Address) => countryCode === 'GB' && /^\s*BT/i.test(postalCode ?? '')
+
+function customsItem(item: Item) {
+  const { name, weightGrams, tariffCode, originCountry } = item
   if (!weightGrams || !tariffCode || !originCountry) {
     throw new Refusal(
       `Customs need the weight, tariff code and origin of "${name}". If it is not a product, buy the label in Sendcloud, and ship the order by hand.`,
       `Der Zoll braucht Gewicht, Zolltarifnummer und Ursprung von "${name}". Ist es kein Produkt, kaufen Sie das Etikett in Sendcloud und versenden Sie von Hand.`,
     )
   }
+  return parcelItem(item, weightGrams)
+}
+
+/** An item needs a weight. One without it gets the average of the parcel's units. */
+function describedItem(item: Item, { weightGrams, items }: BuyLabel) {
+  const units = items.reduce((sum, { quantity }) => sum + quantity, 0)
+  return parcelItem(item, item.weightGrams ?? Math.max(1, Math.floor(weightGrams / units)))
+}
+
+function parcelItem({ name, sku, quantity, unitValue, tariffCode, originCountry }: Item, weightGrams: number) {
   return {
     description: [...name].slice(0, 255).join(''),
     sku: sku ?? undefined,
     quantity,
     weight: { value: weightGrams / 1000, unit: 'kg' },
     price: { value: unitValue.amount, currency: unitValue.currencyCode },
-    hs_code: tariffCode,
-    origin_country: originCountry,
+    hs_code: tariffCode ?? undefined,
+    origin_country: originCountry ?? undefined,
   }
 }

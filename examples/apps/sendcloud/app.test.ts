@@ -55,6 +55,10 @@ test('finds the house number', () => {
     'DE|Am Hof 5 Hinterhaus|': 'Am Hof|5|Hinterhaus',
     'DE|Straße des 17. Juni 135-137|': 'Straße des 17. Juni|135-137|',
     'DE|Straße des 17. Juni|': 'Straße des 17. Juni||',
+    'DE|Probeweg 1 1/3|': 'Probeweg|1 1/3|',
+    'DE|Am Hof 12 1/2 a|': 'Am Hof|12 1/2 a|',
+    'DE|Am Hof 12½|': 'Am Hof|12½|',
+    'US|350 1/2 Elm Street|': 'Elm Street|350 1/2|',
     'DE|Q7 24|': 'Q7|24|',
     'DE|12 Main Street|': 'Main Street|12|',
     'DE|Am Hof|Nr. 7b': 'Am Hof|7b|',
@@ -131,6 +135,15 @@ test('an export declares its items, and has customs documents', async () => {
   assert.match(atob(customsPdf), /customs-declaration/)
   assert.equal(attempts()[0]?.to_address.state_province_code, 'US-NY')
   assert.match(JSON.stringify(attempts()), /"quantity":2,"weight":{"value":0.4,"unit":"kg"},"price":{"value":"9.50","currency":"EUR"},"hs_code":"691200"/)
+})
+
+test('a parcel from Great Britain to Northern Ireland lists its items', async () => {
+  const sender = { ...home, countryCode: 'GB', postalCode: 'SW1A 1AA' }
+  for (const [postalCode, isListed] of [['BT1 1AA', true], ['B1 1AA', false]] as const) {
+    const { buy, attempts } = label()
+    await buy({ ...to({ countryCode: 'GB', postalCode }), sender, items: [{ ...mug, weightGrams: null, tariffCode: null }] })
+    assert.equal(JSON.stringify(attempts()).includes('"quantity":2,"weight":{"value":0.475,"unit":"kg"},"price":{"value":"9.50"'), isListed)
+  }
 })
 
 test('a label is voided at once or from the queue, until the carrier has it', async () => {
