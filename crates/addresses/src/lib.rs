@@ -8,4 +8,4 @@ mod vat_area;
 
 pub use countries::{Country, Field, Region, countries, country};
 pub use layout::{Parts, format};
-pub use vat_area::{EU_STATES, NORTHERN_IRELAND, VatArea};
+pub use vat_area::{EU_STATES, NORTHERN_IRELAND, VatArea, island_rates};

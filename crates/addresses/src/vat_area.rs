@@ -96,6 +96,17 @@ impl VatArea {
     }
 }
 
+/// Returns the VAT rates of Madeira or the Azores, in percent, each after the mainland's rate that it replaces.
+pub fn island_rates(country: &str, postal_code: Option<&str>, region: Option<&str>) -> Option<[(u32, u32); 3]> {
+    let (postal_code, region) = (key(postal_code), key(region));
+    let (digits, region) = (postal_code.trim_start_matches("PT").as_bytes(), region.trim_start_matches("PT"));
+    match (country, digits, region) {
+        ("PT", [b'9', b'0'..=b'4', ..], _) | ("PT", [], "30" | "MADEIRA") => Some([(23, 22), (13, 12), (6, 4)]),
+        ("PT", [b'9', ..], _) | ("PT", [], "20" | "AÇORES" | "AZORES") => Some([(23, 16), (13, 9), (6, 4)]),
+        _ => None,
+    }
+}
+
 fn key(text: Option<&str>) -> String {
     text.unwrap_or_default().chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_uppercase).collect()
 }

@@ -25,6 +25,8 @@ pub struct Taxation<'a> {
     percent: Percent,
     /// Places whose rates come first, if the merchant has set any of at most this extent.
     explicit: Vec<(Place, Extent)>,
+    /// Lower rates that replace those of the mainland, in percent.
+    island_rates: Option<[(u32, u32); 3]>,
     rule: Rule,
     /// Set if the buyer accounts for the VAT. The rates are still a consumer's, which the prices may include.
     pub reverse_charge: Option<ReverseCharge>,
@@ -125,7 +127,13 @@ impl<'a> Taxation<'a> {
                     taxation.place.country_code = Region::FR;
                 }
             }
-            _ => {}
+            // Within Portugal, the rates are those of the place from which the goods leave.
+            _ if tariff.shop.seller.country_code.as_deref() == Some("PT") => {}
+            _ => {
+                let Place { country_code, postal_code, region_code, .. } = place;
+                taxation.island_rates =
+                    addresses::island_rates(&country_code.to_string(), postal_code.as_deref(), region_code.as_deref());
+            }
         }
         taxation
     }
@@ -138,6 +146,7 @@ impl<'a> Taxation<'a> {
             place: place.clone(),
             percent: zone.destination.rate.tax_percent,
             explicit: Vec::new(),
+            island_rates: None,
             rule: Rule::Destination,
             reverse_charge: None,
             owed_to: None,
@@ -182,8 +191,7 @@ impl<'a> Taxation<'a> {
     pub fn rates_with(&self, class: Option<&str>, of_app: Option<LineRates>) -> LineRates {
         let explicit = self.explicit.iter().find_map(|(place, extent)| self.taxes.rates_within(place, class, *extent));
         let is_export = self.rule == Rule::Export && explicit.is_none();
-        let (goods, shipping) =
-            of_app.or(explicit).unwrap_or_else(|| self.taxes.rates(&self.place, class, self.percent));
+        let (goods, shipping) = of_app.or(explicit).unwrap_or_else(|| self.table_rates(class));
         let stated = |rate| AppliedRate { home_vat: self.rule == Rule::Home, ..self.zone.explain(rate) };
         let goods = stated(goods);
         match goods.category {
@@ -192,6 +200,26 @@ impl<'a> Taxation<'a> {
             }
             _ => (goods, shipping.map(stated)),
         }
+    }
+
+    /// The merchant's own rate for an island wins.
+    fn table_rates(&self, class: Option<&str>) -> LineRates {
+        let (goods, shipping) = self.taxes.rates(&self.place, class, self.percent);
+        let has_own = || self.taxes.rates_within(&self.place, class, Extent::Local).is_some();
+        let Some(rates) = self.island_rates.filter(|_| !has_own()) else { return (goods, shipping) };
+        let lowered = |rate: AppliedRate| {
+            let percents =
+                rates.map(|(mainland, island)| [mainland, island].map(|it| Percent::from_thousandths(it * 1000)));
+            match percents.into_iter().find(|[mainland, _]| *mainland == Some(rate.percent)) {
+                // A name such as "IVA 23" would now be wrong.
+                Some([_, Some(percent)]) => {
+                    let name = rate.name.filter(|name| !name.contains(|c: char| c.is_ascii_digit()));
+                    AppliedRate { name, ..AppliedRate::plain(percent) }
+                }
+                _ => rate,
+            }
+        };
+        (lowered(goods), shipping.map(lowered))
     }
 
     /// A territory with a country code can have rates and a zone of its own.

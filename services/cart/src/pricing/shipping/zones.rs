@@ -9,8 +9,8 @@ use cart_client::taxes::{self, Place};
 use cart_client::{Destination, Rate, Region};
 use chrono::DateTime;
 use domain::{
-    AppliedRate, ChosenShipping, Currency, Money, Percent, ShippingMethodId, TaxCategory, TaxRate, TaxRegion,
-    tax_class_key,
+    AppliedRate, ChosenShipping, Currency, Money, Percent, STANDARD_TAX_CLASS, ShippingMethodId, TaxCategory, TaxRate,
+    TaxRegion, ZERO_TAX_CLASS, tax_class_key,
 };
 use service::Error;
 use uuid::Uuid;
@@ -205,7 +205,8 @@ pub fn shipping_method_unavailable() -> Error {
     )
 }
 
-/// Warns of rates that no shipping zone covers, and of a rate that replaces a zone's but seems meant to add to it.
+/// Warns of rates that no shipping zone covers, of a rate that replaces a zone's but seems meant to add to it, and of a tax
+/// class that has the standard rate in other countries.
 pub fn tax_warnings(table: &TaxTable, rates: &[taxes::TaxRate], zones: &[Zone]) -> Vec<String> {
     if zones.is_empty() {
         return vec!["the shop has no shipping zones, so it charges no tax; add a zone".to_owned()];
@@ -230,5 +231,21 @@ pub fn tax_warnings(table: &TaxTable, rates: &[taxes::TaxRate], zones: &[Zone]) 
             rate.country_code.as_deref().unwrap_or("every country")
         ))
     });
-    uncovered.into_iter().chain(replacing).collect()
+    let classes = BTreeSet::from_iter(rates.iter().map(|rate| rate.tax_class.as_str()));
+    let gaps =
+        classes.into_iter().filter(|class| ![STANDARD_TAX_CLASS, ZERO_TAX_CLASS].contains(class)).filter_map(|class| {
+            let has_rate = |code: &String| {
+                table
+                    .all()
+                    .iter()
+                    .any(|it| it.tax_class == class && it.country_code.as_ref().is_none_or(|own| own == code))
+            };
+            let taxed = zones.iter().map(|zone| &zone.destination).filter(|it| it.rate.tax_percent != Percent::ZERO);
+            let countries =
+                taxed.filter(|it| it.country_code != Region::Elsewhere).map(|it| it.country_code.to_string());
+            let lacking = Vec::from_iter(BTreeSet::from_iter(countries.filter(|code| !has_rate(code)))).join(", ");
+            (!lacking.is_empty())
+                .then(|| format!("{class} has no rate for {lacking}, so sales taxed there get the standard rate"))
+        });
+    uncovered.into_iter().chain(replacing).chain(gaps).collect()
 }

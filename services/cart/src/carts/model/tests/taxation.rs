@@ -118,6 +118,22 @@ fn a_foreign_business_pays_no_vat_on_goods_for_any_other_member_state() {
 }
 
 #[test]
+fn madeira_and_the_azores_have_their_own_rates_unless_the_seller_is_in_portugal() {
+    let mut sale = Sale::new();
+    sale.add_zone("PT", "23");
+    let rates = |sale: &Sale| {
+        ["1100-148", "9000-001", "9400-001", "9500-001"]
+            .map(|code| sale.to(&format!("PT {code}")).replace("120.00 ", ""))
+    };
+    assert_eq!(rates(&sale), ["S23 PT", "S22 PT", "S22 PT", "S16 PT"]);
+    sale.product(1).tax_class = Some("reduced".to_owned());
+    sale.set_taxes("PT,,,,6,IVA,1,0,1,reduced\nPT,,95*,,5,IVA,1,0,1,reduced\n");
+    assert_eq!(rates(&sale), ["S6 PT", "S4 PT", "S4 PT", "S5 PT"], "an own rate wins");
+    sale.shop.seller.country_code = Some("PT".to_owned());
+    assert_eq!(rates(&sale)[1], "S6 PT");
+}
+
+#[test]
 fn services_are_reverse_charged_beside_a_pickup_but_not_for_northern_ireland() {
     let mut sale = Sale::new();
     sale.cart.add(&product(2, 11_900), 1, &[]).unwrap();
