@@ -59,3 +59,18 @@ it('moves the exclusions with an edit, and warns of a place without a method', a
   await vi.waitFor(() => expect(onDone).toHaveBeenCalledOnce())
   expect(sent).toMatchObject([{ postalCodes: ['07*', '38*'] }, { id: 'Standard', excludedPostalCodes: ['07*', '51*', '38*'] }])
 })
+
+it.each([
+  ['3.90', ['07*']],
+  ['19.00', []],
+])('closes a new method of %s to the islands if it is cheaper than theirs', async (price, excludedPostalCodes) => {
+  const local = methodOf('Same day', '9.90', { postalCodes: ['28*'] })
+  const methods = [methodOf('Standard', '4.90', { excludedPostalCodes: ['07*'] }), methodOf('Islands', '14.90', { postalCodes: ['07*'] }), local]
+  const { page, sent, onDone, save } = open(null, methods)
+  await page.get('[name=name]').setValue('Economy')
+  await page.get('[name=price]').setValue(price)
+  expect(page.text()).toContain('Don’t offer this method in the places of “Islands”')
+  await save()
+  await vi.waitFor(() => expect(onDone).toHaveBeenCalledOnce())
+  expect(sent).toMatchObject([{ name: 'Economy', excludedPostalCodes }])
+})

@@ -61,17 +61,36 @@ const errors = computed(() =>
   ),
 )
 
-const input = computed(() => methodInputOf(form, currency.value))
+const entered = computed(() => methodInputOf(form, currency.value))
 const others = computed(() => props.methods.filter((other) => other.id !== id.value && !other.pickup))
+const ticked = reactive<Record<string, boolean>>({})
+const undercuts = (method: { price?: { amount: string } | null; freeFrom?: unknown }, other: typeof method) =>
+  Number(method.freeFrom ? 0 : method.price?.amount) < Number(other.price?.amount)
+
+/** The limited methods in whose places this one would be offered too. */
+const overlapped = computed(() =>
+  isLimited(entered.value) || entered.value.pickup
+    ? []
+    : others.value.filter((it) => isLimited(it) && !avoids(entered.value, it)),
+)
+/** By default, a method that becomes the cheaper one leaves the places that other methods leave. */
+function isLeft(limited: Method) {
+  const isNewlyCheaper = undercuts(entered.value, limited) && !(props.method && undercuts(props.method, limited))
+  return ticked[limited.id] ?? (isNewlyCheaper && others.value.some((it) => avoids(it, limited)))
+}
+const input = computed(() =>
+  overlapped.value
+    .filter(isLeft)
+    .reduce((method, limited) => ({ ...method, ...exclusionsOf(method, null, limited, []) }), entered.value),
+)
 /** The methods that customers in this method's places could choose instead. */
 const rivals = computed(() =>
   isLimited(input.value) && !input.value.pickup ? others.value.filter((it) => !isLimited(it)) : [],
 )
-const ticked = reactive<Record<string, boolean>>({})
 
 /** By default, saved exclusions follow this method's places, and new places are closed to cheaper methods. */
 function isClosed(other: Method) {
-  const isCheaper = Number(other.freeFrom ? 0 : other.price.amount) < Number(input.value.price?.amount)
+  const isCheaper = undercuts(other, input.value)
   return ticked[other.id] ?? (props.method && isLimited(props.method) ? avoids(other, props.method) : isCheaper)
 }
 
@@ -185,6 +204,13 @@ async function submit() {
         />
       </div>
     </template>
+    <UCheckbox
+      v-for="limited in overlapped"
+      :key="limited.id"
+      :model-value="isLeft(limited)"
+      :label="$t('consoleDestinations.places.leave', [limited.name ?? $t('consoleDestinations.method.standard')])"
+      @update:model-value="ticked[limited.id] = $event === true"
+    />
     <details :open="hadPlaces" class="open:space-y-3">
       <summary class="w-fit cursor-pointer py-1 text-sm font-medium text-highlighted">
         {{ $t('consoleDestinations.places.title') }}
