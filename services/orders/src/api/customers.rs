@@ -92,7 +92,7 @@ impl CustomersApi for Customers {
                 let id = match email {
                     Some(email) => {
                         drafts::repository::readdress(tx, &customer.email, &users, &email).await?;
-                        projection::change_email(tx, customer.id, &email).await?
+                        projection::readdress(tx, customer.id, &email).await?
                     }
                     None => customer.id,
                 };

@@ -15,6 +15,7 @@ async fn another_system_follows_customers_and_stores_its_ids() {
     metadata_is_set_by_the_id_of_the_record_with_or_without_an_account(&desk).await;
     Box::pin(super::fields::values_are_checked_and_shown_by_label(&mut desk)).await;
     Box::pin(super::draft_webhooks::each_change_of_a_draft_reaches_a_webhook(&desk)).await;
+    consent_does_not_follow_a_new_address(&desk).await;
 }
 
 /// Waits until a webhook's log has exactly these events after its first `seen`. Returns the data of the last.
@@ -57,6 +58,29 @@ async fn each_change_of_consent_reaches_a_webhook(desk: &mut Desk) {
     assert_eq!(next_events(desk, &webhook, seen, &["customer.deleted"]).await, json!({"id": id, "deleted": true}));
     let log = json!(desk.list(&format!("webhookDeliveries(webhookId: {webhook})"), "payload").await);
     assert!(!log.to_string().contains(EMAIL), "{log}");
+}
+
+async fn consent_does_not_follow_a_new_address(desk: &Desk) {
+    let (admin, public) = (&desk.admin, desk.shop.client());
+    let input = json!({"email": "noor@example.com", "username": "noor", "password": "a long enough password"});
+    let account = public.mutate("RegisterUser", "token user { id }", input).await;
+    let (id, noor) = (&account["user"]["id"], public.with_token(account["token"].as_str().expect("a token")));
+    for (client, mutation, email) in
+        [(&noor, "UpdateProfile", "noor@example.org"), (admin, "UpdateCustomer", "noor@example.net")]
+    {
+        let subscribe = || admin.try_mutate("UpdateCustomer", "", json!({"id": id, "newsletterConsent": true}));
+        eventually(SOON, subscribe).await;
+        let input = match mutation {
+            "UpdateCustomer" => json!({"id": id, "email": email}),
+            _ => json!({"email": email, "currentPassword": "a long enough password"}),
+        };
+        client.mutate(mutation, "", input).await;
+        let moved = eventually(SOON, || async {
+            let customer = desk.get(&format!("customer(id: {id}) {{ email newsletterConsentAt }}")).await;
+            if customer["email"] == email { Ok(customer) } else { Err(customer.to_string()) }
+        });
+        assert_eq!(moved.await["newsletterConsentAt"], Value::Null, "{mutation}");
+    }
 }
 
 async fn metadata_is_set_by_the_id_of_the_record_with_or_without_an_account(desk: &Desk) {

@@ -86,10 +86,13 @@ database::statements! {
                                 FROM customer_users u WHERE u.customer_id = c.id) END
                 FROM placed)
         WHERE id = ANY ($1)";
-    /// Otherwise the consent in a moved user's old orders would count again.
-    KEEP_WITHDRAWAL = "UPDATE customers c SET consent = false, consent_set_at = earlier.consent_set_at FROM customers earlier
-        WHERE c.id = ANY ($2) AND earlier.id = $1 AND NOT earlier.consent AND c.consent_at IS NULL
-          AND earlier.consent_set_at > coalesce(c.consent_set_at, '-infinity')";
+    IS_SUBSCRIBED = "SELECT FROM customers WHERE lower(email COLLATE \"C\") = lower($1 COLLATE \"C\") AND consent_at IS NOT NULL";
+    /// The time also keeps the consent in earlier orders from counting. With `$3`, the record that an imported guest
+    /// comes from, the old shop's consent for the new address still counts, unless the customer has chosen in Prost.
+    END_CONSENT = "UPDATE customers SET consent_set_at = greatest(consent_set_at, coalesce($2, now())),
+            consent = CASE WHEN $3::uuid IS NULL OR consent IS NOT NULL
+                OR NOT (SELECT consent FROM customers WHERE id = $3) THEN false END
+        WHERE id = ANY ($1)";
     RENAME = "UPDATE customers SET email = $2 WHERE id = $1";
     MOVE_USERS = "UPDATE customer_users SET customer_id = $2 WHERE customer_id = $1";
     MERGE = "WITH gone AS (DELETE FROM customers WHERE id = $1 RETURNING *),
@@ -176,14 +179,33 @@ pub async fn apply(tx: &Transaction, batch: Batch, mut users: Vec<User>) -> Resu
     refresh(tx, &changed).await
 }
 
-/// Moves a user to their new address. A record that is only theirs goes with them, with what staff entered.
+/// Moves a user to their new address. A record that is only theirs goes with them, with what staff entered. Their
+/// newsletter consent does not, since nobody has confirmed it for that address.
 async fn follow_user(tx: &Transaction, user: &User, from: CustomerId) -> Result<Vec<CustomerId>, Error> {
+    let has_own_consent = is_subscribed(tx, &user.email).await?;
     if let Some(row) = tx.query_opt(OWN_RECORD, &[&user.id]).await? {
         change_email(tx, row.get("id"), &user.email).await?;
     }
     let linked = link(tx, std::slice::from_ref(user)).await?;
-    tx.execute(KEEP_WITHDRAWAL, &[&from, &linked]).await?;
+    if !has_own_consent {
+        tx.execute(END_CONSENT, &[&linked, &Some(user.updated_at), &user.is_guest.then_some(from)]).await?;
+    }
     Ok(linked)
+}
+
+/// Like [`change_email`], without taking the newsletter consent along.
+pub async fn readdress(tx: &Transaction, id: CustomerId, email: &str) -> Result<CustomerId, Error> {
+    let has_own_consent = is_subscribed(tx, email).await?;
+    let moved = change_email(tx, id, email).await?;
+    if !has_own_consent {
+        tx.execute(END_CONSENT, &[&[moved].as_slice(), &None::<DateTime<Utc>>, &None::<CustomerId>]).await?;
+        refresh(tx, &[moved]).await?;
+    }
+    Ok(moved)
+}
+
+async fn is_subscribed(tx: &Transaction, email: &str) -> Result<bool, Error> {
+    Ok(tx.query_opt(IS_SUBSCRIBED, &[&email]).await?.is_some())
 }
 
 /// Links users to the records of their addresses, which it creates if necessary. Returns those records.
