@@ -188,6 +188,19 @@ async fn plurals_joined_words_codes_and_swapped_letters_find_the_product_first()
 }
 
 #[tokio::test]
+async fn a_barcode_is_found_with_any_leading_zeros() {
+    let shop = Shop::without_consumers().await;
+    for (name, barcode) in [("Mug", "0012345678905"), ("Cup", "036000291452")] {
+        shop.create(CreateProduct { name: name.into(), barcode: Some(barcode.into()), ..new_product(name, 1) }).await;
+    }
+    for (text, name) in
+        [("012345678905", "Mug"), ("12345678905", "Mug"), ("\"00012345678905\"", "Mug"), ("0036000291452", "Cup")]
+    {
+        assert_eq!(search(&shop, text_filter(text)).await, [name], "{text}");
+    }
+}
+
+#[tokio::test]
 async fn translations_are_searched_like_stored_texts() {
     let shop = Shop::without_consumers().await;
     let options = vec![products_client::ProductOption::new("Colour", "Red")];

@@ -61,6 +61,14 @@ fn phrase(tokens: &str, flags: &str) -> String {
     tokens.split(' ').map(|token| format!("'{token}'{flags}")).collect::<Vec<_>>().join(" <-> ")
 }
 
+/// Scanners and spreadsheets add and remove the leading zeros of a GTIN, which has 8 to 14 digits.
+fn barcode_spellings(tokens: &str) -> Vec<String> {
+    let digits = tokens.trim_start_matches('0');
+    let is_barcode =
+        (7..=14).contains(&tokens.len()) && digits.len() > 5 && digits.bytes().all(|it| it.is_ascii_digit());
+    (digits.len().max(7)..=14).filter(|_| is_barcode).map(|width| format!("{digits:0>width$}")).collect()
+}
+
 fn join(queries: impl Iterator<Item = impl std::fmt::Display>, operator: &str) -> String {
     queries.map(|query| format!("({query})")).collect::<Vec<_>>().join(operator)
 }
@@ -109,6 +117,7 @@ impl Terms {
                 literal.exact.extend(literals);
                 // Without a letter, 1.5 would become 15.
                 literal.exact.extend(tokens.contains(char::is_alphabetic).then(|| phrase(&literal.text, "")));
+                literal.exact.extend(barcode_spellings(&tokens).iter().map(|code| phrase(code, "")));
                 list.push(literal);
             }
         }

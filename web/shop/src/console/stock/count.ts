@@ -31,12 +31,12 @@ export const countedOf = ({ text }: Entry) => readInteger(text, 0, MAX_UNITS)
 
 export const signed = (change: number) => (change > 0 ? `+${change}` : change < 0 ? `−${-change}` : '0')
 
-/** A scanner may add a zero to a 12-digit UPC, or drop it from a 13-digit EAN. */
-export const spellings = (code: string) => (/^0?\d{12}$/.test(code) ? [code.slice(-12), `0${code.slice(-12)}`] : [code])
+/** Scanners and spreadsheets add and remove the leading zeros of a barcode. */
+const withoutZeros = (code: string) => code.replace(/^0+(?=\d{6,14}$)/, '')
 
 /** The variants that have this SKU or barcode, each once. */
 export function withCode(variants: readonly Variant[], code: string): Variant[] {
-  const matches = variants.filter(({ sku, barcode }) => sku === code || spellings(code).includes(barcode ?? ''))
+  const matches = variants.filter(({ sku, barcode }) => sku === code || (barcode && withoutZeros(barcode) === withoutZeros(code)))
   return [...new Map(matches.map((variant) => [variant.id, variant])).values()]
 }
 

@@ -2,7 +2,7 @@ import { computed, reactive, ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useAction } from '@/graphql/useAction'
 import { useReading } from '../parts/data/useReading'
-import { countedOf, levelAt, spellings, whyUncounted, withCode } from './count'
+import { countedOf, levelAt, whyUncounted, withCode } from './count'
 import type { Entry, Variant } from './count'
 import { CountStockMutation, StockBySkuQuery, StockListQuery } from './documents'
 import type { ShortOrderFields } from './documents'
@@ -81,10 +81,10 @@ export function useScan(count: Count) {
 
   async function find(code: string) {
     // The quotes keep a hyphen or the word "or" from being read as an operator.
-    const phrases = spellings(code).map((text) => `"${text.replaceAll('"', ' ')}"`)
+    const q = `"${code.replaceAll('"', ' ')}"`
     const [bySku, byText] = await Promise.all([
       read(StockBySkuQuery, { skus: [code] }),
-      read(StockListQuery, { first: 50, filter: { q: phrases.join(' or '), includeDrafts: true } }),
+      read(StockListQuery, { first: 50, filter: { q, includeDrafts: true } }),
     ])
     return withCode([...bySku.productsBySku.flatMap((variant) => variant ?? []), ...byText.products.edges.map(({ node }) => node)], code)
   }
