@@ -310,6 +310,11 @@ impl Seller {
 }
 
 impl Seller {
+    /// Returns whether the seller is in the EU, whose consumer law also covers the territories outside its VAT area.
+    pub fn is_in_eu(&self) -> bool {
+        self.country_code.as_deref().is_some_and(|code| addresses::EU_STATES.contains(&code))
+    }
+
     /// Returns the standing of the seller's address under the EU's VAT rules.
     pub fn vat_area(&self) -> addresses::VatArea {
         let country = self.country_code.as_deref().unwrap_or_default();

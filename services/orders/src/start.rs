@@ -157,11 +157,16 @@ pub fn start(host: &Host, config: OrdersConfig, clients: &Clients, mailer: Arc<M
 }
 
 fn problems(orders: Arc<Orders>) -> Vec<Source> {
-    let (database, sales) = (orders.database.clone(), DistanceSales::new(orders));
+    let (database, sales) = (orders.database.clone(), DistanceSales::new(orders.clone()));
     vec![
         Source::new(Kind::OrdersStuck, database.clone(), stuck),
         Source::new(Kind::CheckoutsFailing, database, stalled),
         Source::new(Kind::VatThresholdPassed, sales.clone(), DistanceSales::passed),
         Source::new(Kind::VatThresholdNear, sales, DistanceSales::near),
+        Source::new(Kind::WithdrawalFormOff, orders, |orders| async move {
+            let shop = orders.config.shop.get();
+            let is_missing = shop.live && shop.seller.is_in_eu() && !shop.withdrawal_form;
+            Ok(is_missing.then(|| "the seller is in the EU, and `withdrawalForm` is false".to_owned()))
+        }),
     ]
 }

@@ -47,6 +47,12 @@ fn warnings_name_the_unfinished_steps() {
     let given = Some("given".to_owned());
     let seller = Seller { line1: given.clone(), country_code: given.clone(), email: given, ..Seller::default() };
     let shop = Shop { name: "Teahouse".to_owned(), seller, ..Shop::default() };
+    let in_eu = Shop { seller: Seller { country_code: Some("DE".to_owned()), ..shop.seller.clone() }, ..shop.clone() };
+    let asks_for_form = |shop: &Shop| codes(&demo, shop).iter().any(|code| code == "WITHDRAWAL_FORM");
+    assert_eq!(
+        [&shop, &in_eu, &Shop { withdrawal_form: true, ..in_eu.clone() }].map(asks_for_form),
+        [false, true, false]
+    );
     let ready = |live_key| Facts {
         accounts: Some(SetupStatus { sends_email: true, has_own_admin: true, has_backups: Some(true), ..accounts }),
         demo_variants: Some(0),

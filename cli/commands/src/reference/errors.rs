@@ -151,7 +151,7 @@ const MCP_VALUES: [&str; 19] = [
 ];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.
-const NOT_GRAPHQL_ERRORS: [&str; 41] = [
+const NOT_GRAPHQL_ERRORS: [&str; 42] = [
     "ADMIN",
     "_READ",
     "_WRITE",
@@ -193,6 +193,7 @@ const NOT_GRAPHQL_ERRORS: [&str; 41] = [
     "SHOP_DETAILS",
     "STRIPE_TEST_KEY",
     "TEST_ORDERS",
+    "WITHDRAWAL_FORM",
 ];
 
 /// Meanings of the failure codes.

@@ -51,6 +51,8 @@ pub enum Kind {
     InvoiceRateMissing,
     /// Advice: a live shop has no scheduled backups.
     BackupsOff,
+    /// Advice: a live shop in the EU does not offer the withdrawal form.
+    WithdrawalFormOff,
     /// Advice: an upgraded shop still has unencrypted secrets.
     SecretsUnencrypted,
     /// A kind that a newer release reports during an upgrade.
@@ -80,7 +82,14 @@ impl Kind {
 
     /// Whether the problem sends an alert and fails `/health/shop`. The others are advice.
     pub fn is_urgent(self) -> bool {
-        !matches!(self, Kind::VatThresholdNear | Kind::InvoiceRateMissing | Kind::BackupsOff | Kind::SecretsUnencrypted)
+        !matches!(
+            self,
+            Kind::VatThresholdNear
+                | Kind::InvoiceRateMissing
+                | Kind::BackupsOff
+                | Kind::WithdrawalFormOff
+                | Kind::SecretsUnencrypted
+        )
     }
 
     /// Returns the texts in German, or else in English.
@@ -99,6 +108,10 @@ impl Kind {
                 "Checkouts are failing",
                 "Check the server's disk space and log, and your payment provider's status page. Then place an \
                  order yourself.",
+            ),
+            Kind::WithdrawalFormOff => (
+                "The withdrawal form is off",
+                "EU law requires it of online shops that sell to consumers. Turn it on under Settings > Returns.",
             ),
             Kind::NoPaymentMethod => (
                 "Customers have no way to pay",
@@ -218,6 +231,11 @@ impl Kind {
                 "Bestellungen schlagen fehl",
                 "Prüfen Sie Speicherplatz und Protokoll des Servers sowie die Statusseite Ihres Zahlungsanbieters. \
                  Bestellen Sie dann selbst zur Probe.",
+            ),
+            Kind::WithdrawalFormOff => (
+                "Das Widerrufsformular ist ausgeschaltet",
+                "Das EU-Recht verlangt es von Onlineshops, die an Verbraucher verkaufen. Schalten Sie es in den \
+                 Einstellungen ein.",
             ),
             Kind::NoPaymentMethod => (
                 "Kunden können nicht bezahlen",

@@ -33,6 +33,8 @@ pub enum SetupStepKind {
     Email,
     /// Terms, a privacy policy and a returns policy are published.
     LegalPages,
+    /// The withdrawal form is on. Only a seller in the EU has this step.
+    WithdrawalForm,
     /// The shop is live.
     GoLive,
 }
@@ -234,9 +236,11 @@ impl Facts {
             (SetupStepKind::Payments, takes_money),
             (SetupStepKind::Email, self.accounts.map(|it| it.sends_email)),
             (SetupStepKind::LegalPages, self.has_legal_pages),
+            (SetupStepKind::WithdrawalForm, Some(shop.withdrawal_form)),
             (SetupStepKind::GoLive, Some(shop.live)),
         ];
-        steps.into_iter().map(|(kind, done)| SetupStep { kind, done }).collect()
+        let steps = steps.into_iter().filter(|(kind, _)| *kind != SetupStepKind::WithdrawalForm || seller.is_in_eu());
+        steps.map(|(kind, done)| SetupStep { kind, done }).collect()
     }
 }
 
@@ -291,6 +295,7 @@ impl SetupStepKind {
             }
             Self::Email => ("EMAIL", "no mail server is connected, so the shop sends no email"),
             Self::LegalPages => ("LEGAL_PAGES", "the terms, privacy policy or returns policy is not published"),
+            Self::WithdrawalForm => ("WITHDRAWAL_FORM", "the withdrawal form is off, although EU law requires it"),
             Self::GoLive => return None,
         })
     }

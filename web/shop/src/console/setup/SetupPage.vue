@@ -37,6 +37,7 @@ const LINKS: Record<string, Record<string, string>> = {
   SHIPPING: { zones: '/console/destinations' },
   PAYMENTS: { transfer: '/console/settings/payments#manual' },
   LEGAL_PAGES: { pages: '/console/pages' },
+  WITHDRAWAL_FORM: { settings: '/console/settings/returns#legal' },
 }
 
 function stateOf(done: boolean | null) {

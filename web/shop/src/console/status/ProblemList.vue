@@ -22,6 +22,7 @@ const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   payment_key_refused: setting('payments'),
   emails_failing: setting('email'),
   backups_off: setting('backups'),
+  withdrawal_form_off: setting('returns#legal'),
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
   invoice_rate_missing: { text: 'consoleStatus.links.review', to: { name: 'console-price-lists' } },
