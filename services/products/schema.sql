@@ -825,6 +825,8 @@ CREATE TABLE products (
     tariff_code text,
     -- ISO 3166-1 alpha-2 code of the country of origin
     origin_country text,
+    -- Of a bundle: the weight of its contents, as its last event stated it
+    contents_weight jsonb,
     CONSTRAINT products_pkey PRIMARY KEY (id),
     CONSTRAINT products_category FOREIGN KEY (category_id) REFERENCES categories(id),
     CONSTRAINT products_group FOREIGN KEY (group_id) REFERENCES product_groups(id),

@@ -39,7 +39,7 @@ use orders_client::{OrdersApi, TimelineEntry};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use products_client::costs::{CostKey, CostLookup, CostsApi};
-use products_client::stockroom::StockroomApi;
+use products_client::stockroom::{Shortage, StockroomApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{
     AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery, StockEntry,
@@ -192,6 +192,7 @@ struct Batches {
     orders: Batch<OrderId, Order>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
     labels: Batch<OrderId, Vec<Label>>,
+    shortages: Batch<OrderId, Vec<Shortage>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
     summaries: Batch<OrderId, OrderSummary>,
     timelines: Batch<OrderId, Vec<TimelineEntry>>,
@@ -502,6 +503,15 @@ impl Loaders {
         let fetch =
             async move |ids: Vec<OrderId>| Ok(by_order(client.fulfillments(&caller, &ids).await?, |it| it.order_id));
         Ok(self.batches().fulfillments.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the units that an order lacks. A products service of the previous release reports none.
+    pub async fn shortages(&self, caller: &Caller, id: OrderId) -> Result<Vec<Shortage>, Error> {
+        let (client, caller) = (self.clients.products.clone(), caller.clone());
+        let fetch = async move |ids: Vec<OrderId>| {
+            Ok(by_order(client.shortages(&caller, &ids).await.found()?.unwrap_or_default(), |it| it.order_id))
+        };
+        Ok(self.batches().shortages.load(id, fetch).await?.unwrap_or_default())
     }
 
     /// Loads the shipping labels of an order, oldest first. An orders service of the previous release has none.

@@ -1,12 +1,12 @@
 //! Catalogue reads and product attributes that the pages, the sitemap and the feed share.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use domain::CorrelationId;
 use gateway_core::clients::Clients;
 use gateway_core::offers::{advertised, backorder_date, taxed, taxes};
-use products_client::{GroupsApi, MAX_IDS, Product, ProductFilter, ProductGroup, ProductsApi};
+use products_client::{GroupsApi, Product, ProductFilter, ProductGroup, ProductsApi};
 use service::{Caller, Error, Page, PageQuery};
 use shop_settings::Shop;
 
@@ -50,22 +50,6 @@ pub async fn add_tax(clients: &Clients, caller: &Caller, variants: Vec<&mut Prod
         let Some(tax) = rates.get(&taxed(variant)) else { continue };
         for price in variant.compare_at_price.iter_mut().chain([&mut variant.price]) {
             *price = advertised(*price, tax).unwrap_or(*price);
-        }
-    }
-    Ok(())
-}
-
-/// Gives the published components of bundles their names in the caller's language.
-pub async fn translate_components(clients: &Clients, caller: &Caller, variants: &mut [Product]) -> Result<(), Error> {
-    let ids: HashSet<_> = variants.iter().flat_map(|variant| &variant.components).map(|it| it.product_id).collect();
-    if ids.is_empty() || caller.language.is_none() {
-        return Ok(());
-    }
-    let ids: Vec<_> = ids.into_iter().take(MAX_IDS).collect();
-    let found = clients.products.products_by_ids(caller, &ids).await?;
-    for component in variants.iter_mut().flat_map(|variant| &mut variant.components) {
-        if let Some(variant) = found.iter().find(|variant| variant.id == component.product_id) {
-            component.name.clone_from(&variant.name);
         }
     }
     Ok(())

@@ -15,9 +15,7 @@ use shop_settings::Shop;
 
 use crate::address::Route;
 use crate::blog;
-use crate::catalogue::{
-    add_tax, available_at, feed_id, gtin, listed, properties, property_of, shortened, translate_components,
-};
+use crate::catalogue::{add_tax, available_at, feed_id, gtin, listed, properties, property_of, shortened};
 use crate::edition::Edition;
 
 /// Number of products that a list links to, as on the app's first page. The sitemap has the rest.
@@ -112,7 +110,6 @@ impl Describer<'_> {
             Route::Product(slug, chosen) => {
                 let (group, named) = find_product(clients, &caller, slug).await?;
                 let mut variants = clients.products.variants(&caller, group.id).await?;
-                translate_components(clients, &caller, &mut variants).await?;
                 let taxed = add_tax(clients, &caller, variants.iter_mut().collect()).await;
                 let mut content = self.product(&group, &variants, named.or(*chosen)).ok_or_else(missing)?;
                 if let Err(error) = taxed {

@@ -171,7 +171,7 @@ fn attributes(Listed { variant, group }: &Listed, shop: &Shop, edition: &Edition
         ("unit_pricing_measure", variant.net_content.map(measure)),
         ("unit_pricing_base_measure", unit_price.map(|(_, base)| format!("1 {}", unit(base)))),
         ("item_group_id", (!group.options.is_empty()).then(|| group.id.to_string())),
-        ("shipping_weight", variant.weight_grams.filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
+        ("shipping_weight", variant.shipping_grams().filter(|grams| *grams > 0).map(|grams| format!("{grams} g"))),
         ("shipping_label", variant.shipping_class.clone()),
     ];
     let mut all: Vec<_> = single.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();

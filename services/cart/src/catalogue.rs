@@ -193,13 +193,13 @@ fn untranslated(caller: &Caller) -> Caller {
 }
 
 fn copy_of(product: Product) -> (CatalogueProduct, ProductDetails) {
-    let price = product.base_prices().price;
+    let (price, weight_grams) = (product.base_prices().price, product.shipping_grams());
     let details = ProductDetails {
         group_id: Some(product.group_id),
         category_ids: product.category_ids,
         tax_class: product.tax_class,
         shipping_class: product.shipping_class,
-        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        weight_grams,
         needs_no_shipping: !product.requires_shipping,
         on_sale: false,
         rules: product.rules.clone(),

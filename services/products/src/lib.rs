@@ -234,6 +234,7 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
             presence::keep(&service.database, &service.cached.backend, held, jobs.shutdown()),
             jobs.every(sweep_interval, "report overdue reservations").run(|| service.report_overdue()),
             jobs.every(BUNDLE_INTERVAL, "announce bundles").slower_when_idle().run(|| service.announce_bundles()),
+            jobs.every(prune_interval, "weigh bundles").run(|| service.queue_unweighed_bundles()),
             jobs.every(prune_interval, "prune images").run(|| service.prune_pictures()),
             jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
             jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),

@@ -24,6 +24,13 @@ fn stock(product_id: ProductId) -> Stock {
 
 #[async_methods]
 impl StockroomApi for Shop {
+    async fn shortages(
+        &self,
+        _: &Caller,
+        _: &[domain::OrderId],
+    ) -> Result<Vec<products_client::stockroom::Shortage>, Error> {
+        Ok(Vec::new())
+    }
     async fn stock_of_products(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Stock>, Error> {
         self.called(caller, "stock_of_products")?;
         Ok(ids.iter().copied().map(stock).collect())

@@ -1,5 +1,6 @@
 //! Customers, draft orders, the order list and the storefront, through the gateway.
 
+mod bundles;
 mod current_order;
 mod customer_sync;
 mod customers;

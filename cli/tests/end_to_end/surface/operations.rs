@@ -387,6 +387,7 @@ fn stock() -> Vec<Rule> {
     let transfer = json!({"from_location_id": "$default_location", "to_location_id": "$location", "items": items});
     vec![
         get("products", "/stock", read).at("/stock?ids=$product"),
+        get("products", "/stock/shortages", staff(OrdersRead)).at("/stock/shortages?ids=$order"),
         post("products", "/stock/counts", write).body(count),
         post("products", "/stock/adjustments", write)
             .body(json!({"product_id": "$product", "change": 2, "reason": "found"})),
@@ -1037,6 +1038,12 @@ fn daily_work() -> Vec<Rule> {
             .responds(204),
         post("cart", "/edit-prices", ADMIN)
             .body(json!({"context": {}, "variants": [{"product_id": "$product", "ordered": 1, "quantity": 2}]})),
+        post("cart", "/edit-discounts", ADMIN).body({
+            let order = json!({"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
+                "shipping": {"price": price}, "tax_included": true, "total": price});
+            let quoted = json!({"order": order, "priced_by_staff": []});
+            json!({"context": {}, "before": quoted, "after": quoted, "discounts": []})
+        }),
         post("cart", "/edit-shipping", ADMIN).body({
             let order = json!({"user_id": "$user", "lines": [], "shipping_address": {"country_code": "GB"},
                 "shipping": {"price": price}, "tax_included": true, "total": price});

@@ -2,7 +2,6 @@
 
 use gateway_core::errors::or_null;
 use graphql::{ComplexObject, Context, SimpleObject};
-use service::Error;
 
 use crate::catalogue::types::Product;
 use crate::scope::Scope;
@@ -15,19 +14,6 @@ pub struct BundleComponent(#[graphql(flatten)] domain::BundleComponent);
 impl From<domain::BundleComponent> for BundleComponent {
     fn from(component: domain::BundleComponent) -> Self {
         Self(component)
-    }
-}
-
-impl BundleComponent {
-    /// Returns a component with its name in the caller's language, if the caller can see its variant.
-    pub async fn translated(scope: &Scope, component: &domain::BundleComponent) -> Result<Self, Error> {
-        let mut component = component.clone();
-        if scope.caller.language.is_some()
-            && let Some(Product(variant)) = scope.loaders.product(&scope.caller, component.product_id).await?
-        {
-            component.name.clone_from(&variant.name);
-        }
-        Ok(Self(component))
     }
 }
 

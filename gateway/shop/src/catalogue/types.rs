@@ -181,10 +181,13 @@ impl Product {
 
     /// The contents of one unit of a bundle, from which its stock follows; empty for other variants.
     #[graphql(complexity = "1 + 4 * child_complexity")]
-    async fn components(&self, ctx: &Context<'_>) -> Result<Vec<BundleComponent>> {
-        let scope = Scope::of_catalogue(ctx);
-        let loads = self.0.components.iter().map(|component| BundleComponent::translated(&scope, component));
-        try_join_all(loads).await.map_err(fault)
+    fn components(&self) -> Vec<BundleComponent> {
+        self.0.components.iter().cloned().map(Into::into).collect()
+    }
+
+    /// The weight of one unit in a parcel: `weightGrams`, or else that of a bundle's contents. Null if it is unknown.
+    fn shipping_weight_grams(&self) -> Option<u32> {
+        self.0.parcel_grams()
     }
 
     /// Its units on hand, committed, available and incoming (CATALOGUE_READ).

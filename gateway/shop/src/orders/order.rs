@@ -15,6 +15,7 @@ use orders_client::returns::Return;
 use orders_client::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use orders_client::{OrderFilter, OrdersApi, TimelineEntry};
 use payments_client::gift_cards::GiftCard;
+use products_client::stockroom::Shortage;
 use service::{Caller, Error, Page, PageQuery, Permission};
 
 use crate::accounts::permissions::is_own_or;
@@ -96,6 +97,18 @@ impl Order {
     async fn labels(&self, ctx: &Context<'_>) -> Option<Vec<Label>> {
         or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
         or_null(ctx, Scope::of(ctx).loaders.labels(&self.caller, self.order.id).await)
+    }
+
+    /// The unshipped units that the stock on hand does not cover, such as backorders (ORDERS_READ). Older orders are
+    /// served first. Null, without an error, while the products service does not respond.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn stock_shortages(&self, ctx: &Context<'_>) -> Option<Vec<Shortage>> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
+        if self.order.status != OrderStatus::Confirmed {
+            return Some(Vec::new());
+        }
+        let found = Scope::of(ctx).loaders.shortages(&self.caller, self.order.id).await;
+        found.inspect_err(|error| tracing::warn!(%error, "an order's stock shortages are unknown")).ok()
     }
 
     /// The staff notes on the order, oldest first (ORDERS_READ).
@@ -364,8 +377,17 @@ impl OrderItem<'_> {
     }
 
     /// The contents of one unit of a bundle, as they were sold. Empty for other products, and until stock is reserved.
-    fn components(&self) -> Vec<BundleComponent> {
-        self.0.components.iter().cloned().map(Into::into).collect()
+    async fn components(&self, ctx: &Context<'_>) -> Vec<BundleComponent> {
+        let (scope, mut components) = (Scope::of(ctx), self.0.components.clone());
+        let is_foreign = || scope.shop().is_ok_and(|shop| shop.foreign_language(scope.caller.language).is_some());
+        // While products is down, the original names will do.
+        if !components.is_empty()
+            && is_foreign()
+            && let Ok(Some(Product(bundle))) = scope.loaders.product(&scope.caller, self.0.product_id).await
+        {
+            bundle.name_components(&mut components);
+        }
+        components.into_iter().map(Into::into).collect()
     }
 
     /// The public metadata for display: first the inputs, with the labels that the buyer saw, and then the other entries.

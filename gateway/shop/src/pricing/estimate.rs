@@ -52,7 +52,8 @@ impl Estimates {
     fn priced(&self, method: &ShippingMethod, variant: &Product, tax: &IncludedTax) -> Option<ShippingMethod> {
         // Limits apply before any added tax.
         let goods = tax.local_percent.and(advertised(variant.price, tax)).unwrap_or(variant.price);
-        let (mut terms, currency, grams) = (method.terms.clone(), goods.currency(), variant.weight_grams.unwrap_or(0));
+        let (mut terms, currency, grams) =
+            (method.terms.clone(), goods.currency(), variant.shipping_grams().map_or(0, u32::cast_signed));
         let prices = terms.surcharges.iter_mut().flat_map(Surcharges::amounts_mut).chain([&mut terms.price]);
         let limits = [&mut terms.free_from, &mut terms.min_subtotal, &mut terms.max_subtotal];
         for amount in limits.into_iter().flatten().chain(prices).filter(|it| it.currency() != currency) {

@@ -31,11 +31,12 @@ impl MarginsApi for Margins {
         let (mut tally, mut next) = (model::Tally::default(), Some((period.start, Uuid::nil())));
         while let Some(after) = next {
             let (lines, last) = repository::page(&self.orders.database.read().await?, &period, after).await?;
-            for lines in lines.chunks(MAX_IDS) {
-                let items = lines.iter().map(|line| line.key).collect();
-                let costs = self.costs.product_costs(caller, CostLookup { items }).await?;
-                lines.iter().zip(costs).for_each(|(line, found)| tally.add(line, found.cost));
+            let mut costs = Vec::new();
+            for items in Vec::from_iter(lines.iter().flat_map(model::SoldLine::keys)).chunks(MAX_IDS) {
+                costs.extend(self.costs.product_costs(caller, CostLookup { items: items.to_vec() }).await?);
             }
+            let mut costs = costs.into_iter().map(|found| found.cost);
+            lines.iter().for_each(|line| tally.add(line, line.unit_cost(&mut costs)));
             next = last;
         }
         tally.reports().map_err(Error::internal)

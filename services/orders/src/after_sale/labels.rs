@@ -2,20 +2,21 @@
 //!
 //! A request only records its intent. The worker calls the app, and then creates or cancels the parcel.
 
+mod contents;
 mod model;
 mod pdf;
 mod purchase;
 pub(crate) mod repository;
 mod worker;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use apps::Capability;
 use apps::api::{AppDetails, AppsApi, AppsClient};
 use database::Transaction;
 use database::audit::Action;
-use domain::{LabelId, OrderId};
+use domain::{Currency, LabelId, Market, OrderId, ProductId};
 use orders_client::labels::{
     BuyLabels, Label, LabelApp, LabelFile, LabelResult, LabelSetup, LabelStatus, LabelsApi, OrderToLabel, PrintLabels,
 };
@@ -49,7 +50,7 @@ pub struct Labels {
     users: Arc<UsersClient>,
     keys: TokenKeys,
     /// Limits the memory for PDFs.
-    printers: Semaphore,
+    printers: Arc<Semaphore>,
 }
 
 impl Labels {
@@ -61,7 +62,7 @@ impl Labels {
         users: Arc<UsersClient>,
         keys: TokenKeys,
     ) -> Arc<Labels> {
-        Arc::new(Labels { orders, apps, products, users, keys, printers: Semaphore::new(2) })
+        Arc::new(Labels { orders, apps, products, users, keys, printers: Arc::new(Semaphore::new(2)) })
     }
 
     fn caller(&self) -> Result<Caller, Error> {
@@ -85,10 +86,18 @@ impl Labels {
         let sender = purchase::sender(location.and_then(|it| it.address.as_ref()), &shop)?;
 
         let orders = record::repository::by_id(&self.orders.database.read().await?, ids).await?;
-        let lines = orders.values().flat_map(|order| &order.items);
-        let mut products = Vec::new();
-        for ids in Vec::from_iter(BTreeSet::from_iter(lines.map(|line| line.product_id))).chunks(100) {
-            products.extend(self.products.products_by_ids(&caller, ids).await?);
+        let mut wanted: HashMap<Currency, BTreeSet<ProductId>> = HashMap::new();
+        for (order, line) in orders.values().flat_map(|order| order.items.iter().map(move |line| (order, line))) {
+            let ids = line.components.iter().map(|it| it.product_id).chain([line.product_id]);
+            wanted.entry(order.total.currency()).or_default().extend(ids);
+        }
+        let mut products = HashMap::new();
+        for (currency, ids) in wanted {
+            let in_currency = caller.in_market(Market { country_code: None, currency: Some(currency) }, None);
+            for ids in Vec::from_iter(ids).chunks(100) {
+                let found = self.products.products_by_ids(&in_currency, ids).await?;
+                products.extend(found.into_iter().map(|product| ((currency, product.id), product)));
+            }
         }
         let buyers = Vec::from_iter(orders.values().map(|order| order.user_id));
         let buyers = if buyers.is_empty() { Vec::new() } else { self.users.users_by_ids(&caller, &buyers).await? };
@@ -171,9 +180,13 @@ impl LabelsApi for Labels {
 
     async fn print_labels(&self, _: &Caller, input: PrintLabels) -> Result<LabelFile, Error> {
         validate(&input)?;
-        let _permit = self.printers.acquire().await.map_err(Error::internal)?;
+        let permit = Arc::clone(&self.printers).acquire_owned().await.map_err(Error::internal)?;
         let files = repository::files(&self.orders.database.read().await?, &input).await?;
-        tokio::task::spawn_blocking(move || pdf::merge(files)).await.map_err(Error::internal)?.map(LabelFile)
+        // The work outlives a request that times out, so it keeps the permit, and ends once `is_waiting` is dropped.
+        let is_waiting = Arc::new(());
+        let caller = Arc::downgrade(&is_waiting);
+        let merge = move || (pdf::merge(files, &|| caller.strong_count() > 0), permit).0;
+        tokio::task::spawn_blocking(merge).await.map_err(Error::internal)?.map(LabelFile)
     }
 
     async fn label_callback(&self, _: &Caller, id: LabelId) -> Result<(), Error> {

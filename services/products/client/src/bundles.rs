@@ -8,11 +8,14 @@ use service::{Caller, Error};
 
 use crate::{Product, ProductsClient};
 
+/// The most units of one variant in a bundle.
+pub const MAX_COMPONENT_UNITS: i32 = 999;
+
 /// The contents of a bundle.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds)]
 #[serde(deny_unknown_fields)]
 pub struct SetBundle {
-    /// Up to 30 variants, in the order in which they are shown. A repeated variant adds up. Without any, the bundle
+    /// Up to 30 variants, in the order in which they are shown. A repeated variant adds up, to at most 999 units. Without any, the bundle
     /// becomes an ordinary variant with no stock.
     #[garde(length(max = 30), dive)]
     pub components: Vec<NewComponent>,
@@ -26,7 +29,7 @@ pub struct NewComponent {
     /// The variant's id.
     pub product_id: ProductId,
     /// The number of units in one bundle.
-    #[garde(range(min = 1, max = 999))]
+    #[garde(range(min = 1, max = MAX_COMPONENT_UNITS))]
     pub quantity: i32,
 }
 

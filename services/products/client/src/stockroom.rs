@@ -59,6 +59,21 @@ pub struct ShortOrder {
     pub quantity: i32,
 }
 
+/// Unshipped units of an order that the stock on hand does not cover.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(name = "StockShortage")]
+pub struct Shortage {
+    /// The order's id.
+    #[graphql(skip)]
+    pub order_id: OrderId,
+    /// The id of the variant, which may be a component of a bundle.
+    pub product_id: ProductId,
+    /// The variant's name.
+    pub name: String,
+    /// The number of missing units.
+    pub quantity: i32,
+}
+
 /// A stock count.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
@@ -301,6 +316,14 @@ pub trait StockroomApi: Send + Sync {
         caller: &Caller,
         #[param(service::ids::UpTo100, description = "Comma-separated ids, at most 100")] ids: &[ProductId],
     ) -> Result<Vec<Stock>, Error>;
+
+    /// Returns the units that several orders lack ({access}). Older orders are served first.
+    #[get("/stock/shortages", staff(OrdersRead))]
+    async fn shortages(
+        &self,
+        caller: &Caller,
+        #[param(service::ids::UpTo100, description = "Comma-separated order ids, at most 100")] ids: &[OrderId],
+    ) -> Result<Vec<Shortage>, Error>;
 
     /// Records a count, and returns one result for each item ({access}). Sold units stay sold.
     #[post("/stock/counts", staff(CatalogueWrite), errors(409 = "`stock_not_ready`"))]

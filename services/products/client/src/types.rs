@@ -141,6 +141,10 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[graphql(skip)]
     pub components: Vec<BundleComponent>,
+    /// The weight of a bundle's contents. Absent for other variants.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[graphql(skip)]
+    pub contents_weight: Option<ContentsWeight>,
     /// The date of the first expected delivery that has units left for a new backorder; null if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_on: Option<NaiveDate>,
@@ -167,6 +171,15 @@ fn shipped() -> bool {
 /// Responses of releases without variants name no group.
 fn unknown_group() -> ProductGroupId {
     ProductGroupId(Uuid::nil())
+}
+
+/// The weight of the shipped contents of one bundle.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ContentsWeight {
+    /// The sum of the known weights, in grams.
+    pub grams: u32,
+    /// Whether each component has a weight.
+    pub is_complete: bool,
 }
 
 impl Product {
@@ -214,8 +227,30 @@ impl Product {
             option_labels: BTreeMap::new(),
             field_texts: BTreeMap::new(),
             components: Vec::new(),
+            contents_weight: None,
             expected_on: None,
             low_stock_threshold: None,
+        }
+    }
+
+    /// Returns the grams by which one unit's shipping is priced: its own weight, or else that of a bundle's contents.
+    pub fn shipping_grams(&self) -> Option<u32> {
+        let own = self.weight_grams.map(i32::unsigned_abs);
+        own.filter(|grams| *grams > 0).or(self.contents_weight.map(|it| it.grams)).or(own)
+    }
+
+    /// Like [`Product::shipping_grams`], but `None` if the weight of a component is missing from it.
+    pub fn parcel_grams(&self) -> Option<u32> {
+        let has_own = self.weight_grams.is_some_and(|grams| grams > 0);
+        self.shipping_grams().filter(|_| has_own || self.contents_weight.is_none_or(|it| it.is_complete))
+    }
+
+    /// Gives the components that were sold the names that this bundle has for them, which may be translated.
+    pub fn name_components(&self, sold: &mut [BundleComponent]) {
+        for component in sold {
+            if let Some(own) = self.components.iter().find(|own| own.product_id == component.product_id) {
+                component.name.clone_from(&own.name);
+            }
         }
     }
 

@@ -31,7 +31,7 @@ macro_rules! product_columns {
          p.images, p.supplier_id, p.version, p.created_at, p.updated_at, p.group_id, p.options, p.is_draft, \
          p.compare_at_price, p.stock_policy, p.weight_grams, p.barcode, p.net_content, p.brand, p.tags, \
          p.other_category_ids, p.is_unlisted, p.tax_class, p.shipping_class, p.requires_shipping, p.metadata, p.rules, \
-         p.tariff_code, p.origin_country, \
+         p.tariff_code, p.origin_country, p.contents_weight, \
          CASE WHEN p.compare_at_price > p.price THEN lowest_prior_price(p.id, p.price, p.currency) END \
              AS lowest_prior_price, p.low_stock_threshold, CASE WHEN p.is_bundle THEN bundle_of(p.id) END AS bundle, \
          can_be_bought(p.id, p.is_bundle, p.stock_quantity, p.stock_policy, p.rules) AS in_stock, \
@@ -124,6 +124,10 @@ pub(crate) fn product(row: &Row) -> Result<Product, Error> {
         price_tiers: Vec::new(),
         option_labels: BTreeMap::new(),
         field_texts: BTreeMap::new(),
+        contents_weight: row
+            .get::<_, Option<Json<_>>>("contents_weight")
+            .filter(|_| !components.is_empty())
+            .map(|it| it.0),
         components,
         expected_on,
         low_stock_threshold: row.get("low_stock_threshold"),

@@ -7,7 +7,7 @@ pub mod repository;
 use cache::Backend;
 use database::{Transaction, outbox};
 use domain::{CorrelationId, GIFT_CARD_TAX_CLASS, ProductId, StockLine};
-use products_client::bundles::{BundlesApi, NewComponent, SetBundle};
+use products_client::bundles::{BundlesApi, MAX_COMPONENT_UNITS, NewComponent, SetBundle};
 use products_client::{Product, ProductsClient};
 use repository::Use;
 use service::idempotency::{self, Operation};
@@ -55,6 +55,7 @@ pub async fn set(tx: &Transaction, editor: &Editor, id: ProductId, wanted: &[New
         incoming::cancel_all(tx, &[id]).await?;
     }
     repository::set(tx, id, &components).await?;
+    repository::weigh(tx, &[id]).await?;
     if components.is_empty() {
         // Orders from before it became a bundle may have given units back to its own row.
         room = counts::repository::lock(tx, &[id]).await?;
@@ -90,6 +91,10 @@ fn components(bundle: &Product, wanted: &[NewComponent], found: &[Product]) -> R
         };
         return Err(invalid(format!("{}: {problem}", part.name)));
     }
+    if lines.iter().any(|line| line.quantity > MAX_COMPONENT_UNITS.unsigned_abs()) {
+        let message = format!("a bundle can have at most {MAX_COMPONENT_UNITS} units of one variant");
+        return Err(Error::invalid("components", "out_of_range", message));
+    }
     Ok(lines)
 }
 
@@ -115,18 +120,29 @@ pub fn in_bundle(used: &Use, change: &str) -> Error {
 }
 
 impl Products {
-    /// Publishes the stock changes of a batch of queued bundles.
+    /// Queues the bundles whose contents were never weighed.
+    pub(crate) async fn queue_unweighed_bundles(&self) -> Result<Next, Error> {
+        self.database.write(|tx| Box::pin(repository::queue_unweighed(tx))).await.map(|()| Next::Interval)
+    }
+
+    /// Publishes the changes in stock and weight of a batch of queued bundles.
     pub(crate) async fn announce_bundles(&self) -> Result<Next, Error> {
         if !repository::has_changed(&self.database.read().await?).await? {
             return Ok(Next::Interval);
         }
-        self.database.write(|tx| Box::pin(announce(tx))).await
+        let editor = Editor::of_service(self.cached.backend.clone());
+        self.database.write(|tx| Box::pin(announce(tx, editor))).await
     }
 }
 
-async fn announce(tx: &Transaction) -> Result<Next, Error> {
-    let bundles = products::find_many(tx, &repository::take_changed(tx).await?).await?;
-    outbox::record(tx, &entry::updated_events(&[], &bundles, CorrelationId::new())).await?;
+async fn announce(tx: &Transaction, editor: Editor) -> Result<Next, Error> {
+    let ids = repository::take_changed(tx).await?;
+    let reweighed = repository::weigh(tx, &ids).await?;
+    let bundles = products::find_many(tx, &ids).await?;
+    // A new weight needs a new version, or cart would keep the old one.
+    let (edited, others): (Vec<_>, Vec<_>) = bundles.iter().cloned().partition(|it| reweighed.contains(&it.id));
+    editor.write_with_stock(tx, &edited, &edited).await?;
+    outbox::record(tx, &entry::updated_events(&[], &others, CorrelationId::new())).await?;
     // The pause lets the sales of a busy component share an announcement.
     Ok(if bundles.len() < 100 { Next::Interval } else { Next::Now })
 }

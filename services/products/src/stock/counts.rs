@@ -12,11 +12,13 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use database::Transaction;
+use domain::OrderId;
 use domain::{IncomingStockId, ProductId};
 pub use model::Stockroom;
 use products_client::stockroom::{
-    AdjustOnHand, CountResult, CountStock, CreateIncomingStock, IncomingStock, OfProduct, ReceiveStock, Stock,
-    StockExport, StockExportQuery, StockMovement, StockMovementKind, StockroomApi, TransferStock, UpdateIncomingStock,
+    AdjustOnHand, CountResult, CountStock, CreateIncomingStock, IncomingStock, OfProduct, ReceiveStock, Shortage,
+    Stock, StockExport, StockExportQuery, StockMovement, StockMovementKind, StockroomApi, TransferStock,
+    UpdateIncomingStock,
 };
 use products_client::{MAX_LISTS, ProductsClient};
 use service::idempotency::{self, Operation};
@@ -38,6 +40,11 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
 
 #[async_methods]
 impl StockroomApi for Products {
+    async fn shortages(&self, _: &Caller, ids: &[OrderId]) -> Result<Vec<Shortage>, Error> {
+        check_count(ids.len(), MAX_LISTS)?;
+        repository::shortages(&self.database.read().await?, ids).await
+    }
+
     async fn stock_of_products(&self, _: &Caller, ids: &[ProductId]) -> Result<Vec<Stock>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
         let mut room = repository::read(&self.database.read().await?, ids).await?;

@@ -48,6 +48,7 @@ async fn a_draft_becomes_one_order_at_its_own_prices() {
     admin.invoice(&order).await;
     admin.mutate("CancelOrder", "", json!({"id": order})).await;
     Box::pin(super::stock::check(&mut desk)).await;
+    Box::pin(super::bundles::check(&mut desk)).await;
     oracle::holds(&desk.shop, 0, SOON).await;
 }
 

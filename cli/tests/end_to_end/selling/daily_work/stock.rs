@@ -88,6 +88,10 @@ async fn a_count_keeps_sold_units_sold(desk: &Desk) {
         .get(&format!(r#"product(id: "{saddle}") {{ inStock stock {{ shortOrders {{ orderId quantity }} }} }}"#))
         .await;
     assert_eq!(found, json!({"inStock": false, "stock": {"shortOrders": [{"orderId": sale.id, "quantity": 2}]}}));
+    let order = format!("order(id: {}) {{ stockShortages {{ name quantity }} }}", sale.id);
+    assert_eq!(desk.get(&order).await["stockShortages"], json!([{"name": "Saddle", "quantity": 2}]));
+    admin.count(&saddle, 3).await;
+    assert_eq!(desk.get(&order).await["stockShortages"], json!([]));
 }
 
 async fn an_edit_needs_only_its_net_change(desk: &Desk) {

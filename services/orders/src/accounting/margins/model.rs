@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
-use domain::{Currency, Money, MoneyError, ProductId, SellerRate};
+use domain::{BundleComponent, Currency, Money, MoneyError, ProductId, SellerRate};
 use orders_client::margins::{Margin, MarginReport, ProductMargin};
 use products_client::costs::CostKey;
 use rust_decimal::{Decimal, RoundingStrategy};
@@ -14,12 +14,29 @@ const MAX_PRODUCTS: usize = 100;
 pub struct SoldLine {
     pub key: CostKey,
     pub name: String,
+    /// The contents of a bundle, as they were sold.
+    pub components: Vec<BundleComponent>,
     /// The units that were neither restocked nor cancelled.
     pub units: i32,
     /// After discounts and refunds, without tax.
     pub net: Decimal,
     pub currency: Currency,
     pub rate: Option<SellerRate>,
+}
+
+impl SoldLine {
+    /// Returns the keys of its own cost and of its components' costs.
+    pub fn keys(&self) -> impl Iterator<Item = CostKey> {
+        let of_components = self.components.iter().map(|it| CostKey { product_id: it.product_id, ..self.key });
+        std::iter::once(self.key).chain(of_components)
+    }
+
+    /// Takes one cost for each of its keys. A bundle without a cost has that of its contents, if all of them have one.
+    pub fn unit_cost(&self, costs: &mut dyn Iterator<Item = Option<Money>>) -> Option<Money> {
+        let own = costs.next().flatten();
+        let parts = Vec::from_iter(self.components.iter().map(|it| costs.next()??.times(it.quantity).ok()));
+        own.or_else(|| parts.into_iter().reduce(|sum, part| sum?.plus(part?).ok())?)
+    }
 }
 
 #[derive(Default)]
@@ -99,6 +116,7 @@ mod tests {
             let line = SoldLine {
                 key: CostKey { product_id: ProductId::new(), at: None },
                 name: String::new(),
+                components: Vec::new(),
                 units: 2,
                 net: Decimal::from(1600),
                 currency: "JPY".parse().unwrap(),

@@ -22,7 +22,7 @@ database::statements! {
               FROM sales WHERE (sold_at, order_id) > ($1, $4) AND sold_at < $2 AND ", is_counted!(), "
               ORDER BY sold_at, order_id LIMIT (SELECT 1000)) AS sale
         LEFT JOIN LATERAL (
-            SELECT product_id, name, greatest(quantity - restocked - written_off, 0) AS units,
+            SELECT product_id, name, components, greatest(quantity - restocked - written_off, 0) AS units,
                 coalesce((SELECT sold_at FROM sale_additions WHERE edit_id = i.edit_id), sale.sold_at) AS added_at,
                 coalesce(CASE WHEN o.priced_subtotal = o.subtotal THEN i.gross - i.tax END,
                          round(price * quantity * (1 - o.included_tax / nullif(o.total, 0)), 4), 0)
@@ -50,6 +50,7 @@ pub(super) async fn page(
         Ok(SoldLine {
             key: CostKey { product_id: row.get("product_id"), at: row.get("added_at") },
             name: row.get("name"),
+            components: row.get::<_, Option<Json<_>>>("components").map(|Json(all)| all).unwrap_or_default(),
             units: row.get("units"),
             net: row.get("net"),
             currency: row.get::<_, &str>("currency").parse::<Currency>().map_err(Error::internal)?,

@@ -4,17 +4,18 @@ use std::collections::HashMap;
 
 use addresses::VatArea;
 use apps::api::AppDetails;
-use apps::protocol::{Address, BuyLabel, LabelItem};
-use domain::{LabelId, Language, Money, UserId};
+use apps::protocol::{Address, BuyLabel};
+use domain::{Currency, LabelId, Language, ProductId, UserId};
+use orders_client::ItemQuantity;
 use orders_client::fulfillments::CreateFulfillment;
 use orders_client::labels::{LabelStatus, OrderToLabel};
-use orders_client::{ItemQuantity, OrderItem};
 use products_client::Product;
 use serde_json::json;
 use service::Error;
 use shop_settings::Shop;
 use uuid::Uuid;
 
+use super::contents::{self, Catalogue};
 use super::model::{Plan, Stored};
 use crate::after_sale::fulfillments::{self, Checks};
 use crate::after_sale::sale::Sale;
@@ -25,7 +26,8 @@ pub struct Facts {
     pub checks: Checks,
     pub sender: Address,
     pub language: Language,
-    pub products: Vec<Product>,
+    /// The orders' products and components, as they are sold in each order's currency.
+    pub products: HashMap<(Currency, ProductId), Product>,
     pub emails: HashMap<UserId, String>,
 }
 
@@ -101,19 +103,16 @@ pub fn plan(
         ));
     }
     let needs_customs = needs_customs(&facts.sender, &recipient);
-    let mut contents = Vec::new();
-    for line in goods {
-        let product = facts.products.iter().find(|product| product.id == line.product_id);
-        let item = item(line, line.quantity_in(&items), product)?;
-        // Staff cannot add the data to a line without a product, so the app decides.
-        let is_complete = item.weight_grams.is_some() && item.tariff_code.is_some() && item.origin_country.is_some();
-        if needs_customs && product.is_some() && !is_complete {
-            let message = format!("{} needs a weight, a tariff code and a country of origin for customs", line.name);
-            return Err(Error::conflict("customs_data_missing", message));
-        }
-        contents.push(item);
+    let catalogue = Catalogue { products: &facts.products, currency: order.total.currency() };
+    let goods = Vec::from_iter(goods.into_iter().map(|line| (line, line.quantity_in(&items))));
+    let contents = catalogue.contents(&goods)?;
+    // Staff cannot add the data to a line without a product, so the app decides.
+    let lacking = contents.iter().find(|(item, is_listed)| *is_listed && !contents::has_customs_data(item));
+    if let Some((item, _)) = lacking.filter(|_| needs_customs) {
+        let message = format!("{} needs a weight, a tariff code and a country of origin for customs", item.name);
+        return Err(Error::conflict("customs_data_missing", message));
     }
-    let weight_grams = weight_grams.map_or_else(|| weight_of(&contents), Ok)?;
+    let weight_grams = weight_grams.map_or_else(|| catalogue.weight(&goods), Ok)?;
 
     let used = earlier.iter().filter(|it| it.plan.fingerprint == fingerprint && it.status != LabelStatus::Failed);
     let method = order.shipping_method.as_ref();
@@ -130,7 +129,7 @@ pub fn plan(
         recipient,
         email: facts.emails.get(&order.user_id).filter(|email| email.contains('@')).cloned(),
         weight_grams,
-        items: contents,
+        items: contents.into_iter().map(|(item, _)| item).collect(),
         needs_customs,
         amount_to_collect,
         callback_url: None,
@@ -139,28 +138,6 @@ pub fn plan(
     let plan =
         Plan { fingerprint, items, weight_grams, address_stamp, amount_to_collect, location_id, ship_anyway, test };
     Ok(Intent::Buy(Box::new((plan, request))))
-}
-
-fn item(line: &OrderItem, quantity: u32, product: Option<&Product>) -> Result<LabelItem, Error> {
-    let net = line.total.unwrap_or(line.line_total).minor() - line.tax.map_or(0, Money::minor);
-    let paid =
-        Money::from_minor(net / i64::from(line.quantity), line.unit_price.currency()).map_err(Error::internal)?;
-    Ok(LabelItem {
-        name: line.name.clone(),
-        sku: line.sku.clone(),
-        quantity,
-        unit_value: if paid.is_zero() { line.unit_price } else { paid },
-        weight_grams: product.and_then(|it| it.weight_grams).filter(|grams| *grams > 0).map(i32::cast_unsigned),
-        tariff_code: product.and_then(|it| it.tariff_code.clone()),
-        origin_country: product.and_then(|it| it.origin_country.clone()),
-    })
-}
-
-fn weight_of(items: &[LabelItem]) -> Result<u32, Error> {
-    items.iter().try_fold(0_u32, |sum, item| match item.weight_grams {
-        Some(grams) => Ok(sum.saturating_add(grams.saturating_mul(item.quantity))),
-        None => Err(Error::conflict("weight_missing", format!("{} has no weight; enter the parcel's", item.name))),
-    })
 }
 
 /// Territories outside the EU's VAT area, such as the Canary Islands, need a declaration even within one country.

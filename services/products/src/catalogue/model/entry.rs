@@ -316,7 +316,7 @@ pub fn created_event(product: &Product, version: EventVersion, correlation_id: C
         other_category_ids: other_categories(product),
         tax_class: product.tax_class.clone(),
         shipping_class: product.shipping_class.clone(),
-        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        weight_grams: product.shipping_grams(),
         needs_no_shipping: !product.requires_shipping,
         rules: product.rules.clone(),
     };
@@ -341,7 +341,7 @@ pub fn updated_event(product: &Product) -> ProductUpdated {
         other_category_ids: other_categories(product),
         tax_class: product.tax_class.clone(),
         shipping_class: product.shipping_class.clone(),
-        weight_grams: product.weight_grams.map(i32::unsigned_abs),
+        weight_grams: product.shipping_grams(),
         needs_no_shipping: !product.requires_shipping,
         rules: product.rules.clone(),
         stock_change: None,

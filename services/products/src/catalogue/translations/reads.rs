@@ -12,7 +12,7 @@ use translation::{Texts, repository};
 
 use super::model::{Dictionary, group_options, option_id, variant_options};
 use crate::Products;
-use crate::cached::CATALOGUE;
+use crate::cached::{CATALOGUE, product_tag};
 use crate::catalogue::model::fields;
 
 const LIMITS: Limits = Limits { values: 10_000, age: Duration::from_secs(5) };
@@ -49,15 +49,16 @@ impl Products {
         language.filter(|language| *language != self.config.shop.get().language(None))
     }
 
-    /// Translates variants.
+    /// Translates variants, and the names of their components, which may be drafts.
     pub(crate) async fn translate_products(
         &self,
         language: Option<Language>,
         products: Vec<&mut Product>,
     ) -> Result<(), Error> {
         let Some(language) = self.if_in_use(language).await? else { return Ok(()) };
-        let mut ids: Vec<String> = products
-            .iter()
+        let components = Vec::from_iter(products.iter().flat_map(|one| &one.components).map(|it| it.product_id));
+        let components = self.cached.products.get_many(&components, product_tag, |ids| self.find_many(ids)).await?;
+        let mut ids: Vec<String> = (products.iter().map(|one| &**one).chain(components.values().map(|one| &**one)))
             .flat_map(|one| variant_options(one).map(option_id).chain([one.group_id.to_string()]))
             .collect();
         let keys = fields::keys(&self.config.shop.get(), fields::has_shared_texts);
@@ -68,6 +69,13 @@ impl Products {
         for product in products {
             dictionary.product(product);
             dictionary.fields(product, &keys);
+            for component in &mut product.components {
+                let Some(mut variant) = components.get(&component.product_id).map(|it| Product::clone(it)) else {
+                    continue;
+                };
+                dictionary.product(&mut variant);
+                component.name = variant.name;
+            }
         }
         Ok(())
     }

@@ -20,6 +20,17 @@ database::statements! {
         FROM used, LATERAL (SELECT * FROM products WHERE id = bundle_id OFFSET 0) b,
             LATERAL (SELECT * FROM products WHERE id = component_id OFFSET 0) c
         WHERE b.deleted_at IS NULL";
+    WEIGH_BUNDLES = "WITH weighed AS (
+            SELECT bundle_id, jsonb_build_object(
+                'grams', least(coalesce(sum(p.weight_grams::bigint * c.quantity) FILTER (WHERE p.requires_shipping), 0), 1e9::int),
+                'is_complete', bool_and(coalesce(p.weight_grams, 0) > 0 OR NOT p.requires_shipping)) AS weight
+            FROM bundle_components c, LATERAL (SELECT * FROM products WHERE id = c.component_id OFFSET 0) p
+            WHERE bundle_id = ANY($1) GROUP BY bundle_id)
+        UPDATE products SET contents_weight = weight FROM weighed
+        WHERE id = ANY($1) AND id = bundle_id AND contents_weight IS DISTINCT FROM weight RETURNING id";
+    QUEUE_UNWEIGHED_BUNDLES = "INSERT INTO changed_bundles
+        SELECT bundle_id FROM (SELECT DISTINCT bundle_id FROM bundle_components) AS bundle
+        WHERE (SELECT contents_weight IS NULL FROM products WHERE id = bundle_id)";
     HAS_CHANGED_BUNDLES = "SELECT FROM changed_bundles LIMIT 1";
     /// The queue has no key, because a bundle can be in it twice, so its rows are deleted by their position (`ctid`).
     TAKE_CHANGED_BUNDLES = "WITH taken AS (
@@ -62,6 +73,16 @@ pub async fn queue_uses(tx: &Transaction, ids: &[ProductId]) -> Result<Vec<Use>,
         is_unfit: row.get("is_unfit"),
     };
     Ok(tx.query(USES_IN_BUNDLES, &[&ids, &domain::GIFT_CARD_TAX_CLASS]).await?.iter().map(read).collect())
+}
+
+/// Stores the weights of the contents of locked bundles, and returns those that changed.
+pub async fn weigh(tx: &Transaction, ids: &[ProductId]) -> Result<Vec<ProductId>, Error> {
+    Ok(tx.query(WEIGH_BUNDLES, &[&ids]).await?.iter().map(|row| row.get("id")).collect())
+}
+
+/// Queues the bundles that Prost 0.5.0 created.
+pub async fn queue_unweighed(tx: &Transaction) -> Result<(), Error> {
+    Ok(tx.execute(QUEUE_UNWEIGHED_BUNDLES, &[]).await.map(drop)?)
 }
 
 pub async fn has_changed(db: &Connection) -> Result<bool, Error> {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use database::{Command, Connection, Row, Transaction};
 use domain::{OrderId, ProductId};
 use json::Json;
-use products_client::stockroom::{StockMovement, StockMovementKind};
+use products_client::stockroom::{Shortage, StockMovement, StockMovementKind};
 use service::{Error, Page, PageQuery};
 use uuid::Uuid;
 
@@ -34,6 +34,15 @@ database::statements! {
                       ORDER BY order_id DESC LIMIT 20) newest
                 WHERE missing > 0) END AS short_orders
         FROM products p WHERE id = ANY($1)";
+    /// Newer orders lack their units first, as in `FIGURES`.
+    SHORTAGES = "SELECT order_id, p.id, p.name, least(units, missing)::int AS quantity
+        FROM (SELECT order_id, product_id, quantity - settled AS units FROM inventory_reservations
+              WHERE order_id = ANY($1) AND quantity > settled AND released_at IS NULL OFFSET 0) AS own,
+            LATERAL (SELECT id, name, stock_quantity FROM products
+                     WHERE id = own.product_id AND stock_quantity < 0 AND stock_policy <> 'untracked' OFFSET 0) AS p,
+            LATERAL (SELECT -p.stock_quantity - coalesce(sum(quantity - settled), 0) AS missing FROM inventory_reservations
+                     WHERE product_id = p.id AND quantity > settled AND released_at IS NULL AND order_id > own.order_id) AS newer
+        WHERE missing > 0 ORDER BY order_id, p.name";
     SAVE_STOCK: NamedSql = "WITH offered AS (
             UPDATE products p
             SET stock_quantity = p.stock_quantity + line.change, updated_at = now(), change_position = NULL,
@@ -217,4 +226,15 @@ pub async fn movements(db: &Connection, id: ProductId, query: &PageQuery) -> Res
 fn kind(row: &Row) -> Result<StockMovementKind, Error> {
     let name = row.get("kind");
     StockMovementKind::from_name(name).ok_or_else(|| Error::internal(format!("unknown stock movement {name}")))
+}
+
+/// Reads the units that these orders lack.
+pub async fn shortages(db: &Connection, orders: &[OrderId]) -> Result<Vec<Shortage>, Error> {
+    let shortage = |row: &Row| Shortage {
+        order_id: row.get("order_id"),
+        product_id: row.get("id"),
+        name: row.get("name"),
+        quantity: row.get("quantity"),
+    };
+    Ok(db.query(SHORTAGES, &[&orders]).await?.iter().map(shortage).collect())
 }

@@ -24,7 +24,7 @@ const stubs = {
 
 const bought = (id: string) => ({ id, status: 'BOUGHT', fulfillmentId: 'parcel', printable: true, hasCustomsDocuments: id === 'label c' })
 const order = (id: string, changes: object = {}) => {
-  const items = [{ requiresShipping: true, unshippedQuantity: 2, product: { weightGrams: 300 } }]
+  const items = [{ requiresShipping: true, unshippedQuantity: 2, product: { shippingWeightGrams: 300 } }]
   return { id, number: id, status: 'CONFIRMED', shippingAddress: {}, balanceDue: { amount: '0.00' }, items, labels: [], ...changes } as unknown as OrderToShip
 }
 

@@ -22,7 +22,7 @@ const stubs = {
 }
 
 async function askToShip(flags: string[], due = '0.00', paymentMethod = 'hosted', buysLabels = false) {
-  const items = [{ id: 'tea', name: 'Tea', unshippedQuantity: 3, requiresShipping: true, product: { weightGrams: 250 } }]
+  const items = [{ id: 'tea', name: 'Tea', unshippedQuantity: 3, requiresShipping: true, product: { shippingWeightGrams: 250 } }]
   const balanceDue = { amount: due, currencyCode: 'EUR' }
   const order = { id: 'order', status: 'CONFIRMED', items, shippingAddress: {}, current: {}, balanceDue, paymentMethod, payments: [{ flags }] } as unknown as ConsoleOrder
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })

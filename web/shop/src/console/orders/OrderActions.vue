@@ -158,7 +158,7 @@ async function confirm(act: Act) {
       {{ $t(`consoleOrders.balance.${isPartial ? 'collectShare' : 'collect'}`, { amount: money(toCollect) }) }}
     </p>
     <template v-if="needsConsent">
-      <PaymentFlags :flags="shippingFlagsOf(order)" />
+      <PaymentFlags :flags="shippingFlagsOf(order)" :shortages="order.stockShortages" />
       <UCheckbox
         v-model="shipsAnyway"
         :label="$t(`consoleOrders.flags.${isPickup ? 'handOverAnyway' : 'shipAnyway'}`)"

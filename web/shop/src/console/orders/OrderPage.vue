@@ -91,7 +91,7 @@ usePageTitle(() => title.value)
   </p>
 
   <div v-else :key="order.id" class="space-y-10">
-    <PaymentFlags :flags="flagsOf(order)" />
+    <PaymentFlags :flags="flagsOf(order)" :shortages="order.stockShortages" />
     <PaymentNotice :order="order" @tried="changed" />
     <LabelNotices :order="order" @tried="changed" />
     <FailedRefundNotice :items="order.items" />

@@ -1,6 +1,9 @@
 <script setup lang="ts">
+import { contentsText } from '@/orders/lineName'
+import type { Flagged } from './outcomes'
+
 /** The reasons to review an order before shipping, each with what to do. Renders nothing without any. */
-defineProps<{ flags: readonly string[] }>()
+defineProps<{ flags: readonly string[]; shortages?: Flagged['stockShortages'] }>()
 </script>
 
 <template>
@@ -9,7 +12,7 @@ defineProps<{ flags: readonly string[] }>()
       <UIcon name="i-lucide-triangle-alert" class="mt-0.5 size-4 shrink-0 text-warning" />
       <p>
         <strong class="block font-medium text-highlighted">{{ $t(`consoleOrders.flags.${flag}.name`) }}</strong>
-        {{ $t(`consoleOrders.flags.${flag}.text`) }}
+        {{ $t(`consoleOrders.flags.${flag}.text`, { units: contentsText(shortages ?? []) }) }}
       </p>
     </div>
   </div>

@@ -79,6 +79,7 @@ export const OrdersQuery = graphql(
               flags
               notices
             }
+            stockShortages { name quantity }
             returns {
               id
               status
@@ -223,6 +224,7 @@ export const OrderQuery = graphql(
         ...OrderBreakdownFields
         ...ConsoleAfterSaleFields
         labels { ...LabelFields }
+        stockShortages { name quantity }
         returns {
           ...ConsoleReturnFields
         }
@@ -271,7 +273,7 @@ export const OrderQuery = graphql(
             id
             sku
             imageUrl
-            weightGrams
+            shippingWeightGrams
             options {
               name
               value

@@ -84,16 +84,18 @@ export const hasBalance = ({ status, balanceDue }: Billed) => isSold(status) && 
 export const isToCollect = (order: Billed & { paymentMethod: string }) =>
   ['cash_on_delivery', 'pay_at_pickup'].includes(order.paymentMethod) && hasBalance(order)
 
-/** An order with its payments' flags and its returns, where the query asks for them. */
+/** An order with its payments' flags, its returns and its missing units, where the query asks for them. */
 export interface Flagged {
   id: string
   payments?: readonly { flags: readonly string[]; notices?: readonly string[] }[] | null
   returns?: readonly { status: string; withdrawalId: string | null }[]
+  stockShortages?: readonly { name: string; quantity: number }[] | null
 }
 
 /** The reasons to review an order before shipping it. */
-export const flagsOf = ({ payments, returns }: Flagged) => [
+export const flagsOf = ({ payments, returns, stockShortages }: Flagged) => [
   ...(returns?.some(({ status, withdrawalId }) => withdrawalId && status === 'REQUESTED') ? ['WITHDRAWN'] : []),
+  ...(stockShortages?.length ? ['SHORT_OF_STOCK'] : []),
   ...new Set(payments?.flatMap(({ flags, notices = [] }) => [...flags, ...notices])),
 ]
 

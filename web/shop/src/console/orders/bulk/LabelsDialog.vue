@@ -20,10 +20,11 @@ const { can } = useSession()
 const { shop } = useShop()
 const { region } = useFormat()
 
-const labelled = computed(() => props.orders.filter((order) => !whyNoLabel(order)))
+const obstacleOf = (order: OrderToShip) => whyNoLabel(order) ?? (order.stockShortages?.length ? 'SHORT_OF_STOCK' : null)
+const labelled = computed(() => props.orders.filter((order) => !obstacleOf(order)))
 const remarks = computed(() =>
   props.orders.flatMap((order): ReportRow[] => {
-    const obstacle = whyNoLabel(order)
+    const obstacle = obstacleOf(order)
     if (obstacle)
       return [
         {

@@ -9,7 +9,7 @@ import { MAX_FILE_KB, useTrackingFile } from './useTrackingFile'
 /** Ships the orders of a tracking file, after a preview. */
 const emit = defineEmits<{ done: []; close: [] }>()
 const { t } = useI18n()
-const { carrier, choose, isUnreadable, preview, isChecking, error, retry } = useTrackingFile()
+const { carrier, choose, isUnreadable, short, preview, isChecking, error, retry } = useTrackingFile()
 const picker = useTemplateRef('picker')
 const fileName = ref('')
 
@@ -23,8 +23,14 @@ function pick(event: Event) {
   input.value = ''
 }
 
+const checked = computed(() =>
+  (preview.value?.rows ?? []).map((row) => ({
+    ...row,
+    status: row.status === 'READY' && short.value.has(row.orderId ?? '') ? 'SHORT_OF_STOCK' : row.status,
+  })),
+)
 const rows = computed(() =>
-  (preview.value?.rows ?? []).map(({ line, orderId: id, orderNumber, recipient, tracking, status }) => ({
+  checked.value.map(({ line, orderId: id, orderNumber, recipient, tracking, status }) => ({
     id,
     line,
     number: orderNumber,

@@ -173,7 +173,7 @@ export const OrdersToShipQuery = graphql(
           requiresShipping
           product {
             id
-            weightGrams
+            shippingWeightGrams
           }
         }
         payments {
@@ -181,6 +181,7 @@ export const OrdersToShipQuery = graphql(
           flags
           notices
         }
+        stockShortages { name quantity }
         returns {
           id
           status
@@ -245,3 +246,5 @@ export const MarkDeliveredMutation = graphql(`
 `)
 
 export const TagOrdersMutation = mutation('tagOrders')
+
+export const ShortagesQuery = graphql('query Shortages($ids: [ID!]!) { ordersByIds(ids: $ids) { id stockShortages { quantity } } }')

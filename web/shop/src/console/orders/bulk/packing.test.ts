@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { labelRow, parcelLabelRow, pickLines, unitsToPack, whyNoLabel, whyNotDelivered, whyNotShipped } from './packing'
 import type { OrderToShip } from './packing'
 
-const mug = { id: 'line', name: 'Mug', sku: 'MUG', metadata: [], components: [], unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', weightGrams: 625 } }
+const mug = { id: 'line', name: 'Mug', sku: 'MUG', metadata: [], components: [], unshippedQuantity: 2, requiresShipping: true, product: { id: 'mug', sku: 'MUG', shippingWeightGrams: 625 } }
 const custom = { ...mug, name: 'Gift box', sku: null, product: null }
 const download = { ...custom, requiresShipping: false }
 const order = (changes: object) =>

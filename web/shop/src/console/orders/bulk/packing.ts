@@ -21,6 +21,7 @@ export const unitsToPack = (items: readonly Units[]) => items.filter(isToPack).r
 /** Why an order cannot be shipped in bulk. One that needs a review is shipped from its own page. */
 export function whyNotShipped(order: OrderToShip, shop: { live: boolean }) {
   if (!isShippable(order)) return 'NOT_SHIPPABLE'
+  if (order.stockShortages?.length) return 'SHORT_OF_STOCK'
   return shippingFlagsOf(order).length > 0 || (order.test && shop.live) ? 'NEEDS_REVIEW' : null
 }
 
@@ -39,7 +40,7 @@ export function whyNoLabel(order: OrderToShip) {
 /** The weight of the `chosen` units, or else of all unshipped ones. Null if that of one is unknown. */
 export function weightGrams({ items }: OrderToShip, chosen?: ParcelItems | null) {
   const unitsOf = (item: (typeof items)[number]) => (chosen ? (chosen.find(({ itemId }) => itemId === item.id)?.quantity ?? 0) : item.unshippedQuantity)
-  const grams = items.filter((item) => item.requiresShipping && unitsOf(item) > 0).reduce((sum, item) => sum + (item.product?.weightGrams ?? NaN) * unitsOf(item), 0)
+  const grams = items.filter((item) => item.requiresShipping && unitsOf(item) > 0).reduce((sum, item) => sum + (item.product?.shippingWeightGrams ?? NaN) * unitsOf(item), 0)
   return Number.isNaN(grams) ? null : grams
 }
 

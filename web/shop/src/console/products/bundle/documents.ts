@@ -7,6 +7,8 @@ export const ComponentFields = graphql(
     fragment ComponentFields on Product @_unmask {
       ...DraftProductFields
       taxClass
+      requiresShipping
+      shippingWeightGrams
     }
   `,
   [DraftProductFields],
