@@ -1,6 +1,6 @@
 //! GraphQL authorisation: requests every field, with all its subfields, as the callers that its rule distinguishes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use service::{Permission, Role};
@@ -259,6 +259,7 @@ async fn every_field_enforces_its_access_rule() {
     let gone = rules.iter().filter(|rule| !roots.iter().any(|root| root.name() == rule.name));
     failures.extend(gone.map(|rule| format!("{} is described, but does not exist", rule.name)));
     failures.extend(unclassified(&schema));
+    failures.extend(undeclared(&schema));
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 }
 
@@ -280,4 +281,21 @@ fn unclassified(schema: &Schema) -> Vec<String> {
         }
     }
     failures
+}
+
+/// Returns the types whose fields for shoppers are not those in `shoppers_fields.txt`. A new field of a response type
+/// reaches GraphQL by itself, so somebody has to decide who may read it.
+fn undeclared(schema: &Schema) -> Vec<String> {
+    let declared = include_str!("../surface/shoppers_fields.txt").lines().filter_map(|line| line.split_once(": "));
+    let declared: BTreeMap<&str, BTreeSet<&str>> =
+        declared.map(|(name, all)| (name, all.split(' ').collect())).collect();
+    let differing = |name: &&str| {
+        let fields = schema.fields(name).into_iter().filter_map(|field| field["name"].as_str());
+        let open =
+            fields.filter(|field| GUARDED.iter().all(|(guarded, _)| *guarded != format!("{name}.{field}"))).collect();
+        let names =
+            Vec::from_iter(declared.get(name).cloned().unwrap_or_default().symmetric_difference(&open).copied());
+        (!names.is_empty()).then(|| format!("shoppers_fields.txt or GUARDED must say who reads {names:?} of {name}"))
+    };
+    [PUBLIC_TYPES, OWNED_TYPES].concat().iter().filter_map(differing).collect()
 }
