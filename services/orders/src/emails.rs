@@ -207,7 +207,7 @@ impl Recipients for Sources {
             return Ok(None);
         }
         let Some(mut data) = self.order_data(email, &order).await? else { return Ok(None) };
-        self.images.add(&order, &mut data).await;
+        self.images.add(&order, self.orders.config.shop.get().foreign_language(Some(email.language)), &mut data).await;
         add_tracking_urls(&mut data);
         if let Some(mut reminder) = reminder {
             data[UNSUBSCRIBE_URL] = reminder[UNSUBSCRIBE_URL].take();

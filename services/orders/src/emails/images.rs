@@ -1,13 +1,13 @@
 //! Product images and line metadata for the item tables of emails.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
 use database::Batcher;
-use domain::{CorrelationId, LineInput, ProductId};
+use domain::{CorrelationId, Language, LineInput, Market, ProductId};
 use orders_client::Order;
-use products_client::{MAX_IDS, ProductsApi};
+use products_client::{MAX_IDS, Product, ProductsApi};
 use serde_json::{Value, json};
 use service::{Caller, Error};
 use tokio::time::timeout;
@@ -30,45 +30,55 @@ const LISTS: [&str; 10] = [
     "/edit/removed",
 ];
 
-type Urls = Arc<HashMap<ProductId, String>>;
+/// Those of `LISTS` that have items which the customer keeps, and so show the terms of a final sale.
+const KEPT: [&str; 3] = ["/order/current/items", "/edit/added", "/to_come"];
 
-/// Looks up the main images of products. Emails that are sent together share one request.
-pub struct Images(Batcher<Vec<ProductId>, Urls, Error>);
+/// The published products, with their texts in a language other than the shop's first.
+type Products = Arc<HashMap<(Option<Language>, ProductId), Product>>;
+
+/// Looks up the products of orders. Emails that are sent together share one request for each language.
+pub struct Images(Batcher<(Option<Language>, Vec<ProductId>), Products, Error>);
 
 impl Images {
     pub fn new(products: Arc<dyn ProductsApi>) -> Images {
-        Images(Batcher::new(move |orders: Vec<Vec<ProductId>>, _| {
+        Images(Batcher::new(move |orders: Vec<(Option<Language>, Vec<ProductId>)>, _| {
             let products = Arc::clone(&products);
             Box::pin(async move {
-                let mut ids = orders.concat();
-                ids.sort_unstable();
-                ids.dedup();
-                let (caller, mut urls) = (Caller::anonymous(CorrelationId::new()), HashMap::new());
-                for ids in ids.chunks(MAX_IDS) {
-                    let found = products.products_by_ids(&caller, ids).await?;
-                    urls.extend(found.into_iter().filter_map(|product| Some((product.id, product.image_url?))));
+                let (mut wanted, mut found) = (BTreeMap::<_, BTreeSet<ProductId>>::new(), HashMap::new());
+                orders.iter().for_each(|(language, ids)| wanted.entry(*language).or_default().extend(ids));
+                for (language, ids) in wanted {
+                    let caller = Caller::anonymous(CorrelationId::new()).in_market(Market::default(), language);
+                    for ids in Vec::from_iter(ids).chunks(MAX_IDS) {
+                        let read = products.products_by_ids(&caller, ids).await?;
+                        found.extend(read.into_iter().map(|product| ((language, product.id), product)));
+                    }
                 }
-                Ok(vec![Some(Ok(Arc::new(urls))); orders.len()])
+                Ok(vec![Some(Ok(Arc::new(found))); orders.len()])
             })
         }))
     }
 
-    /// Adds `image_url`, `components`, `metadata` and `details` to the items in an email's data. An email does not wait
-    /// for images.
-    pub async fn add(&self, order: &Order, data: &mut Value) {
-        let read = timeout(TIMEOUT, self.0.submit(order.items.iter().map(|item| item.product_id).collect())).await;
-        let urls = read.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))).unwrap_or_else(|error| {
+    /// Adds `image_url`, `components`, `shows_final_sale`, `metadata` and `details` to the items in an email's data. An
+    /// email does not wait for images, nor for the components' names in a `foreign` language.
+    pub async fn add(&self, order: &Order, foreign: Option<Language>, data: &mut Value) {
+        let ids = order.items.iter().map(|item| item.product_id).collect();
+        let read = timeout(TIMEOUT, self.0.submit((foreign, ids))).await;
+        let products = read.unwrap_or_else(|elapsed| Err(Error::unavailable(elapsed))).unwrap_or_else(|error| {
             tracing::warn!(order_id = %order.id, ?error, "an email is sent without product images");
-            Urls::default()
+            Products::default()
         });
         for list in LISTS {
             for entry in data.pointer_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
                 let id = entry["item_id"].as_str().or(entry["id"].as_str()).and_then(|id| id.parse().ok());
                 let item = order.items.iter().find(|item| id.is_some() && item.id == id);
-                entry["image_url"] = json!(item.and_then(|item| urls.get(&item.product_id)));
+                let product = item.and_then(|item| products.get(&(foreign, item.product_id)));
+                entry["image_url"] = json!(product.and_then(|product| product.image_url.as_ref()));
+                entry["shows_final_sale"] = json!(KEPT.contains(&list) && item.is_some_and(|item| item.final_sale));
                 entry["needs_no_shipping"] = json!(item.is_some_and(|item| !item.requires_shipping));
                 if let Some(item) = item.filter(|item| !item.components.is_empty()) {
-                    entry["components"] = json!(item.components);
+                    let mut components = item.components.clone();
+                    product.iter().filter(|_| foreign.is_some()).for_each(|it| it.name_components(&mut components));
+                    entry["components"] = json!(components);
                 }
                 if let Some(item) = item.filter(|item| !item.metadata.is_empty()) {
                     let language = order.language.unwrap_or_default();

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import SalePrice from '@/catalog/SalePrice.vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import MetadataList from '@/ui/MetadataList.vue'
+import LineDetails from '@/orders/LineDetails.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
@@ -65,7 +65,7 @@ const catalogLanguage = useCatalogLanguage()
           :class="{ 'opacity-40': !isSettled }"
         />
       </div>
-      <MetadataList :entries="line.metadata" class="mt-0.5" />
+      <LineDetails :line="{ ...line.product, ...line }" explained class="mt-0.5" />
       <p class="mt-0.5 text-sm text-muted">
         {{ $t('cart.each') }}
         <SalePrice :price="line.unitPrice" :compare-at-price="regular" />

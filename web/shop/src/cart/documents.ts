@@ -34,6 +34,8 @@ export const CartFields = graphql(`
         giftCard
         requiresShipping
         download
+        finalSale
+        components { name quantity }
         stockQuantity
         stockPolicy
         inStock

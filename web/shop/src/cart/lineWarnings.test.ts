@@ -18,6 +18,8 @@ function line(quantity: number, product: Given | null): CartLine {
     lineTotal: euros('12.00'),
     product: product && {
       id: 'assam',
+      finalSale: false,
+      components: [],
       imageUrl: null, compareAtPrice: null,
       giftCard: false,
       requiresShipping: true,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { priceTermsOf } from './priceTerms'
+import { priceTermsOf, shoppersTermsOf } from './priceTerms'
 
 const zone = (amount: string, chargesTax: boolean, taxIncluded: boolean) => ({ shipping: { amount, currencyCode: 'EUR' }, chargesTax, taxIncluded })
 
@@ -15,4 +15,15 @@ it.each([
 
 it('says nothing about a currency that no zone has', () => {
   expect(priceTermsOf([zone('4.90', true, true)], 'USD')).toBeNull()
+})
+
+it.each([
+  [null, ['DE', 'DE'], 'withTax'],
+  [null, ['US', 'DE'], 'withTax'],
+  [null, ['GB', 'DE'], 'withoutTax'],
+  ['DE', ['GB', 'DE'], 'withTax'],
+  [null, [undefined, null], 'taxVaries'],
+])('gives the tax note of the country %s, or else of %j', (chosen, likely, tax) => {
+  const zones = [{ ...zone('4.90', true, true), countryCode: 'DE' }, { ...zone('9.00', true, false), countryCode: 'GB' }]
+  expect(shoppersTermsOf(zones, 'EUR', chosen, likely)?.tax).toBe(tax)
 })

@@ -1,9 +1,11 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
+import { browserLanguages } from '@/app/i18n/preferred'
 import { graphql } from '@/graphql/tada'
 import { market } from '@/shop/market'
+import { useShop } from '@/shop/useShop'
 import { useTurn } from '@/ui/turns'
-import { priceTermsOf } from './priceTerms'
+import { shoppersTermsOf } from './priceTerms'
 
 // The checkout's query for the zones would add all its documents to the first visit.
 const PriceTermsQuery = graphql(`
@@ -23,8 +25,7 @@ export function usePriceTerms(currencyCode: () => string) {
   // Asked after the first images are painted, so that it does not delay them.
   const isDue = useTurn()
   const { data } = useQuery({ query: PriceTermsQuery, pause: computed(() => !isDue.value) })
-  return computed(() => {
-    const own = data.value?.destinations.filter(({ countryCode }) => countryCode && countryCode === market.value.countryCode)
-    return data.value && priceTermsOf(own?.length ? own : data.value.destinations, currencyCode())
-  })
+  const { shop } = useShop()
+  const likely = () => [/-([A-Z]{2})\b/.exec(browserLanguages[0] ?? '')?.[1], shop.value.seller.countryCode]
+  return computed(() => data.value && shoppersTermsOf(data.value.destinations, currencyCode(), market.value.countryCode, likely()))
 }

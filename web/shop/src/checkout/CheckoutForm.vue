@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
+import { isBackordered } from '@/cart/lineWarnings'
 import DemoAddress from '@/demo/DemoAddress.vue'
 import FieldControl from '@/fields/FieldControl.vue'
 import CheckoutConsent from '@/reminders/CheckoutConsent.vue'
@@ -42,6 +43,7 @@ const {
 } = props.checkout
 const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
+const hasBackorder = computed(() => cart.value?.items.some((line, _, lines) => isBackordered(line, lines)))
 
 const errorAt = (name: string) => errors.value.filter(({ field }) => field?.[0] === name).map(errorText)[0]
 const unavailableText = computed(() => {
@@ -150,6 +152,9 @@ const preventSubmit = (event: KeyboardEvent) =>
         />
       </section>
 
+      <p v-if="hasBackorder" class="text-sm text-toned">
+        {{ $t('checkout.delivery.backorder') }}
+      </p>
       <ShippingChoice
         v-if="options.length > 0 || unavailableText"
         :model-value="chosen?.id ?? null"

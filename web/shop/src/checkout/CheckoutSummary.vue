@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Cart } from '@/cart/useCart'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import MetadataList from '@/ui/MetadataList.vue'
+import LineDetails from '@/orders/LineDetails.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import AmountRows from './prices/AmountRows.vue'
@@ -23,7 +23,7 @@ const catalogLanguage = useCatalogLanguage()
         <div class="min-w-0 flex-1">
           <span :lang="catalogLanguage" class="block [overflow-wrap:anywhere]">{{ line.name }}</span>
           <span class="block text-sm text-muted">{{ $t('checkout.pieces', { n: line.quantity }) }}</span>
-          <MetadataList :entries="line.metadata" />
+          <LineDetails :line="{ ...line.product, ...line }" explained />
         </div>
         <MoneyText :value="prices.netLines?.find(({ itemId }) => itemId === line.id)?.itemsTotal ?? line.lineTotal" />
       </li>

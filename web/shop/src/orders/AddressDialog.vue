@@ -22,6 +22,7 @@ const props = defineProps<{
   address: Address
   billingAddress?: Address | null
   warning?: string
+  invoiced?: boolean
   digital?: boolean
 }>()
 const emit = defineEmits<{ tried: [] }>()
@@ -69,6 +70,7 @@ async function correct() {
         @submit="correct"
       >
         <p v-if="warning" role="alert" class="border-l-2 border-warning py-1 pl-4 text-sm">{{ warning }}</p>
+        <p v-if="invoiced" class="text-sm text-muted">{{ $t('orders.address.invoiced') }}</p>
         <AddressInputs
           :address="shipping"
           :reach="reach"

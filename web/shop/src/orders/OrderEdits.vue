@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import NamedText from '@/catalog/NamedText.vue'
-import MetadataList from '@/ui/MetadataList.vue'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import type { AfterSale } from './afterSale'
 import { isExchange } from './current'
+import LineDetails from './LineDetails.vue'
 import OrderSection from './OrderSection.vue'
 
 /** The edits and exchanges that staff made to an order. */
@@ -23,7 +23,7 @@ const SIDES = ['removed', 'added'] as const
       <template v-for="side in SIDES" :key="side">
         <div v-for="{ itemId, name, quantity } in edit[side]" :key="itemId">
           <NamedText :message="`orders.edits.${side}`" :name="name" :values="{ n: quantity }" />
-          <MetadataList :entries="items.find(({ id }) => id === itemId)?.metadata ?? []" class="pl-6" />
+          <LineDetails :line="items.find(({ id }) => id === itemId)" class="pl-6" />
         </div>
       </template>
       <p v-if="edit.shipping">{{ $t('orders.refunds.shipping', { amount: money(edit.shipping) }) }}</p>

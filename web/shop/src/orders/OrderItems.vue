@@ -2,13 +2,12 @@
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import { useFormat } from '@/ui/useFormat'
-import BundleContents from './BundleContents.vue'
 import { shownLines } from './current'
 import type { PricedOrder } from './current'
+import LineDetails from './LineDetails.vue'
 import OrderTotals from './OrderTotals.vue'
 import { hasBalanceDue, partialState } from './progress'
 import type { Order } from './useOrder'
@@ -45,8 +44,7 @@ const lines = computed(() => shownLines(props.order))
             {{ item.name }}
           </RouterLink>
           <span v-else :lang="catalogLanguage" class="font-medium text-highlighted">{{ item.name }}</span>
-          <BundleContents :components="item.components" />
-          <MetadataList :entries="item.metadata" class="mt-0.5" />
+          <LineDetails :line="item" explained class="mt-0.5" />
           <p class="mt-0.5 text-sm text-muted">
             {{ $t('orders.pieces', { n: item.quantity, price: money(item.unitPrice) }) }}
             <s v-if="item.compareAtPrice" class="relative ms-1">

@@ -176,6 +176,7 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
               :address="order.shippingAddress"
               :digital="!order.requiresShipping && !order.billingAddress"
               :billing-address="order.billingAddress"
+              :invoiced="Boolean(order.invoices?.length)"
               @tried="read"
             />
           </section>

@@ -7,7 +7,7 @@ import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
 import SelectField from '@/ui/SelectField.vue'
 import type { AfterSale } from './afterSale'
-import BundleContents from './BundleContents.vue'
+import LineDetails from './LineDetails.vue'
 import { ExchangeVariantsQuery } from './returnDocuments'
 
 /** An item in the return form. Its quantity is 0 until it is ticked, and `exchangeFor` is empty for a refund. */
@@ -42,7 +42,7 @@ const exchanges = computed(() =>
           @update:model-value="quantity = $event ? 1 : 0"
         />
       </UFormField>
-      <BundleContents :components="item.components" />
+      <LineDetails :line="{ components: item.components }" />
       <template v-if="quantity > 0">
         <QuantityStepper
           v-if="item.returnableQuantity > 1"

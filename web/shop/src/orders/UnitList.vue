@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import type { MetadataItem } from '@/ui/metadata'
-import MetadataList from '@/ui/MetadataList.vue'
+import LineDetails from './LineDetails.vue'
 
 /** The units in a parcel, a return or a refund, with the metadata of the order's `lines`. */
 defineProps<{
@@ -16,7 +16,7 @@ const catalogLanguage = useCatalogLanguage()
     <li v-for="item in items" :key="item.itemId">
       {{ item.quantity > 0 ? `${item.quantity} ×` : '' }}
       <span :lang="catalogLanguage">{{ item.name }}</span>
-      <MetadataList :entries="lines.find(({ id }) => id === item.itemId)?.metadata ?? []" class="pl-6" />
+      <LineDetails :line="lines.find(({ id }) => id === item.itemId)" class="pl-6" />
       <p v-if="item.exchangeName" class="pl-6">{{ $t('orders.returns.exchangeFor', { name: item.exchangeName }) }}</p>
     </li>
   </ul>

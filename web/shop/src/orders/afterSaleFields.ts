@@ -9,7 +9,7 @@ export const OrderUnitFields = graphql(`
     giftCard
     requiresShipping
     download
-finalSale
+    finalSale
     components { name quantity }
   }
 `)

@@ -5,7 +5,7 @@ use mail::{Due, MUST_MENTION, Mail};
 use orders_client::returns::Return;
 use serde_json::{Value, json};
 use service::Error;
-use shop_settings::Shop;
+use shop_settings::{Seller, Shop};
 
 use super::model::Effects;
 use super::repository;
@@ -47,6 +47,8 @@ pub async fn add_data(orders: &Orders, email: &Due, data: &mut Value) -> Result<
     data["amount"] = email.data["amount"].clone();
     let shop = orders.config.shop.get();
     data["instructions"] = json!(shop.translate(Some(email.language), &shop.returns.instructions));
+    let company = shop.seller.company.clone().or_else(|| Some(shop.name.clone()));
+    data["return_address"] = json!(shop.seller.line1.as_ref().map(|_| Seller { company, ..shop.seller.clone() }));
     data[MUST_MENTION] = json!(about.number);
     data["return"] = json!(about);
     Ok(())

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import BundleContents from '@/orders/BundleContents.vue'
+import LineDetails from '@/orders/LineDetails.vue'
 import { quantityOf } from './quantities'
 import type { Line, Typed } from './quantities'
 
@@ -38,7 +38,7 @@ function setAll(isOn: boolean) {
             {{ $t('consoleAfterSale.picker.of', { n: line.max }) }}
           </span>
         </div>
-        <BundleContents :components="line.components" />
+        <LineDetails :line="{ components: line.components }" />
         <p v-if="quantityOf(line, typed) === null" role="alert" class="mt-1 text-error">
           {{ $t('consoleAfterSale.picker.invalid', { n: line.max }) }}
         </p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import MetadataList from '@/ui/MetadataList.vue'
+import LineDetails from '@/orders/LineDetails.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import { isZero } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
@@ -22,7 +22,7 @@ const catalogLanguage = useCatalogLanguage()
         <div v-for="item in preview.items" :key="item.itemId" class="flex justify-between gap-4">
           <dt :lang="catalogLanguage" class="[overflow-wrap:anywhere]">
             {{ item.quantity > 0 ? `${item.quantity} × ` : '' }}{{ item.name }}
-            <MetadataList :entries="order.items.find(({ id }) => id === item.itemId)?.metadata ?? []" class="pl-6" />
+            <LineDetails :line="order.items.find(({ id }) => id === item.itemId)" class="pl-6" />
           </dt>
           <dd class="figures"><MoneyText :value="item.amount" /></dd>
         </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import LineDetails from '@/orders/LineDetails.vue'
 import type { MetadataItem } from '@/ui/metadata'
-import MetadataList from '@/ui/MetadataList.vue'
 import { isZero } from '@/ui/money'
 import MoneyText from '@/ui/MoneyText.vue'
 import type { Money } from '@/ui/useFormat'
@@ -35,7 +35,7 @@ const negated = (money: Money) => (isZero(money.amount) ? money : { ...money, am
             {{ $t(`consoleEdits.${side}`) }}: {{ line.quantity }} ×
             <span :lang="catalogLanguage">{{ line.name }}</span>
           </p>
-          <MetadataList :entries="items.find(({ id }) => id === line.itemId)?.metadata ?? []" />
+          <LineDetails :line="items.find(({ id }) => id === line.itemId)" />
           <p v-if="line.unitPrice" class="text-toned">
             {{ $t('consoleDrafts.unitPrice') }}
             <MoneyText :value="line.unitPrice" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
+import LineDetails from '@/orders/LineDetails.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
 import ProductImage from '@/ui/ProductImage.vue'
@@ -69,7 +70,7 @@ function keepOpen(event: KeyboardEvent) {
           {{ $t(`consoleAfterSale.units.${returned ? 'returned' : 'unshipped'}`, { n: row.before }) }} ·
           <MoneyText :value="row.item.unitPrice" />
         </p>
-        <MetadataList :entries="row.item.metadata" />
+        <LineDetails :line="row.item" />
       </div>
     </div>
     <SecondaryButton

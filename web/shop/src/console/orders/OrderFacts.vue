@@ -114,6 +114,7 @@ const isProtected = computed(() => {
           :address="order.shippingAddress"
           :digital="!order.requiresShipping && !order.billingAddress"
           :billing-address="order.billingAddress"
+          :invoiced="Boolean(order.invoices?.length)"
           :warning="isProtected ? $t('consoleOrders.flags.addressWarning') : undefined"
           @tried="emit('tried')"
         />

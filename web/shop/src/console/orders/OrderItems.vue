@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import BundleContents from '@/orders/BundleContents.vue'
 import { shownLines } from '@/orders/current'
+import LineDetails from '@/orders/LineDetails.vue'
 import OrderTotals from '@/orders/OrderTotals.vue'
 import MetadataList from '@/ui/MetadataList.vue'
 import MoneyText from '@/ui/MoneyText.vue'
@@ -57,8 +57,7 @@ const lines = computed(() => shownLines(props.order))
               {{ $t('consoleProducts.sku') }}
               <span class="inline-block">{{ item.sku ?? item.product?.sku }}</span>
             </p>
-            <BundleContents :components="item.components" />
-            <MetadataList :entries="item.metadata" />
+            <LineDetails :line="item" />
             <template v-if="item.privateMetadata?.length">
               <p class="mt-1 text-xs font-medium text-muted">{{ $t('consoleMetadata.lists.privateMetadata') }}</p>
               <MetadataList :entries="item.privateMetadata" />

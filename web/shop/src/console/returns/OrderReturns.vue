@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
-import MetadataList from '@/ui/MetadataList.vue'
 import { useSession } from '@/account/useSession'
+import LineDetails from '@/orders/LineDetails.vue'
 import EditOrderDialog from '../edits/EditOrderDialog.vue'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import SectionHead from '../parts/layout/SectionHead.vue'
@@ -60,8 +60,7 @@ watch(
             <span v-if="item.receivedQuantity > 0 || request.status === 'RECEIVED'" class="text-muted">
               {{ $t('consoleReturns.counts', { received: item.receivedQuantity, restocked: item.restockedQuantity }) }}
             </span>
-            <span v-if="lineOf(item.itemId)?.finalSale" class="font-medium">{{ $t('consoleReturns.finalSale') }}</span>
-            <MetadataList :entries="lineOf(item.itemId)?.metadata ?? []" class="w-full pl-6" />
+            <LineDetails :line="lineOf(item.itemId)" class="w-full pl-6" />
             <span v-if="item.exchangeName" class="w-full pl-6 font-medium">
               {{ $t('consoleReturns.exchange.wanted', { name: item.exchangeName }) }}
             </span>

@@ -34,3 +34,19 @@ it.each([
   await flushPromises()
   expect(executeMutation.mock.lastCall?.[0].input).toMatchObject({ id: 'a-return', recordLater })
 })
+
+it.each([
+  ['a-withdrawal', 2, true],
+  ['a-withdrawal', 1, false],
+  [null, 2, false],
+])('proposes the shipping for a withdrawal of everything: %s of %i units', async (withdrawalId, receivedQuantity, refundShipping) => {
+  executeMutation.mockResolvedValue({ data: { refundReturn: { userErrors: [] } } })
+  const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
+  const current = { shippingTotal: { amount: '6.05' }, items: [{ item: { id: 'tea' }, quantity: 2 }] }
+  const order = { id: 'an-order', payments: [], current, items: [{ id: 'tea', requiresShipping: true }] } as never
+  const request = { id: 'a-return', withdrawalId, items: [{ itemId: 'tea', receivedQuantity }] } as never
+  const page = mount(RefundReturnDialog, { props: { order, request }, global: { plugins: [i18n], stubs } })
+  await page.get('form').trigger('submit')
+  await flushPromises()
+  expect(executeMutation.mock.lastCall?.[0].input).toMatchObject({ refundShipping })
+})

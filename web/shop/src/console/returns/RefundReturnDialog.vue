@@ -11,7 +11,7 @@ import { isPaidDirectly, lacksEmail } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import { RefundReturnMutation } from './documents'
-import { wantedNames } from './steps'
+import { wantedNames, withdrawsAll } from './steps'
 import type { ConsoleReturn } from './steps'
 
 /** Refunds the received units of a return, at the amount that its preview shows. */
@@ -19,7 +19,9 @@ const props = defineProps<{ order: ConsoleOrder; request: ConsoleReturn }>()
 const action = useAction(RefundReturnMutation)
 
 const destination = ref<Destination>('')
-const refundShipping = ref(false)
+// A withdrawal from the whole order includes its standard delivery: Directive 2011/83/EU, Article 13.
+const isWholeWithdrawal = withdrawsAll(props.order, props.request)
+const refundShipping = ref(isWholeWithdrawal && hasShippingCost(props.order))
 const notifyCustomer = ref(true)
 const { preview, errors, fault, loading, reload } = useRefundPreview(() => ({
   orderId: props.order.id,
@@ -59,7 +61,12 @@ async function confirm() {
     <p v-if="wantedNames(request)" class="rounded bg-muted p-3 text-sm font-medium">
       {{ $t('consoleReturns.refund.wanted', { name: wantedNames(request) }) }}
     </p>
-    <UCheckbox v-if="hasShippingCost(order)" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
+    <UCheckbox
+      v-if="hasShippingCost(order)"
+      v-model="refundShipping"
+      :label="$t('consoleAfterSale.refundShipping')"
+      :description="isWholeWithdrawal ? $t('consoleReturns.refund.withdrawnShipping') : undefined"
+    />
     <DestinationSelect v-model="destination" :order="order" />
     <FaultNotice v-if="fault" :fault="fault" @retry="reload" />
     <RefundSummary

@@ -1,5 +1,7 @@
 import type { Permission } from '@/graphql/session'
 import type { ResultOf } from '@/graphql/tada'
+import { withItems } from '@/orders/current'
+import type { ConsoleOrder } from '../orders/useOrders'
 import type { ReturnFields } from './documents'
 
 export type ConsoleReturn = ResultOf<typeof ReturnFields>
@@ -31,3 +33,9 @@ export function stepsOf(
 
 /** The names of the variants that the customer wants in exchange; empty if they want a refund. */
 export const wantedNames = ({ items }: Pick<ConsoleReturn, 'items'>) => items.flatMap((item) => item.exchangeName ?? []).join(', ')
+
+/** Whether a return is a withdrawal that brings back all the goods that the customer still has. */
+export function withdrawsAll({ current, items }: Pick<ConsoleOrder, 'current' | 'items'>, request: ConsoleReturn) {
+  const received = (id: string) => request.items.find(({ itemId }) => itemId === id)?.receivedQuantity ?? 0
+  return Boolean(request.withdrawalId) && withItems(current.items, items).every((line) => !line.requiresShipping || line.quantity <= received(line.id))
+}
