@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import { isToPack } from '../orders/bulk/packing'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleItem, ConsoleOrder } from '../orders/useOrders'
 import { combined } from '../parts/data/progress'
@@ -63,6 +64,13 @@ const comesBack = computed(
     scope.value === null &&
     items.some((item) => item.shippedQuantity > 0 && chosen.value?.some(({ itemId }) => itemId === item.id)),
 )
+/** A refund takes unshipped units first. */
+const writesOff = computed(
+  () =>
+    !restock.value &&
+    !onlyShipped.value &&
+    items.some((item) => isToPack(item) && chosen.value?.some(({ itemId }) => itemId === item.id)),
+)
 
 const selection = computed(() => {
   if (!chosen.value || (chosen.value.length === 0 && !refundShipping.value)) return null
@@ -118,6 +126,7 @@ async function confirm() {
         :description="$t('consoleAfterSale.onlyShippedText')"
       />
       <UCheckbox v-if="lines.length > 0" v-model="restock" :label="$t('consoleAfterSale.restock')" />
+      <p v-if="writesOff" role="status" class="text-sm text-warning">{{ $t('consoleAfterSale.writesOff') }}</p>
       <LocationSelect v-if="comesBack" v-model="locationId" :label="$t('consoleAfterSale.restockAt')" />
       <UCheckbox v-if="hasShipping" v-model="refundShipping" :label="$t('consoleAfterSale.refundShipping')" />
     </div>

@@ -112,3 +112,5 @@ export const CurrenciesWithoutRateQuery = graphql(`
     }
   }
 `)
+
+export const FixedPriceListsQuery = graphql('query FixedPriceLists { priceLists { id name priceCount status } }')

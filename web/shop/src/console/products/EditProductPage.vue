@@ -14,6 +14,7 @@ import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import DuplicateDialog from './DuplicateDialog.vue'
+import OutdatedTranslation from './OutdatedTranslation.vue'
 import ProductEditor from './ProductEditor.vue'
 import { statusOf } from './productForm'
 import StatusTag from './StatusTag.vue'
@@ -78,6 +79,12 @@ const isDirty = ref(false)
   <LoadingLines v-else-if="(fetching || isLooking) && !product" :count="8" />
   <p v-else-if="!product" class="border-t border-default py-10 text-muted">{{ $t('consoleProducts.unknown') }}</p>
   <div v-else :key="product.group.id" class="space-y-8">
+    <OutdatedTranslation
+      v-for="language in shop.languages.slice(1)"
+      :key="`${language} ${product.version} ${product.group.version}`"
+      :group-id="product.group.id"
+      :language="language"
+    />
     <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />
     <ProductEditor
       :key="scope"

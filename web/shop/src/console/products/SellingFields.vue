@@ -1,10 +1,15 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { useShop } from '@/shop/useShop'
+import { EU_VAT_RATES } from '../destinations/vatRates'
 import FormSection from './FormSection.vue'
 import type { ProductForm } from './productForm'
 import ProductSearch from './ProductSearch.vue'
 
 /** A product's quantity rule and related products. */
 const form = defineModel<ProductForm>('form', { required: true })
+const { shop } = useShop()
+const isInEu = computed(() => (shop.value.seller.countryCode ?? '') in EU_VAT_RATES)
 
 const LIMITS = ['min', 'max', 'step'] as const
 const MAX_RELATED = 24
@@ -26,6 +31,9 @@ const MAX_RELATED = 24
       :label="$t('consoleProducts.fields.finalSale')"
       :description="$t('consoleProducts.help.finalSale')"
     />
+    <p v-if="form.finalSale && isInEu" role="status" class="border-l-2 border-warning pl-3 text-sm">
+      {{ $t('consoleProducts.help.finalSaleInEu') }}
+    </p>
   </FormSection>
   <FormSection :title="$t('consoleProducts.fields.related')">
     <ProductSearch

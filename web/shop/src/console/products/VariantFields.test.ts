@@ -6,6 +6,7 @@ import { emptyForm } from './productForm'
 import VariantFields from './VariantFields.vue'
 
 vi.mock('./useProducts', () => ({ useCurrencies: () => ({ currencies: { value: [] }, ownCurrency: { value: 'EUR' } }), useTaxClasses: () => [] }))
+vi.mock('./useVariantWarnings', () => ({ useVariantWarnings: () => ({}) }))
 
 function show(unstocked: boolean) {
   const form = reactive(emptyForm('EUR'))

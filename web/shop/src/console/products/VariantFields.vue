@@ -6,10 +6,12 @@ import CountrySelect from '@/checkout/address/CountrySelect.vue'
 import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useFields } from '../parts/forms/useFields'
+import FixedPricesNote from '../priceLists/FixedPricesNote.vue'
 import FormSection from './FormSection.vue'
 import { CONTENT_UNITS, GIFT_CARD_TAX_CLASS, STOCK_POLICIES } from './productForm'
 import type { ProductForm } from './productForm'
 import { useCurrencies, useTaxClasses } from './useProducts'
+import { useVariantWarnings } from './useVariantWarnings'
 
 /**
  * The fields that each variant has for itself. `forSeveral`: they are the defaults of several new variants. `unstocked`: it is
@@ -22,7 +24,9 @@ const field = useFields(form, 'consoleProducts.fields', 'consoleProducts.help')
 const { t } = useI18n()
 const { currencies, ownCurrency } = useCurrencies()
 const taxClasses = useTaxClasses()
+const warnings = useVariantWarnings(form, taxClasses, () => props.bundle)
 const taxClassList = useId()
+const firstPrice = form.value.price
 const showsCustoms = ref(Boolean(form.value.tariffCode || form.value.originCountry))
 
 /** The shop's currency first. A product keeps its currency even if that is no longer supported. */
@@ -101,6 +105,8 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         </datalist>
       </UFormField>
       <TextField v-if="!isGiftCard" v-bind="field('cost')" inputmode="decimal" autocomplete="off" size="md" />
+      <FixedPricesNote v-if="proposedSku === undefined && form.price !== firstPrice" class="sm:col-span-2" />
+      <p v-if="!isGiftCard && warnings.taxClass" class="text-sm text-warning sm:col-span-2">{{ warnings.taxClass }}</p>
       <UCheckbox
         v-if="!bundle"
         :model-value="isGiftCard"
@@ -140,6 +146,9 @@ const unitOptions = computed(() => CONTENT_UNITS.map((value) => ({ value, text: 
         spellcheck="false"
         size="md"
       />
+      <p v-if="warnings.weightGrams ?? warnings.shippingClass" class="text-sm text-warning sm:col-span-2">
+        {{ warnings.weightGrams }} {{ warnings.shippingClass }}
+      </p>
       <UFormField v-if="!isGiftCard" name="requiresShipping" class="sm:col-span-2">
         <UCheckbox
           :model-value="form.requiresShipping"

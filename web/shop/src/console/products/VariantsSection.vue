@@ -28,6 +28,7 @@ const catalogLanguage = useCatalogLanguage()
 const group = computed(() => props.product.group)
 const hasOptions = computed(() => group.value.options.length > 0)
 const { variants, error, fetching, refresh } = useVariants(() => group.value.id)
+const taxClasses = computed(() => [...new Set(variants.value.map(({ taxClass }) => taxClass ?? 'standard'))])
 
 const dialog = ref<'options' | 'add' | 'price' | 'images' | null>(null)
 const editing = shallowRef<VariantRow | null>(null)
@@ -62,6 +63,9 @@ function finish() {
         </SecondaryButton>
       </div>
     </SectionHead>
+    <p v-if="taxClasses.length > 1" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+      {{ $t('consoleProducts.warnings.mixedTaxClasses', { names: taxClasses.join(', ') }) }}
+    </p>
     <SecondaryButton
       v-if="!hasOptions"
       icon="i-lucide-plus"

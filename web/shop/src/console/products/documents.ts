@@ -29,6 +29,7 @@ export const ProductRowFields = graphql(`
 
 export const VariantRowFields = graphql(`
   fragment VariantRowFields on Product @_unmask {
+    taxClass
     id
     sku
     imageUrl
@@ -249,3 +250,15 @@ export const CreateCategoryMutation = mutation(
 )
 
 export const DeleteCategoryMutation = mutation('deleteCategory', 'category { id }')
+
+export const OutdatedTranslationQuery = graphql(`
+  query OutdatedTranslation($language: String!, $q: String!) {
+    translations(filter: { kind: PRODUCT, language: $language, q: $q }, first: 1) {
+      edges {
+        node {
+          status
+        }
+      }
+    }
+  }
+`)

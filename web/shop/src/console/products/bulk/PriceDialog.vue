@@ -8,6 +8,7 @@ import { digitsOfCurrency } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import FormDialog from '../../parts/dialogs/FormDialog.vue'
+import FixedPricesNote from '../../priceLists/FixedPricesNote.vue'
 import { useProductRules } from '../useProductRules'
 import PricePreview from './PricePreview.vue'
 import { PRICE_MODES, priceChanges, repricingProblem, ROUNDINGS } from './repricing'
@@ -48,6 +49,7 @@ const changes = computed(() => (problem.value ? [] : priceChanges(variants.value
     :disabled="changes.length === 0"
     :submit="() => emit('confirm', changes)"
   >
+    <FixedPricesNote />
     <SelectField
       :model-value="form.mode"
       :label="$t('consoleProducts.bulk.mode')"
