@@ -210,7 +210,6 @@ impl OutboxStatus {
 pub struct OutboxFilter {
     /// Only events with this status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(inline)]
     pub status: Option<UnsentStatus>,
     /// Only events with this event id, correlation id or aggregate id.
     #[serde(default, skip_serializing_if = "Option::is_none")]

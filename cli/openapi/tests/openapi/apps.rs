@@ -39,6 +39,8 @@ pub fn document() -> String {
     let document = json!({
         "openapi": "3.1.0",
         "info": {"title": "Prost app protocol", "version": "1", "description": description},
+        // Optional in OpenAPI 3.1, but openapi-python-client requires it.
+        "paths": {},
         "webhooks": webhooks,
         "components": {"schemas": schemas},
     });
