@@ -4,6 +4,8 @@ import { RouterLink, useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { i18n } from '@/app/i18n'
 import { isSetting } from '../../settings/routes'
+import MoreActions from '../buttons/MoreActions.vue'
+import type { RareActions } from '../buttons/rareActions'
 
 /** A page's heading with an optional language, a link to its parent page, and its actions. */
 const props = defineProps<{
@@ -11,6 +13,8 @@ const props = defineProps<{
   lang?: string
   text?: string
   up?: { to: RouteLocationRaw; text: string }
+  /** The actions in the menu "More actions", which follows the buttons of the default slot. */
+  more?: RareActions
 }>()
 const router = useRouter()
 const parent = computed(() => {
@@ -47,8 +51,9 @@ function goUp(to: RouteLocationRaw) {
       </div>
       <p v-if="text" class="mt-1.5 max-w-prose text-sm text-muted">{{ text }}</p>
     </div>
-    <div v-if="$slots.default" class="flex flex-wrap items-center gap-2">
+    <div v-if="$slots.default || more" class="flex flex-wrap items-center gap-2">
       <slot />
+      <MoreActions :actions="more ?? []" />
     </div>
   </div>
 </template>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { RouteLocationRaw } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
+import type { RareActions } from '../buttons/rareActions'
 import LoadingLines from '../layout/LoadingLines.vue'
 import PageHead from '../layout/PageHead.vue'
 import DataTable from './DataTable.vue'
@@ -17,6 +18,7 @@ const props = defineProps<{
   title?: string
   text?: string
   up?: { to: RouteLocationRaw; text: string }
+  more?: RareActions
   list: List<Row>
   paging?: Paging
   empty?: Empty
@@ -51,7 +53,7 @@ const showsRows = computed(() => !props.list.error || (props.keepRowsOnError && 
 </script>
 
 <template>
-  <PageHead v-if="title" :title="title" :text="text" :up="up">
+  <PageHead v-if="title" :title="title" :text="text" :up="up" :more="more">
     <template v-if="$slots.buttons" #default><slot name="buttons" /></template>
   </PageHead>
   <slot name="above" />
