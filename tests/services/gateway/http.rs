@@ -1,6 +1,5 @@
 //! Tests of GraphQL over HTTP (media types, statuses, methods, limits), images, GraphiQL and the shop's pages.
 
-use std::path::Path;
 
 use axum::body::Body;
 use axum::http::header::{ACCEPT, ALLOW, CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, LOCATION, WWW_AUTHENTICATE};
@@ -326,7 +325,7 @@ async fn only_browser_navigation_gets_the_storefront_page() {
         Request::builder().method(method).uri(path).header(ACCEPT, accept).body(Body::empty()).unwrap()
     };
     // Without Node.js the storefront is not built, and a notice is served instead.
-    let is_built = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../web/dist/shop/index.html")).exists();
+    let is_built = crate::gateway::support::Dist::get("shop/index.html").is_some();
     for path in ["/cart", "/products?q=1", "/console/orders/1", "/checkout/address"] {
         let (status, headers, body) = running.send(request_for("GET", path, BROWSER)).await;
         assert_eq!(status, if is_built { StatusCode::OK } else { StatusCode::NOT_FOUND }, "{path}");

@@ -110,14 +110,14 @@ async fn a_skipped_item_of_a_count_is_a_user_error_of_the_payload_too() {
 }
 
 #[tokio::test]
-async fn only_the_visible_components_of_a_bundle_are_translated() {
+async fn a_bundle_names_all_its_components_and_links_to_the_visible_ones() {
     let running = Running::new();
     let query = "{ products { edges { node { components { name quantity product { sku } } } } } }";
     let mut request = post(json!({"query": query}), "application/json", None);
     request.headers_mut().insert("prost-language", "de".parse().unwrap());
     let response: Value = serde_json::from_str(&running.send(request).await.2).unwrap();
     let components = json!([
-        {"name": running.shop.products[0].name, "quantity": 2, "product": {"sku": "SKU-0"}},
+        {"name": "Untranslated", "quantity": 2, "product": {"sku": "SKU-0"}},
         {"name": "Untranslated", "quantity": 2, "product": null},
     ]);
     assert_eq!(response["data"]["products"]["edges"][5]["node"]["components"], components, "{response}");

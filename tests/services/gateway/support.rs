@@ -23,7 +23,7 @@ use crate::gateway::shop::Shop;
 #[derive(rust_embed::RustEmbed)]
 #[folder = "../web/dist"]
 #[allow_missing = true]
-struct Dist;
+pub struct Dist;
 
 pub fn keys() -> TokenKeys {
     TokenKeys::new("a secret of the tests, 32 bytes or more", None).unwrap()
