@@ -50,7 +50,8 @@ const FROM: Argument = required("from", Day, "The first day, in the shop's time 
 const TO: Argument = required("to", Day, "The last day, inclusive. The period can have up to 366 days.");
 const FIRST: Argument = optional("first", Count(50), "The page size; 10 by default.");
 const AFTER: Argument = optional("after", Cursor, "The `endCursor` of the previous page.");
-const DIMENSIONS: &[&str] = &["PRODUCT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY"];
+const DIMENSIONS: &[&str] =
+    &["PRODUCT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY", "VARIANT", "HOUR"];
 const VIEWS: &[&str] = &["ALL", "TO_SHIP", "UNPAID", "RETURNS", "CANCELLED", "FAILED_CHECKOUTS", "SHIPPING_PROBLEMS"];
 const RETURN_STATUSES: &[&str] = &["REQUESTED", "APPROVED", "DECLINED", "RECEIVED", "CLOSED"];
 
@@ -78,7 +79,7 @@ pub const TOOLS: &[Tool] = &[
     Tool {
         name: "get_sales_breakdown",
         description: "Best sellers: the sales of a period by product or another dimension, with one entry per \
-            currency. Rows are sorted by net sales without tax, highest first, and days by date. `units` are sold \
+            currency. Rows are sorted by net sales without tax, highest first, days and hours by time. `units` are sold \
             minus refunded units. `others` sums the rows that are not listed.",
         permission: Some(OrdersRead),
         arguments: &[

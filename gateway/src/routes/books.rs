@@ -52,12 +52,14 @@ impl FileKind {
             "invoices.csv" => FileKind::Book(Book::Invoices),
             "invoices.zip" => FileKind::InvoicePdfs,
             "sales-by-product.csv" => FileKind::Sales(SalesDimension::Product),
+            "sales-by-variant.csv" => FileKind::Sales(SalesDimension::Variant),
             "sales-by-category.csv" => FileKind::Sales(SalesDimension::Category),
             "sales-by-country.csv" => FileKind::Sales(SalesDimension::Country),
             "sales-by-discount.csv" => FileKind::Sales(SalesDimension::Discount),
             "sales-by-payment-method.csv" => FileKind::Sales(SalesDimension::PaymentMethod),
             "sales-by-customer-type.csv" => FileKind::Sales(SalesDimension::CustomerType),
             "sales-by-day.csv" => FileKind::Sales(SalesDimension::Day),
+            "sales-by-hour.csv" => FileKind::Sales(SalesDimension::Hour),
             _ => return None,
         })
     }

@@ -120,7 +120,7 @@ async fn the_summary_the_tax_report_and_the_files_agree() {
 
 #[tokio::test]
 async fn sales_are_split_by_product_discount_and_customer_until_their_order_is_deleted() {
-    use SalesDimension::{Category, CustomerType, Discount, Product};
+    use SalesDimension::{Category, CustomerType, Discount, Product, Variant};
     let shop = Shop::open().await;
     let (first, second) = (discounted(&shop, "10", "4.90"), discounted(&shop, "10", "4.90"));
     confirm(&shop, &first).await;
@@ -140,7 +140,7 @@ async fn sales_are_split_by_product_discount_and_customer_until_their_order_is_d
     assert!(assert_adds_up(&shop, around(0)).await.is_empty());
 
     shop.owner.execute("DELETE FROM orders.orders WHERE id = $1", &[&first.id()]).await.unwrap();
-    assert_eq!(assert_adds_up(&shop, around(0)).await, [Product, Category, Discount, CustomerType]);
+    assert_eq!(assert_adds_up(&shop, around(0)).await, [Product, Variant, Category, Discount, CustomerType]);
 }
 
 #[tokio::test]

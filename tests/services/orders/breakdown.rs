@@ -45,7 +45,7 @@ pub async fn rows(shop: &Shop, by: SalesDimension, period: TaxPeriod) -> Vec<Str
 pub async fn assert_adds_up(shop: &Shop, period: TaxPeriod) -> Vec<SalesDimension> {
     let summaries = shop.orders.sales_summary(&shop.admin, period.into()).await.unwrap();
     let mut incomplete = Vec::new();
-    for by in [Product, Category, Country, Discount, PaymentMethod, CustomerType, Day] {
+    for by in [Product, Variant, Category, Country, Discount, PaymentMethod, CustomerType, Day, Hour] {
         let reports = reports(shop, by, period).await;
         assert_eq!(reports.len(), summaries.len(), "{by:?}");
         for (report, books) in reports.iter().zip(&summaries) {
@@ -55,7 +55,7 @@ pub async fn assert_adds_up(shop: &Shop, period: TaxPeriod) -> Vec<SalesDimensio
             let expected = [books.gross_sales, books.discounts, books.refunds, books.net_sales];
             assert_eq!((sums, amounts(&report.total)), (expected, expected), "{by:?}");
             let orders: i64 = rows().filter_map(|row| row.orders).sum();
-            assert!(matches!(by, Product | Category) || orders == books.orders, "{by:?}: {report:?}");
+            assert!(matches!(by, Product | Variant | Category) || orders == books.orders, "{by:?}: {report:?}");
             incomplete.extend(report.unassigned.is_some().then_some(by));
         }
     }

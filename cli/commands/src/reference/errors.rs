@@ -128,7 +128,7 @@ const FAILURE_SOURCES: [&str; 8] = [
 const SAGA_NAMES: [&str; 3] = ["CANCELLATION", "FAILURE", "STUCK"];
 
 /// The capitalised literals of the MCP endpoint, which are mostly values of its tools' arguments.
-const MCP_VALUES: [&str; 19] = [
+const MCP_VALUES: [&str; 20] = [
     "INVALID_CURSOR",
     "APPROVED",
     "CANCELLED",
@@ -148,6 +148,7 @@ const MCP_VALUES: [&str; 19] = [
     "SHIPPING_PROBLEMS",
     "TO_SHIP",
     "UNPAID",
+    "VARIANT",
 ];
 
 /// The gateway's other capitalised literals: parts of permissions, the setup checklist's warnings, and a payment's failure code.

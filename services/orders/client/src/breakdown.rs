@@ -28,6 +28,11 @@ pub enum SalesDimension {
     CustomerType,
     /// Days with a sale or refund, in the shop's time zone. The key is the date.
     Day,
+    /// Variants. The key is the variant's id; null for custom items and deleted products.
+    Variant,
+    /// Hours with a sale or refund. The key is the hour's start in UTC, and the name the same on the shop's clock, such as
+    /// `2027-10-31 02:00 +01:00`. A day on which the clocks change has 23 or 25.
+    Hour,
 }
 
 /// Selects a sales report.
@@ -70,7 +75,7 @@ pub struct BreakdownFileQuery {
 /// A sales report in one currency. Its rows, `others` and `unassigned` add up to its total.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct SalesBreakdown {
-    /// The first rows, by net sales, highest first. Days come by date.
+    /// The first rows, by net sales, highest first. Days and hours come in order of time.
     pub rows: Vec<SalesRow>,
     /// The number of rows, including those in `others`.
     pub row_count: i64,
@@ -85,13 +90,16 @@ pub struct SalesBreakdown {
 /// A row of a sales report. Its amounts exclude tax and shipping.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 pub struct SalesRow {
-    /// The id, code or date that the row stands for. Null for sums, and for sales without a category, discount or country.
+    /// The id, code, date or time that the row stands for. Null for sums, and for sales without a category, discount or country.
     pub key: Option<String>,
-    /// The name of the product or category, or the discount's name or else its code; otherwise null.
+    /// The name of the product, variant, category or hour, or the discount's name or else its code; otherwise null.
     pub name: Option<String>,
-    /// The number of confirmed orders; null for products and categories.
+    /// The SKU of a variant that is not deleted; otherwise null.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
+    /// The number of confirmed orders; null for products, variants and categories.
     pub orders: Option<i64>,
-    /// Units sold minus units refunded or exchanged; only for products and categories, and null if unassigned.
+    /// Units sold minus units refunded or exchanged; only for products, variants and categories, and null if unassigned.
     pub units: Option<i64>,
     /// Products before discounts, minus those that were exchanged for others.
     pub gross_sales: Money,

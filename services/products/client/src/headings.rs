@@ -22,6 +22,12 @@ pub struct HeadingLookup {
 pub struct VariantHeadings {
     /// The variant.
     pub product_id: ProductId,
+    /// Its name, with its option values. Absent only in responses from release 0.5.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Its SKU; absent if the variant is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
     /// Its product group.
     pub group_id: ProductGroupId,
     /// The name of its product group.

@@ -123,7 +123,9 @@ pub async fn of_books(store: &Store, orders: &[Order<'_>]) {
         same("the sales summary", &Sums::of_report(&summary), &by_currency)?;
         let sales = amounts("grossSales discounts refunds netSales");
         let booked = get(admin, &format!("salesSummary({period}) {{ {sales} }}")).await;
-        for by in ["PRODUCT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY"] {
+        for by in
+            ["PRODUCT", "VARIANT", "CATEGORY", "COUNTRY", "DISCOUNT", "PAYMENT_METHOD", "CUSTOMER_TYPE", "DAY", "HOUR"]
+        {
             let fields = format!("rows {{ name {sales} }} unassigned {{ {sales} }}");
             let tables = get(admin, &format!("salesBreakdown(by: {by}, {period}, first: 1000) {{ {fields} }}")).await;
             let has_points = by == "DISCOUNT" && orders.iter().any(|order| order.case.discount == Discount::ByApp);

@@ -8,12 +8,11 @@ use database::{Connection, Row, ToSql};
 use orders_client::breakdown::SalesDimension;
 use service::Error;
 
-use super::model::{Amounts, Group};
+use super::model::{self, Amounts, Group};
 use crate::accounting::books::model::Period;
 use crate::accounting::books::repository::{
     currency, entries, exchanged_for, is_counted, is_revenue, refund_movements, refunded, sold,
 };
-use crate::record::model::start_of;
 
 /// With the default of 4 MB, a year's joins and sorts spill to disk.
 const RAISE_WORK_MEM: &str = "SELECT set_config('work_mem', '48MB', true)";
@@ -46,8 +45,8 @@ macro_rules! sales_by {
 
 const SALES_BY_COUNTRY: &str = sales_by!("country_code");
 const SALES_BY_PAYMENT_METHOD: &str = sales_by!("payment_method");
-/// `$4` has the start of each day. The key is the day's position in it, from 1.
-const SALES_BY_DAY: &str = sales_by!("width_bucket(at, $4::timestamptz[])");
+/// `$4` has the start of each day or hour. The key is the position in it, from 1.
+const SALES_BY_TIME: &str = sales_by!("width_bucket(at, $4::timestamptz[])");
 
 /// The lines with which the period's orders were confirmed, as `i`.
 macro_rules! sold_lines {
@@ -163,15 +162,15 @@ const SALES_BY_CUSTOMER_TYPE: &str = concat!("WITH earlier AS NOT MATERIALIZED (
 
 /// Sums a period's entries by `dimension`, but by variant for products and categories.
 pub async fn groups(db: &Connection, period: &Period, dimension: SalesDimension) -> Result<Vec<Group>, Error> {
-    let days = Vec::from_iter(period.days.from.iter_days().take_while(|day| *day <= period.days.to));
-    let starts: Vec<DateTime<Utc>> = days.iter().map(|day| start_of(*day, &period.shop.time_zone)).collect();
+    let buckets = model::buckets(dimension, period.days, &period.shop.time_zone);
+    let starts: Vec<DateTime<Utc>> = buckets.iter().map(|bucket| bucket.start).collect();
     let (sql, parameter_count) = match dimension {
-        SalesDimension::Product | SalesDimension::Category => (SALES_BY_VARIANT, 3),
+        SalesDimension::Product | SalesDimension::Variant | SalesDimension::Category => (SALES_BY_VARIANT, 3),
         SalesDimension::Country => (SALES_BY_COUNTRY, 3),
         SalesDimension::Discount => (SALES_BY_DISCOUNT, 3),
         SalesDimension::PaymentMethod => (SALES_BY_PAYMENT_METHOD, 3),
         SalesDimension::CustomerType => (SALES_BY_CUSTOMER_TYPE, 3),
-        SalesDimension::Day => (SALES_BY_DAY, 4),
+        SalesDimension::Day | SalesDimension::Hour => (SALES_BY_TIME, 4),
     };
     let read = async {
         db.query(RAISE_WORK_MEM, &[]).await?;
@@ -179,13 +178,12 @@ pub async fn groups(db: &Connection, period: &Period, dimension: SalesDimension)
         db.query_replanned(sql, &parameters[..parameter_count]).await
     };
     let group = |row: &Row| {
-        let mut key: Option<String> = row.get("key");
-        if dimension == SalesDimension::Day {
-            key = key.and_then(|nth| days.get(nth.parse::<usize>().ok()?.checked_sub(1)?)).map(ToString::to_string);
-        }
+        let key: Option<String> = row.get("key");
+        let bucket = key.as_ref().and_then(|nth| buckets.get(nth.parse::<usize>().ok()?.checked_sub(1)?));
+        let (key, name) = bucket.map_or_else(|| (key, row.get("name")), |it| (Some(it.key.clone()), it.name.clone()));
         let sums = ["goods", "discounts", "credited", "exchanges"].map(|column| row.get(column));
         let amounts = Amounts { orders: row.get("orders"), units: row.get("units"), sums };
-        Ok(Group { currency: currency(row)?, is_known: row.get("known"), key, name: row.get("name"), amounts })
+        Ok(Group { currency: currency(row)?, is_known: row.get("known"), key, name, sku: None, amounts })
     };
     db.snapshot(Box::pin(read)).await?.iter().map(group).collect()
 }
