@@ -1187,6 +1187,8 @@ fn daily_work() -> Vec<FieldRule> {
         ),
         field("Query.customers", staff(CustomersRead), json!({"first": 5, "q": "$email"})),
         field("Query.customer", staff(CustomersRead), json!({"id": "$customer"})),
+        field("Query.customersByIds", staff(CustomersRead), json!({"ids": ["$customer"]})),
+        change("Mutation.tagCustomers", staff(CustomersWrite), json!({"customerIds": ["$customer"], "add": ["trade"]})),
         field("Query.customerData", staff(CustomersRead).and(OrdersRead), json!({"id": "$customer"})),
         change(
             "Mutation.createCustomer",

@@ -1021,6 +1021,10 @@ fn daily_work() -> Vec<Rule> {
             .responds(204),
         post("orders", "/tracking-file-previews", staff(OrdersWrite)).upload("text/csv", b"P-100001,1Z9,UPS"),
         get("orders", "/customers", staff(CustomersRead)),
+        get("orders", "/customer-records", staff(CustomersRead)).at("/customer-records?ids=$customer"),
+        post("orders", "/customer-tags", staff(CustomersWrite))
+            .body(json!({"customer_ids": ["$customer"], "add": ["trade"]}))
+            .responds(204),
         get("orders", "/customers/events", staff(CustomersRead)),
         post("orders", "/customers", staff(CustomersWrite)).body(customer).responds(201),
         get("orders", "/customers/{id}", staff(CustomersRead)).at("/customers/$customer"),

@@ -4,7 +4,7 @@ use domain::CustomerId;
 use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
 use orders_client::OrdersClient;
-use orders_client::customers::{CustomerFields, CustomersApi};
+use orders_client::customers::{CustomerFields, CustomersApi, TagCustomers};
 use service::{Caller, Error};
 
 use super::queries::Customer;
@@ -40,6 +40,13 @@ impl CustomerMutations {
         input: CustomerFields,
     ) -> Result<Customer, Error> {
         scope.clients.orders.update_customer(caller, id, CustomerFields { email, ..input }).await.map(Customer)
+    }
+
+    /// Adds and removes tags on all of these customers, or on none (CUSTOMERS_WRITE). A tag has 1 to 40 characters and no
+    /// comma; case and accents are ignored.
+    #[mutation(OrdersClient::TAG_CUSTOMERS)]
+    async fn tag_customers(scope: &Scope, caller: &Caller, input: TagCustomers) -> Result<(), Error> {
+        scope.clients.orders.tag_customers(caller, input).await
     }
 
     /// Erases a customer for good (CUSTOMERS_WRITE): deletes the record, closes the account and guests, and erases the

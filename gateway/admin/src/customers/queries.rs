@@ -4,6 +4,7 @@ use cart_client::CartApi;
 use domain::{CustomerId, Metadata, MetadataItem, OrderId};
 use gateway_core::connections::{Connection, PageArguments, cost};
 use gateway_core::errors::{fault, found};
+use gateway_core::scalars::id_of;
 use gateway_shop::accounts::export::{purchases, reviews_by};
 use gateway_shop::integrations::metadata::items;
 use gateway_shop::scope::Scope;
@@ -96,6 +97,19 @@ impl CustomerQueries {
         let filter = CustomerFilter { q, tag, newsletter_consent, has_account, min_orders };
         let customers = scope.clients.orders.customers(&scope.caller, filter, page.query()).await.map_err(fault)?;
         Ok(page.connection(customers, Customer))
+    }
+
+    /// Several customers, newest first, without those that do not exist (CUSTOMERS_READ).
+    #[graphql(complexity = "1 + ids.len().saturating_mul(child_complexity)")]
+    async fn customers_by_ids(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "At most 100 ids of customer records.")] ids: Vec<ID>,
+    ) -> Result<Vec<Customer>> {
+        let scope = Scope::of(ctx);
+        let ids = ids.iter().map(|id| id_of(id, "ids")).collect::<Result<Vec<CustomerId>, Error>>().map_err(fault)?;
+        let customers = scope.clients.orders.customers_by_ids(&scope.caller, &ids).await.map_err(fault)?;
+        Ok(customers.into_iter().map(Customer).collect())
     }
 
     /// A customer; null if there is none (CUSTOMERS_READ).

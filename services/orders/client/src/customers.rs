@@ -177,6 +177,35 @@ pub struct CustomerFields {
     pub newsletter_consent: Option<bool>,
 }
 
+/// Query for several customers.
+#[derive(Debug, Clone, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct CustomerIds {
+    /// Comma-separated ids of customer records, at most 100.
+    #[serde(with = "service::ids")]
+    #[param(value_type = service::ids::UpTo100, inline)]
+    pub ids: Vec<CustomerId>,
+}
+
+/// Request to add and remove customers' tags. A tag has 1 to 40 characters and no comma; case and accents are ignored.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
+#[serde(deny_unknown_fields)]
+pub struct TagCustomers {
+    /// The ids of 1 to 100 customer records.
+    #[garde(length(min = 1, max = 100))]
+    pub customer_ids: Vec<CustomerId>,
+    /// Tags to add. A customer can have 20.
+    #[serde(default)]
+    #[garde(length(max = 20), inner(custom(is_tag)))]
+    #[schema(max_length = 40)]
+    pub add: Vec<String>,
+    /// Tags to remove.
+    #[serde(default)]
+    #[garde(length(max = 20), inner(custom(is_tag)))]
+    #[schema(max_length = 40)]
+    pub remove: Vec<String>,
+}
+
 /// The data stored under a customer's email address, apart from orders.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CustomerData {
@@ -266,6 +295,18 @@ pub trait CustomersApi: Send + Sync {
     /// Get a customer by the id of the record, or of one of its users ({access}).
     #[get("/customers/{id}", staff(CustomersRead))]
     async fn customer(&self, caller: &Caller, id: CustomerId) -> Result<Customer, Error>;
+
+    /// Get up to 100 customers, newest first, without those that do not exist ({access}).
+    #[get("/customer-records", staff(CustomersRead))]
+    async fn customers_by_ids(
+        &self,
+        caller: &Caller,
+        #[query(CustomerIds.ids)] ids: &[CustomerId],
+    ) -> Result<Vec<Customer>, Error>;
+
+    /// Add and remove tags on all of these customers, or on none ({access}).
+    #[post("/customer-tags", staff(CustomersWrite), errors(404, 409 = "`too_many_tags`"))]
+    async fn tag_customers(&self, caller: &Caller, input: TagCustomers) -> Result<(), Error>;
 
     /// Create a customer, without an account ({access}).
     #[post("/customers", staff(CustomersWrite), status = 201, errors(409 = "`customer_exists`"))]

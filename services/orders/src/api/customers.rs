@@ -3,12 +3,14 @@
 //! A change of address and an erasure also change the users service. Each of their steps can be repeated, and the record
 //! changes last, so staff finish an interrupted request by sending it again.
 
+use std::collections::HashSet;
+
 use chrono::Utc;
 use database::Transaction;
-use database::audit::{Action, Operator, Subject};
+use database::audit::{self, Action, Operator, Outcome, Subject};
 use domain::{CustomerId, Metadata, UpdateMetadata, UserId};
 use orders_client::customers::{
-    Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder, OwnRecord,
+    Customer, CustomerData, CustomerFields, CustomerFilter, CustomersApi, GuestOrder, OwnRecord, TagCustomers,
 };
 use orders_client::{Order, OrdersClient};
 use products_client::reviews::EraseReviews;
@@ -28,6 +30,8 @@ use crate::{drafts, forms, record, reminders};
 const CREATE: Action = Action::named("customer.create");
 const UPDATE: Action = Action::named("customer.update");
 const ERASE: Action = Action::named("customer.erase");
+const MAX_IDS: usize = 100;
+const MAX_TAGS: usize = 20;
 
 #[async_methods]
 impl CustomersApi for Customers {
@@ -40,6 +44,23 @@ impl CustomersApi for Customers {
 
     async fn customer(&self, _: &Caller, id: CustomerId) -> Result<Customer, Error> {
         repository::find(&self.read_fresh().await?, id).await?.ok_or_else(not_found)
+    }
+
+    async fn customers_by_ids(&self, _: &Caller, ids: &[CustomerId]) -> Result<Vec<Customer>, Error> {
+        if ids.len() > MAX_IDS {
+            return Err(Error::invalid("ids", "too_many", format!("ids must contain at most {MAX_IDS} customer ids")));
+        }
+        let ids = Vec::from_iter(ids.iter().map(|id| id.uuid()));
+        Ok(repository::by_ids(&self.read_fresh().await?, &ids).await?)
+    }
+
+    async fn tag_customers(&self, caller: &Caller, input: TagCustomers) -> Result<(), Error> {
+        validate(&input)?;
+        let operation = Operation::new(OrdersClient::TAG_CUSTOMERS, caller, None, &input)?;
+        let operator = caller.operator()?;
+        idempotency::write(self.database(), operation, move |tx| Box::pin(tag(tx, input, operator))).await?;
+        self.tags.send_now().await;
+        Ok(())
     }
 
     async fn create_customer(&self, caller: &Caller, input: CustomerFields) -> Result<Customer, Error> {
@@ -263,6 +284,22 @@ async fn save(
     projection::refresh(tx, &[id]).await?;
     record(tx, id, actor, action).await?;
     repository::find(tx, id).await?.ok_or_else(not_found)
+}
+
+async fn tag(tx: &Transaction, input: TagCustomers, operator: Operator) -> Result<(), Error> {
+    projection::lock(tx).await?;
+    let tagged = repository::tag(tx, &input).await?;
+    if tagged.len() < input.customer_ids.iter().collect::<HashSet<_>>().len() {
+        return Err(not_found());
+    }
+    // An import or a merge can leave more, and removing some must still work.
+    if !input.add.is_empty() && tagged.iter().any(|(_, tags)| tags.len() > MAX_TAGS) {
+        return Err(Error::conflict("too_many_tags", "a customer can have at most 20 tags; remove one first"));
+    }
+    projection::refresh(tx, &input.customer_ids).await?;
+    let subjects = Vec::from_iter(tagged.iter().map(|(id, _)| Subject::new(*id)));
+    audit::record(tx, &operator, UPDATE, &subjects, Outcome::Done).await?;
+    Ok(())
 }
 
 async fn record(tx: &Transaction, id: CustomerId, actor: String, action: Action) -> Result<(), Error> {

@@ -6,7 +6,7 @@ pub(crate) mod projection;
 use database::{Connection, Error, Row, Transaction};
 use domain::{Address, CustomerId, Metadata, Money, OrderId, UserId};
 use json::Json;
-use orders_client::customers::{Customer, CustomerFields, CustomerFilter};
+use orders_client::customers::{Customer, CustomerFields, CustomerFilter, TagCustomers};
 use service::email_address;
 use uuid::Uuid;
 
@@ -50,6 +50,7 @@ database::statements! {
             consent = CASE WHEN $7 AND consent_at IS NOT NULL THEN consent ELSE coalesce($7, consent) END,
             consent_set_at = CASE WHEN NOT $7 OR $7 AND consent_at IS NULL THEN now() ELSE consent_set_at END
         WHERE id = $1";
+    TAG_CUSTOMERS = "UPDATE customers SET tags = changed_tags(tags || $2::text[], $3) WHERE id = ANY ($1) RETURNING id, tags";
     SET_CUSTOMER_METADATA = "UPDATE customers SET metadata = $2, private_metadata = $3 WHERE id = $1";
     OPEN_CLAIMS = concat!("SELECT id FROM orders WHERE user_id = ANY ($1) AND (", payment_status!(), " = 'REFUND_PENDING' OR balance_due IS NOT NULL
         OR (SELECT bool_or(status NOT IN ('DECLINED', 'CLOSED')) FROM returns WHERE order_id = orders.id))");
@@ -85,7 +86,8 @@ pub async fn find(db: &Connection, id: CustomerId) -> Result<Option<Customer>, E
     Ok(by_ids(db, &[of_user.map_or(id.uuid(), |row| row.get(0))]).await?.pop())
 }
 
-pub(super) async fn by_ids(db: &Connection, ids: &[Uuid]) -> Result<Vec<Customer>, Error> {
+/// Reads the records that exist, newest first.
+pub async fn by_ids(db: &Connection, ids: &[Uuid]) -> Result<Vec<Customer>, Error> {
     db.query_by_keys(CUSTOMERS, ids).await?.iter().map(customer).collect()
 }
 
@@ -162,6 +164,12 @@ pub async fn edit(tx: &Transaction, id: CustomerId, fields: CustomerFields) -> R
     tx.execute(EDIT_CUSTOMER, &[&id, &name, &phone, &note, &tags, &addresses, &fields.newsletter_consent])
         .await
         .map(drop)
+}
+
+/// Changes tags. Returns the records that exist, with their new tags.
+pub async fn tag(tx: &Transaction, input: &TagCustomers) -> Result<Vec<(Uuid, Vec<String>)>, Error> {
+    let rows = tx.query(TAG_CUSTOMERS, &[&input.customer_ids, &trimmed(&input.add), &trimmed(&input.remove)]).await?;
+    Ok(rows.iter().map(|row| (row.get("id"), row.get("tags"))).collect())
 }
 
 /// Replaces both metadata lists of a record.

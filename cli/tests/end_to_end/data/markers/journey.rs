@@ -106,6 +106,7 @@ impl Journey<'_> {
         let withdrawal = select(admin.client.graphql(&format!("{{ {listed} }}"), json!({})).await, listed);
         admin.send("CompleteWithdrawal", json!({"id": withdrawal})).await;
         admin.send("UpdateCustomer", json!({"id": customer})).await;
+        admin.send("TagCustomers", json!({"customerIds": [customer]})).await;
         admin.send("UpdateCustomerMetadata", json!({"id": account})).await;
         admin.send("AdjustStock", json!({"productId": product, "change": 1})).await;
         admin.send("CountStock", json!({"items": [{"productId": product, "onHand": 60}]})).await;

@@ -33,6 +33,18 @@ async fn a_customer_has_the_orders_of_one_address_until_erased() {
     admin.mutate("CancelOrderItems", "", json!({"orderId": first, "items": unit})).await;
     desk.wait_for(&totals, expected(1, "8.00")).await;
 
+    // Tags change on all of the customers, or on none.
+    let tags = format!("customersByIds(ids: [{id}, {typo}]) {{ tags }}");
+    admin.mutate("TagCustomers", "", json!({"customerIds": [id, typo], "add": ["VIP", "Fair"]})).await;
+    admin.mutate("TagCustomers", "", json!({"customerIds": [typo], "remove": ["vip"]})).await;
+    let many = Vec::from_iter((0..19).map(|n| format!("tag {n}")));
+    assert_refused(admin, "TagCustomers", json!({"customerIds": [id, typo], "add": many}), "TOO_MANY_TAGS").await;
+    let unknown = json!({"customerIds": [id, first], "add": ["Lost"]});
+    assert_refused(admin, "TagCustomers", unknown, "CUSTOMER_NOT_FOUND").await;
+    assert_eq!(desk.get(&tags).await, json!([{"tags": ["Fair"]}, {"tags": ["Fair", "VIP"]}]));
+    assert_eq!(desk.list(r#"customers(tag: "vip")"#, "email").await, ["jm@example.com"]);
+    admin.mutate("TagCustomers", "", json!({"customerIds": [id], "remove": ["VIP", "Fair"]})).await;
+
     // Correcting an address merges two customers, with what staff entered.
     let entered = json!({"id": typo, "note": "Ring twice", "tags": ["Café", " cafe"], "newsletterConsent": false});
     admin.mutate("UpdateCustomer", "", entered).await;
