@@ -61,7 +61,9 @@ async fn history(scope: &Scope, id: OrderId) -> Result<Vec<OrderHistoryEntry>, E
     let acts = optional(payment_acts(scope, &service, id).await);
     let mut last_paid = None;
     for entry in entries.iter_mut().rev() {
-        entry.actor = entry.actor.take().or_else(|| payment_actor(entry, last_paid, &acts));
+        let actor = entry.actor.take().or_else(|| payment_actor(entry, last_paid, &acts));
+        // The shop did this by itself.
+        entry.actor = actor.filter(|actor| !actor.starts_with("service:"));
         if entry.kind == "order.pay" {
             last_paid = Some(entry.at);
         }
@@ -72,7 +74,10 @@ async fn history(scope: &Scope, id: OrderId) -> Result<Vec<OrderHistoryEntry>, E
         at: entry.at,
         kind: entry.kind,
         by_staff: entry.actor.is_some(),
-        actor: entry.actor.and_then(|actor| id_in(&actor).map_or(Some(actor), |id| names.get(&id).cloned())),
+        actor: entry.actor.and_then(|actor| match id_in(&actor) {
+            Some(id) => names.get(&id).cloned(),
+            None => Some(actor.trim_start_matches("shell:").to_owned()),
+        }),
         text: entry.text,
         amount: entry.amount,
         email_id: entry.email_id.map(Into::into),
