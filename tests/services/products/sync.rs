@@ -2,6 +2,7 @@
 
 use domain::{Metadata, MetadataChange};
 use events::{ProductUpdated, StockChanged};
+use products_client::costs::{CostKey, CostLookup, CostsApi};
 use products_client::sync::{ProductSyncApi, SkuLookup, SkuResult, SkuUpdate, SkuUpdates};
 use products_client::{CreateProduct, GroupsApi, ProductsApi, StockPolicy, UpdateGroup, UpdateProduct};
 use service::changes::ChangeQuery;
@@ -136,6 +137,33 @@ async fn an_expected_version_survives_a_stock_change_but_not_a_price_change() {
     let refused = update(&shop, vec![item("7.00")]).await.remove(0);
     assert_eq!(refused.error.unwrap().error, "product_changed");
     assert_eq!(shop.products.product(&shop.anyone, product.id).await.unwrap().price, euros("6.00"));
+}
+
+#[tokio::test]
+async fn a_bulk_update_sets_and_removes_cost_and_shipping_data() {
+    let shop = Shop::without_consumers().await;
+    let id = shop.product("A", 5).await.id;
+    let text = |text: &str| Some(Some(text.to_owned()));
+    let costed = SkuUpdate { cost: Some(Some(euros("2.00"))), ..stock_item("A", 5) };
+    let described = SkuUpdate {
+        weight_grams: Some(Some(250)),
+        barcode: text("4001"),
+        tariff_code: text("6109.10"),
+        origin_country: text("PT"),
+        ..costed.clone()
+    };
+    let invalid = SkuUpdate { cost: Some(None), tariff_code: text("61"), ..costed.clone() };
+    let cleared = SkuUpdate { barcode: Some(None), ..stock_item("A", 5) };
+    for (item, changes) in
+        [(costed.clone(), true), (costed, false), (described, true), (invalid, false), (cleared, true)]
+    {
+        assert_eq!(update(&shop, vec![item.clone()]).await[0].changed, changes, "{item:?}");
+    }
+    let now = shop.products.product(&shop.anyone, id).await.unwrap();
+    assert_eq!((now.version, now.weight_grams, now.barcode), (4, Some(250), None));
+    assert_eq!((now.tariff_code.as_deref(), now.origin_country.as_deref()), (Some("610910"), Some("PT")));
+    let lookup = CostLookup { items: vec![CostKey { product_id: id, at: None }] };
+    assert_eq!(shop.products.product_costs(&shop.admin, lookup).await.unwrap()[0].cost, Some(euros("2.00")));
 }
 
 #[tokio::test]

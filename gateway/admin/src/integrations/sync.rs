@@ -162,8 +162,8 @@ pub struct SyncMutations;
 
 #[mutations]
 impl SyncMutations {
-    /// Sets the stock and prices of up to 1,000 products in one transaction (CATALOGUE_WRITE). An invalid item is
-    /// reported in its result and skipped.
+    /// Sets the stock, prices, cost, weight, barcode and customs data of up to 1,000 products in one transaction
+    /// (CATALOGUE_WRITE). An invalid item is reported in its result and skipped.
     #[mutation(
         ProductsClient::UPDATE_BY_SKU,
         returns(

@@ -42,7 +42,7 @@ fn is_reason(text: &str, (): &()) -> garde::Result {
     if text.contains('\0') { Err(garde::Error::new("must not contain a NUL character")) } else { filled(text, &()) }
 }
 
-/// New stock and prices of one product. Absent fields keep their value.
+/// New stock, prices, cost and shipping data of one product. Absent fields keep their value.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
 #[graphql(input_name = "SkuUpdateInput")]
@@ -81,6 +81,26 @@ pub struct SkuUpdate {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
     #[schema(value_type = Option<Money>)]
     pub compare_at_price: Option<Option<Money>>,
+    /// The cost of one unit without tax, in the currency of the price. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<Money>)]
+    pub cost: Option<Option<Money>>,
+    /// Shipping weight in grams. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<i32>, minimum = 0)]
+    pub weight_grams: Option<Option<i32>>,
+    /// GTIN, ISBN or another barcode, up to 255 characters. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub barcode: Option<Option<String>>,
+    /// Customs tariff (HS) code of 6 to 12 digits; dots and spaces are removed. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<String>, max_length = 30)]
+    pub tariff_code: Option<Option<String>>,
+    /// ISO 3166-1 alpha-2 code of the country of origin. `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "json::present")]
+    #[schema(value_type = Option<String>, max_length = 2)]
+    pub origin_country: Option<Option<String>>,
 }
 
 /// The result of one item of a bulk update.
@@ -136,7 +156,7 @@ pub trait ProductSyncApi: Send + Sync {
     #[post("/products/sku-lookup", public, ignores_key, idempotent)]
     async fn products_by_sku(&self, caller: &Caller, lookup: SkuLookup) -> Result<Vec<Product>, Error>;
 
-    /// Sets the stock and prices of up to 1,000 products, and returns one result for each item ({access}).
+    /// Sets the stock, prices, cost and shipping data of up to 1,000 products, with one result each ({access}).
     // Returns one result for each item, in their order.
     #[post("/products/sku-updates", staff(CatalogueWrite), id = "update_products_by_sku")]
     async fn update_by_sku(&self, caller: &Caller, updates: SkuUpdates) -> Result<Vec<SkuResult>, Error>;

@@ -3,6 +3,8 @@
 mod model;
 pub mod repository;
 
+use std::collections::HashMap;
+
 use database::Transaction;
 use domain::ProductId;
 use products_client::sync::{
@@ -17,6 +19,7 @@ use crate::Products;
 use crate::catalogue::editor::Editor;
 use crate::catalogue::handlers::check_count;
 use crate::catalogue::repository::metadata;
+use crate::prices::costs::repository as costs;
 use crate::stock::counts;
 
 const DEFAULT_REASON: &str = "set by SKU";
@@ -67,10 +70,16 @@ async fn update(tx: &Transaction, editor: Editor, updates: SkuUpdates) -> Result
     let ids = Vec::from_iter(products.iter().filter(|_| counted).map(|product| product.id));
     let mut room = counts::repository::lock(tx, &ids).await?;
     let reason = updates.reason.as_deref().map_or(DEFAULT_REASON, str::trim);
-    let plan = model::plan(&products, updates.items, &mut room, reason);
+    let stored_costs = if updates.items.iter().any(|item| item.cost.is_some()) {
+        costs::current(tx, &Vec::from_iter(products.iter().map(|product| product.id))).await?
+    } else {
+        HashMap::new()
+    };
+    let plan = model::plan(&products, stored_costs, updates.items, &mut room, reason);
+    costs::set(tx, &plan.costs).await?;
     repository::set_stock(tx, &plan.restocked, reason, editor.actor()).await?;
     let recounted = counts::repository::save(tx, &room, editor.actor()).await?;
     let restocked = plan.restocked.into_iter().chain(products.into_iter().filter(|it| recounted.contains(&it.id)));
-    editor.write_with_stock(tx, &plan.repriced, &Vec::from_iter(restocked)).await?;
+    editor.write_with_stock(tx, &plan.edited, &Vec::from_iter(restocked)).await?;
     Ok(plan.results)
 }

@@ -21,8 +21,14 @@ impl CostsApi for Products {
 /// Writes the cost of a locked variant, if the edit names it. Returns whether it changed.
 pub async fn write(tx: &Transaction, product: &Product, change: Option<Option<Money>>) -> Result<bool, Error> {
     let Some(cost) = change else { return Ok(false) };
+    check_currency(product, cost)?;
+    repository::set(tx, &[(product.id, cost)]).await
+}
+
+/// Errors: 422 unless the cost is in the currency of the variant's price.
+pub fn check_currency(product: &Product, cost: Option<Money>) -> Result<(), Error> {
     if cost.is_some_and(|cost| cost.currency() != product.price.currency()) {
         return Err(Error::invalid("cost", "invalid", "must be in the same currency as the price"));
     }
-    repository::set(tx, &[(product.id, cost)]).await
+    Ok(())
 }
