@@ -27,8 +27,8 @@ pub struct AppsConfig {
     pub keyring: Keyring,
 }
 
-/// Each gate, with the version of the app that it was made for.
-type Gates = HashMap<(AppId, Capability), (i32, Arc<Gate>)>;
+/// Each gate, with the version of the app that it was made for. An optional type of request has its own.
+type Gates = HashMap<(AppId, Capability, Option<&'static str>), (i32, Arc<Gate>)>;
 
 /// Calls apps.
 pub struct Apps {
@@ -47,19 +47,23 @@ impl Apps {
 
     /// Limits, signs, sends, validates and logs a call. Do not call this while holding a database connection.
     pub async fn call<R: Request>(&self, app: &App, request: &R) -> Result<R::Reply, CallError> {
-        let (at, begun, gate) = (Utc::now(), Instant::now(), self.gate(app, R::CAPABILITY));
+        let (at, begun) = (Utc::now(), Instant::now());
+        let gate = self.gate(app, R::CAPABILITY, R::IS_OPTIONAL.then_some(R::TYPE));
         let attempt = async {
             let message = Message::signed(request, &app.secrets(&self.keyring, at), at)?;
             let _permit = gate.enter(begun).await?;
-            let time_left = R::CAPABILITY.timeout().saturating_sub(begun.elapsed());
+            let time_left = R::TIMEOUT.saturating_sub(begun.elapsed());
             let reply = self.sender.post(&app.url, message, time_left).await;
             // A call that lost time in the queue says nothing against the app.
-            if reply.is_ok() || time_left > R::CAPABILITY.timeout() * 9 / 10 {
+            if reply.is_ok() || time_left > R::TIMEOUT * 9 / 10 {
                 gate.record(reply.as_ref().err(), Instant::now());
             }
             reply
         };
         let reply = attempt.await.and_then(|reply| request.read_reply(&reply).map_err(CallError::Invalid));
+        if R::IS_OPTIONAL && reply.as_ref().is_err_and(CallError::is_unknown_type) {
+            return reply;
+        }
         let duration_ms = i32::try_from(begun.elapsed().as_millis()).unwrap_or(i32::MAX);
         let error = reply.as_ref().err().map(CallError::to_string);
         self.log.record(app, &AppCall { kind: R::TYPE.to_owned(), at, duration_ms, error });
@@ -67,10 +71,10 @@ impl Apps {
     }
 
     /// A changed app gets a new gate, because the change may have repaired it.
-    fn gate(&self, app: &App, capability: Capability) -> Arc<Gate> {
+    fn gate(&self, app: &App, capability: Capability, optional_type: Option<&'static str>) -> Arc<Gate> {
         let new = || (app.version, Arc::new(Gate::new(capability)));
         let mut gates = self.gates.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = gates.entry((app.id, capability)).or_insert_with(new);
+        let known = gates.entry((app.id, capability, optional_type)).or_insert_with(new);
         if known.0 < app.version {
             *known = new();
         }

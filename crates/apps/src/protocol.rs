@@ -2,6 +2,7 @@
 
 mod amount;
 mod discounts;
+mod label_quotes;
 mod labels;
 mod panels;
 mod payment;
@@ -14,9 +15,13 @@ mod tax;
 #[cfg(test)]
 mod tests;
 
+use std::time::Duration;
+
 pub use discounts::{DiscountList, ListDiscounts, OfferedDiscount, Reduced};
+pub use label_quotes::{LabelServices, OfferedService, QuoteLabel};
 pub use labels::{
-    BuyLabel, LabelItem, LabelPurchase, LabelVoid, Progress, ReadTracking, Standalone, TrackingReport, VoidLabel,
+    BuyLabel, LabelItem, LabelPurchase, LabelVoid, Parcel, Progress, ReadTracking, Standalone, TrackingReport,
+    VoidLabel,
 };
 pub use panels::{
     ActionResult, DeclaredAction, DeclaredPanel, GetPanel, ListPanels, PanelContent, PanelCustomer, PanelList,
@@ -40,6 +45,12 @@ pub trait Request: Serialize + Sync {
     const TYPE: &'static str;
     /// The capability of the apps that receive it.
     const CAPABILITY: Capability;
+    /// The time that an app has to reply.
+    const TIMEOUT: Duration = Self::CAPABILITY.timeout();
+    /// The size limit of a reply, in KiB.
+    const MAX_REPLY_KIB: usize = Self::CAPABILITY.max_reply_kib();
+    /// Whether an app with the capability may lack this request. Its calls cannot delay or pause the capability's others.
+    const IS_OPTIONAL: bool = false;
     /// A valid reply.
     type Reply: Send;
 

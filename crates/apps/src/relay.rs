@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use service::Error;
 
-use crate::protocol::{BuyLabel, InvalidReply, ReadTracking, Request, Standalone, VoidLabel};
+use crate::protocol::{BuyLabel, InvalidReply, QuoteLabel, ReadTracking, Request, Standalone, VoidLabel};
 use crate::{App, Apps, Capability};
 
 /// How long the orders service waits for the registry.
@@ -41,6 +41,9 @@ pub enum RelayedType {
     /// Reads a parcel's status.
     #[serde(rename = "tracking.read")]
     Track,
+    /// Asks for services and prices.
+    #[serde(rename = "label.quote")]
+    Quote,
 }
 
 /// The outcome of a relayed call.
@@ -65,6 +68,9 @@ struct Relayed<R> {
 impl<R: Standalone> Request for Relayed<R> {
     const TYPE: &'static str = R::TYPE;
     const CAPABILITY: Capability = R::CAPABILITY;
+    const TIMEOUT: Duration = R::TIMEOUT;
+    const MAX_REPLY_KIB: usize = R::MAX_REPLY_KIB;
+    const IS_OPTIONAL: bool = R::IS_OPTIONAL;
     type Reply = String;
 
     fn read_reply(&self, reply: &Value) -> Result<String, InvalidReply> {
@@ -86,6 +92,7 @@ impl Apps {
             RelayedType::Buy => self.call(app, &Relayed::<BuyLabel> { data, kind: PhantomData }).await,
             RelayedType::Void => self.call(app, &Relayed::<VoidLabel> { data, kind: PhantomData }).await,
             RelayedType::Track => self.call(app, &Relayed::<ReadTracking> { data, kind: PhantomData }).await,
+            RelayedType::Quote => self.call(app, &Relayed::<QuoteLabel> { data, kind: PhantomData }).await,
         };
         Ok(reply.map_or_else(|error| RelayedReply::Error(error.to_string()), RelayedReply::Reply))
     }

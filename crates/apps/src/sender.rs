@@ -48,6 +48,13 @@ pub enum CallError {
     NoSecret,
 }
 
+impl CallError {
+    /// Whether the status says that the app does not handle the request's type.
+    pub fn is_unknown_type(&self) -> bool {
+        matches!(self, CallError::Status(400 | 404 | 405 | 422 | 501))
+    }
+}
+
 fn hint(status: u16) -> &'static str {
     match status {
         300..=399 => "; redirects are not followed",
@@ -85,7 +92,7 @@ impl Message {
         let body = json!({"type": R::TYPE, "data": request}).to_string();
         let signature = signature::signatures(secrets, &id, timestamp_s, &body).filter(|header| !header.is_empty());
         let signature = Some(signature.ok_or(CallError::NoSecret)?);
-        Ok(Message { id, timestamp_s, signature, body, max_reply_kib: R::CAPABILITY.max_reply_kib() })
+        Ok(Message { id, timestamp_s, signature, body, max_reply_kib: R::MAX_REPLY_KIB })
     }
 }
 
@@ -100,7 +107,7 @@ impl Sender {
 
     /// Signs and sends a request, and validates the reply.
     pub async fn send<R: Request>(&self, url: &str, secrets: &[Token], request: &R) -> Result<R::Reply, CallError> {
-        let reply = self.post(url, Message::signed(request, secrets, Utc::now())?, R::CAPABILITY.timeout()).await?;
+        let reply = self.post(url, Message::signed(request, secrets, Utc::now())?, R::TIMEOUT).await?;
         request.read_reply(&reply).map_err(CallError::Invalid)
     }
 

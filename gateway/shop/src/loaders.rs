@@ -39,7 +39,7 @@ use orders_client::{OrdersApi, TimelineEntry};
 use payments_client::gift_cards::{GiftCard, GiftCardsApi};
 use payments_client::{Payment, PaymentsApi};
 use products_client::costs::{CostKey, CostLookup, CostsApi};
-use products_client::stockroom::{Shortage, StockroomApi};
+use products_client::stockroom::{ShippedStock, Shortage, StockroomApi};
 use products_client::sync::{ProductSyncApi, SkuLookup};
 use products_client::{
     AttributeFacets, GroupsApi, PastPrice, ProductFacets, ProductFilter, ProductsApi, RelatedQuery, StockEntry,
@@ -192,6 +192,7 @@ struct Batches {
     orders: Batch<OrderId, Order>,
     fulfillments: Batch<OrderId, Vec<Fulfillment>>,
     labels: Batch<OrderId, Vec<Label>>,
+    shipped_stock: Batch<OrderId, Vec<ShippedStock>>,
     shortages: Batch<OrderId, Vec<Shortage>>,
     notes: Batch<OrderId, Vec<OrderNote>>,
     summaries: Batch<OrderId, OrderSummary>,
@@ -503,6 +504,14 @@ impl Loaders {
         let fetch =
             async move |ids: Vec<OrderId>| Ok(by_order(client.fulfillments(&caller, &ids).await?, |it| it.order_id));
         Ok(self.batches().fulfillments.load(id, fetch).await?.unwrap_or_default())
+    }
+
+    /// Loads the locations that gave an order's shipped units.
+    pub async fn shipped_stock(&self, caller: &Caller, id: OrderId) -> Result<Vec<ShippedStock>, Error> {
+        let (client, caller) = (self.clients.products.clone(), caller.clone());
+        let fetch =
+            async move |ids: Vec<OrderId>| Ok(by_order(client.shipped_stock(&caller, &ids).await?, |it| it.order_id));
+        Ok(self.batches().shipped_stock.load(id, fetch).await?.unwrap_or_default())
     }
 
     /// Loads the units that an order lacks. A products service of the previous release reports none.

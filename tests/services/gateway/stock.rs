@@ -31,6 +31,9 @@ impl StockroomApi for Shop {
     ) -> Result<Vec<products_client::stockroom::Shortage>, Error> {
         Ok(Vec::new())
     }
+    async fn shipped_stock(&self, _: &Caller, _: &[OrderId]) -> Result<Vec<ShippedStock>, Error> {
+        Ok(Vec::new())
+    }
     async fn stock_of_products(&self, caller: &Caller, ids: &[ProductId]) -> Result<Vec<Stock>, Error> {
         self.called(caller, "stock_of_products")?;
         Ok(ids.iter().copied().map(stock).collect())

@@ -54,8 +54,11 @@ fn page(width: f32) -> String {
 
 async fn relay(State(carrier): State<Shared>, Json(call): Json<RelayedCall>) -> Json<RelayedReply> {
     let (mut carrier, data) = (carrier.lock().unwrap(), serde_json::from_str::<Value>(&call.data).unwrap());
-    let key = data["key"].as_str().unwrap().to_owned();
+    let key = data["key"].as_str().unwrap_or_default().to_owned();
     let reply = match call.kind {
+        RelayedType::Quote if data["recipient"]["line1"] == "Nowhere" => json!({"services": "many"}),
+        RelayedType::Quote => json!({"defaultServiceId": "post", "services": [{"id": "van", "name": "Van"},
+            {"id": "post", "name": "Post", "price": {"amount": data["weightGrams"].to_string(), "currencyCode": "EUR"}}]}),
         RelayedType::Buy if data["recipient"]["line1"] == "Nowhere" => {
             json!({"status": "failed", "message": "No number"})
         }
@@ -190,6 +193,12 @@ async fn a_batch_ships_each_order_alone_and_prints_one_file() {
     shop.owner.execute("UPDATE orders.orders SET test = true WHERE id = $1", &[&test.id()]).await.unwrap();
 
     let orders = Vec::from_iter([&plain, &bad, &test, &unpaid, &mixed].map(|it| json!({"order_id": it.id()})));
+    let quotes =
+        desk.labels.quote_labels(admin, serde_json::from_value(json!({"orders": orders})).unwrap()).await.unwrap();
+    let offered = Vec::from_iter(quotes[0].services.iter().flatten().map(|it| (it.price, it.is_default)));
+    assert_eq!((offered, desk.sold()), (vec![(None, false), (Some(eur("400")), true)], [0, 0]));
+    assert_eq!((&quotes[1].services, &quotes[1].error), (&None, &None));
+    assert_eq!(&*quotes[2].error.as_ref().unwrap().error, "label_mode_mismatch");
     assert_eq!(desk.ask(json!(orders)).await, ["", "", "label_mode_mismatch", "order_not_shippable", ""]);
     assert_eq!(desk.ask(json!([orders[0]])).await, ["label_pending"]);
     let failed = desk.work(&bad).await;
@@ -203,9 +212,10 @@ async fn a_batch_ships_each_order_alone_and_prints_one_file() {
     assert_eq!((shop.status(&mixed).await, shop.status(&bad).await), (OrderStatus::Shipped, OrderStatus::Confirmed));
 
     desk.move_to(&bad, "Main Street 1").await;
-    assert_eq!(desk.ask(json!([{"order_id": bad.id(), "weight_grams": 555}])).await, [""]);
+    assert_eq!(desk.ask(json!([{"order_id": bad.id(), "weight_grams": 555, "service_id": "van"}])).await, [""]);
     let third = desk.work(&bad).await;
     assert_eq!((desk.sold(), desk.emails().await), ([3, 0], 3));
+    assert_eq!(desk.carrier.lock().unwrap().sold[&third.id.to_string()].0["serviceId"], "van");
 
     let print =
         async |ids: &[_]| desk.labels.print_labels(admin, PrintLabels { ids: ids.to_vec(), customs: false }).await;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use apps::protocol::{
     BuyLabel, CreatePayment, GetPanel, GetPayment, GetShippingRates, GetTaxRates, ListDiscounts, ListPanels,
-    ReadTracking, RefundPayment, Request, RunAction, ValidateCheckout, VoidLabel, VoidPayment,
+    QuoteLabel, ReadTracking, RefundPayment, Request, RunAction, ValidateCheckout, VoidLabel, VoidPayment,
 };
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
@@ -27,6 +27,7 @@ pub fn document() -> String {
         operation::<GetPayment>(&mut schemas),
         operation::<VoidPayment>(&mut schemas),
         operation::<RefundPayment>(&mut schemas),
+        operation::<QuoteLabel>(&mut schemas),
         operation::<BuyLabel>(&mut schemas),
         operation::<VoidLabel>(&mut schemas),
         operation::<ReadTracking>(&mut schemas),
@@ -56,7 +57,7 @@ fn operation<R: Request<Reply: ToSchema> + ToSchema>(schemas: &mut BTreeMap<Stri
         "required": ["type", "data"],
         "properties": {"type": {"type": "string", "const": R::TYPE}, "data": reference::<R>(schemas)},
     });
-    let (max_kib, timeout_s) = (R::CAPABILITY.max_reply_kib(), R::CAPABILITY.timeout().as_secs());
+    let (max_kib, timeout_s) = (R::MAX_REPLY_KIB, R::TIMEOUT.as_secs());
     let post = json!({
         "operationId": R::TYPE,
         "tags": [R::CAPABILITY],

@@ -213,6 +213,7 @@ pub const STAFF_TYPES: &[&str] = &[
     "OrderEditPreview",
     "DiscountDifference",
     "StockShortage",
+    "ShippedStock",
     "OrderHistoryEntry",
     "OrderNote",
     "Outbox",
@@ -275,6 +276,8 @@ pub const STAFF_TYPES: &[&str] = &[
     "ShipOrderResult",
     "BuyLabelResult",
     "LabelApp",
+    "LabelQuote",
+    "LabelService",
     "ShippingLabel",
     "SkuUpdateResult",
     "StaffInvitation",
@@ -339,6 +342,7 @@ pub const GUARDED: &[(&str, Permission)] = &[
     ("Order.customerRecord", OrdersRead),
     ("Order.labels", OrdersRead),
     ("Order.notes", OrdersRead),
+    ("Order.shippedStock", OrdersRead),
     ("Order.stockShortages", OrdersRead),
     ("Order.tags", OrdersRead),
     ("Order.privateMetadata", OrdersRead),
@@ -991,6 +995,7 @@ fn parcels() -> Vec<FieldRule> {
         ),
         // The shop of these tests may call no app.
         field("Query.labelApp", staff(OrdersRead).absent(), json!({})),
+        field("Query.labelQuotes", staff(OrdersWrite).absent(), json!({"orders": [{"orderId": "$order"}]})),
         change(
             "Mutation.buyLabels",
             staff(OrdersWrite).absent(),

@@ -387,6 +387,7 @@ fn stock() -> Vec<Rule> {
     let transfer = json!({"from_location_id": "$default_location", "to_location_id": "$location", "items": items});
     vec![
         get("products", "/stock", read).at("/stock?ids=$product"),
+        get("products", "/stock/shipped", staff(OrdersRead)).at("/stock/shipped?ids=$order"),
         get("products", "/stock/shortages", staff(OrdersRead)).at("/stock/shortages?ids=$order"),
         post("products", "/stock/counts", write).body(count),
         post("products", "/stock/adjustments", write)
@@ -673,6 +674,9 @@ fn parcels() -> Vec<Rule> {
         // The shop of these tests may call no app.
         post("orders", "/labels", staff(OrdersWrite))
             .body(json!({"orders": [{"order_id": "$order", "weight_grams": 500}]}))
+            .responds(409),
+        post("orders", "/labels/quotes", staff(OrdersWrite))
+            .body(json!({"orders": [{"order_id": "$order"}]}))
             .responds(409),
         post("orders", "/labels/{id}/void", staff(OrdersWrite)).at("/labels/$label/void"),
         post("orders", "/labels/{id}/dismiss", staff(OrdersWrite)).at("/labels/$label/dismiss"),

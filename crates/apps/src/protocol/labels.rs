@@ -50,6 +50,19 @@ pub struct BuyLabel {
     /// The idempotency key. If it has a label, return that one, whatever the other fields say. After `failed`, the key
     /// can come again with corrected data, and the app must try again.
     pub key: LabelId,
+    /// The parcel.
+    #[serde(flatten)]
+    pub parcel: Parcel,
+    /// The service of `label.quote` that staff chose; null if the app chooses. Reply `failed` if it is unavailable.
+    pub service_id: Option<String>,
+    /// A POST to this URL makes the shop send `tracking.read`.
+    pub callback_url: Option<String>,
+}
+
+/// A parcel that needs a label.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct Parcel {
     /// Whether the order is a test, for which no real label may be bought.
     pub test: bool,
     /// The order's id.
@@ -80,8 +93,6 @@ pub struct BuyLabel {
     #[serde(serialize_with = "Amount::write_optional")]
     #[schema(value_type = Option<Amount>)]
     pub amount_to_collect: Option<Money>,
-    /// A POST to this URL makes the shop send `tracking.read`.
-    pub callback_url: Option<String>,
 }
 
 /// The units of one line in a parcel, or of one component of a bundle that has no customs data of its own.

@@ -3,6 +3,9 @@
 use domain::{Currency, Money};
 use serde_json::Value;
 
+/// In minor units. Far below the range of [`Money`], so that a price cannot make a total overflow.
+const MAX_PRICE: i64 = 10_000_000_000;
+
 /// The first field of a reply that breaks the protocol.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{field} {rule}")]
@@ -95,6 +98,11 @@ impl<'a> Field<'a> {
         money.ok_or_else(|| {
             amount.invalid(&format!("must be an amount of 0 or more with at most {} decimal places", currency.digits()))
         })
+    }
+
+    /// Checks that the money of this field is small enough to be added up.
+    pub fn as_price(&self, money: Money) -> Read<Money> {
+        if money.minor() > MAX_PRICE { Err(self.get("amount").invalid("is too large")) } else { Ok(money) }
     }
 
     pub fn money_in(&self, currency: Currency) -> Read<Money> {

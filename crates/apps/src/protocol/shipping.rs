@@ -11,9 +11,6 @@ use super::purchase::Purchase;
 use super::reply::{Field, Read};
 use crate::capability::Capability;
 
-/// In minor units. Far below the range of [`Money`], so that a rate cannot make a total overflow.
-const MAX_PRICE: i64 = 10_000_000_000;
-
 /// Asks for shipping options. Without a valid reply, the shop offers its own methods, unless the app may hide
 /// them and lacks `allowOnFailure`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
@@ -81,10 +78,8 @@ impl Request for GetShippingRates {
 
     fn read_reply(&self, reply: &Value) -> Read<ShippingRates> {
         let options = Field::root(reply).get("options").list(50, |option, earlier: &[ShippingOption]| {
-            let price = option.get("price").money_in(self.purchase.currency_code)?;
-            if price.minor() > MAX_PRICE {
-                return Err(option.get("price").get("amount").invalid("is too large"));
-            }
+            let price = option.get("price");
+            let price = price.as_price(price.money_in(self.purchase.currency_code)?)?;
             let min_days = days(&option.get("minDays"), 0)?;
             Ok(ShippingOption {
                 id: option.get("id").unique_text(100, earlier.iter().map(|it| &it.id))?,

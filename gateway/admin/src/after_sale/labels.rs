@@ -1,12 +1,16 @@
 //! Shipping labels, which an app buys.
 
 use domain::LabelId;
-use gateway_core::errors::{UserError, fault};
+use gateway_core::errors::{UserError, fault, valid};
+use gateway_core::scalars::id_of;
 use gateway_macros::mutations;
 use gateway_shop::scope::Scope;
+use graphql::input::Deferred;
 use graphql::{Context, ID, Object, Result, SimpleObject};
 use orders_client::OrdersClient;
-use orders_client::labels::{BuyLabels, Label, LabelApp, LabelResult, LabelsApi};
+use orders_client::labels::{
+    BuyLabels, Label, LabelApp, LabelResult, LabelService, LabelsApi, OrderToLabel, QuoteLabels,
+};
 use service::{Caller, Error, Found};
 
 /// The result of `buyLabels`.
@@ -29,6 +33,19 @@ pub struct BuyLabelResult {
     user_errors: Vec<UserError>,
 }
 
+/// The services that an order's shipping label can have.
+#[derive(SimpleObject)]
+struct LabelQuote {
+    /// The order's id.
+    order_id: ID,
+    /// The services; null if there are userErrors, or the app has no prices or gave no valid reply in 5 seconds.
+    services: Option<Vec<LabelService>>,
+    /// The app's warning for staff.
+    message: Option<String>,
+    /// Why `buyLabels` would refuse this order; empty otherwise.
+    user_errors: Vec<UserError>,
+}
+
 /// Label queries.
 #[derive(Default)]
 pub struct LabelQueries;
@@ -42,6 +59,35 @@ impl LabelQueries {
         // An orders service of the previous release lacks the route.
         let setup = scope.clients.orders.label_setup(&scope.caller).await.found().map_err(fault)?;
         Ok(setup.and_then(|setup| setup.app))
+    }
+
+    /// The services and prices of shipping labels, one quote for each order (ORDERS_WRITE). Nothing is bought.
+    /// Null if no app buys labels.
+    #[graphql(complexity = "5000 + 10 * child_complexity")]
+    async fn label_quotes(
+        &self,
+        ctx: &Context<'_>,
+        #[graphql(desc = "1 to 10 different orders. One with a `serviceId` gets only that service.")] orders: Deferred<
+            Vec<OrderToLabel>,
+        >,
+        #[graphql(desc = "The location that the goods leave, as in `buyLabels`.")] location_id: Option<ID>,
+    ) -> Result<Option<Vec<LabelQuote>>> {
+        let scope = Scope::of(ctx);
+        let quotes = async {
+            let caller = scope.caller_for(OrdersClient::QUOTE_LABELS)?;
+            let location_id = location_id.map(|id| id_of(&id, "location_id")).transpose()?;
+            scope.clients.orders.quote_labels(&caller, QuoteLabels { orders: valid(orders.0)?, location_id }).await
+        };
+        let quote = |quote: orders_client::labels::LabelQuote| LabelQuote {
+            order_id: quote.order_id.to_string().into(),
+            services: quote.services,
+            message: quote.message,
+            user_errors: quote.error.map(|body| UserError::of(&Error::from(body))).unwrap_or_default(),
+        };
+        match quotes.await {
+            Err(error) if error.code == "no_label_app" => Ok(None),
+            quotes => Ok(Some(quotes.map_err(fault)?.into_iter().map(quote).collect())),
+        }
     }
 }
 

@@ -15,7 +15,7 @@ use orders_client::returns::Return;
 use orders_client::summaries::{CustomerSummary, OrderPaymentStatus, OrderView};
 use orders_client::{OrderFilter, OrdersApi, TimelineEntry};
 use payments_client::gift_cards::GiftCard;
-use products_client::stockroom::Shortage;
+use products_client::stockroom::{ShippedStock, Shortage};
 use service::{Caller, Error, Page, PageQuery, Permission};
 
 use crate::accounts::permissions::is_own_or;
@@ -109,6 +109,15 @@ impl Order {
         }
         let found = Scope::of(ctx).loaders.shortages(&self.caller, self.order.id).await;
         found.inspect_err(|error| tracing::warn!(%error, "an order's stock shortages are unknown")).ok()
+    }
+
+    /// The locations that gave the tracked units of the parcels without a `locationId`, newest first (ORDERS_READ).
+    /// Null, without an error, while the products service does not respond.
+    #[graphql(complexity = "5 + child_complexity")]
+    async fn shipped_stock(&self, ctx: &Context<'_>) -> Option<Vec<ShippedStock>> {
+        or_null(ctx, self.caller.require(Permission::OrdersRead).map(|_| ()))?;
+        let found = Scope::of(ctx).loaders.shipped_stock(&self.caller, self.order.id).await;
+        found.inspect_err(|error| tracing::warn!(%error, "an order's shipped stock is unknown")).ok()
     }
 
     /// The staff notes on the order, oldest first (ORDERS_READ).

@@ -130,6 +130,50 @@ pub struct OrderToLabel {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
+    /// The id of a service from the order's quote, 1 to 100 characters. If omitted, the app chooses.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(inner(length(chars, min = 1, max = 100)))]
+    #[schema(example = "postnl:standard")]
+    pub service_id: Option<String>,
+}
+
+/// Request for the prices of labels.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema, Validate, Bounds)]
+#[serde(deny_unknown_fields)]
+pub struct QuoteLabels {
+    /// 1 to 10 different orders. One with a `service_id` gets only that service.
+    #[garde(length(min = 1, max = 10), dive)]
+    pub orders: Vec<OrderToLabel>,
+    /// The location that the goods leave, as in the purchase.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub location_id: Option<LocationId>,
+}
+
+/// The services that an order's label can have.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct LabelQuote {
+    /// Order id.
+    pub order_id: OrderId,
+    /// The services; null if the order is refused, or the app has no prices or gave no valid reply in 5 seconds.
+    pub services: Option<Vec<LabelService>>,
+    /// The app's warning for staff.
+    pub message: Option<String>,
+    /// Why a purchase would be refused; null otherwise.
+    pub error: Option<ErrorBody>,
+}
+
+/// A carrier's service that the label app offers for a parcel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+pub struct LabelService {
+    /// The app's id of the service, which a purchase can name.
+    pub id: String,
+    /// The service's name.
+    pub name: String,
+    /// The price that the app expects for a real label; null if it has none.
+    pub price: Option<Money>,
+    /// Whether a purchase that names no service uses this one.
+    pub is_default: bool,
 }
 
 /// The result for one order of a request for labels.
@@ -180,6 +224,11 @@ pub trait LabelsApi: Send + Sync {
         caller: &Caller,
         #[query(ListTimelines.ids)] orders: &[OrderId],
     ) -> Result<Vec<Label>, Error>;
+
+    /// Get the services and prices of labels for up to 10 orders ({access}). Nothing is bought.
+    #[post("/labels/quotes", staff(OrdersWrite), ignores_key, idempotent,
+        errors(404 = "`location_not_found`", 409 = "`no_label_app`, `sender_missing`"))]
+    async fn quote_labels(&self, caller: &Caller, input: QuoteLabels) -> Result<Vec<LabelQuote>, Error>;
 
     /// Start to buy labels for up to 100 orders ({access}). Each order succeeds or fails alone, and ships once it has its label.
     // An order's errors: those of a bulk shipment, and `label_pending`, `label_unused`, `label_mode_mismatch`,

@@ -6,6 +6,7 @@ mod contents;
 mod model;
 mod pdf;
 mod purchase;
+mod quotes;
 pub(crate) mod repository;
 mod worker;
 
@@ -14,11 +15,12 @@ use std::sync::Arc;
 
 use apps::Capability;
 use apps::api::{AppDetails, AppsApi, AppsClient};
-use database::Transaction;
 use database::audit::Action;
+use database::{Connection, Transaction};
 use domain::{Currency, LabelId, Market, OrderId, ProductId};
 use orders_client::labels::{
-    BuyLabels, Label, LabelApp, LabelFile, LabelResult, LabelSetup, LabelStatus, LabelsApi, OrderToLabel, PrintLabels,
+    BuyLabels, Label, LabelApp, LabelFile, LabelQuote, LabelResult, LabelSetup, LabelStatus, LabelsApi, OrderToLabel,
+    PrintLabels, QuoteLabels,
 };
 use orders_client::{Order, OrdersClient};
 use products_client::locations::LocationsApi;
@@ -118,13 +120,14 @@ impl LabelsApi for Labels {
         Ok(stored.into_iter().map(Stored::into_label).collect())
     }
 
+    async fn quote_labels(&self, _: &Caller, input: QuoteLabels) -> Result<Vec<LabelQuote>, Error> {
+        validate(&input)?;
+        Box::pin(self.quote(BuyLabels { orders: input.orders, location_id: input.location_id })).await
+    }
+
     async fn buy_labels(&self, caller: &Caller, input: BuyLabels) -> Result<Vec<LabelResult>, Error> {
         validate(&input)?;
-        let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
-        fulfillments::model::check_distinct(&ids)?;
-        if ids.len() > 1 && input.orders.iter().any(|order| order.items.is_some()) {
-            return Err(Error::invalid("orders", "invalid", "items can be named only in a request for one order"));
-        }
+        let ids = distinct_orders(&input)?;
         let operation = Operation::new(OrdersClient::BUY_LABELS, caller, None, &input)?;
         let (facts, caller) = (Box::pin(self.facts(&ids, &input)).await, caller.clone());
         let results = idempotency::write(&self.orders.database, operation, move |tx| {
@@ -197,12 +200,28 @@ impl LabelsApi for Labels {
     }
 }
 
+fn distinct_orders(input: &BuyLabels) -> Result<Vec<OrderId>, Error> {
+    let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
+    fulfillments::model::check_distinct(&ids)?;
+    if ids.len() > 1 && input.orders.iter().any(|order| order.items.is_some()) {
+        return Err(Error::invalid("orders", "invalid", "items can be named only in a request for one order"));
+    }
+    Ok(ids)
+}
+
+/// Decides which label an order gets. Do not save the sale.
+async fn plan(db: &Connection, input: OrderToLabel, facts: &Facts) -> Result<(Sale, Intent), Error> {
+    let mut sale = Sale::read(db, input.order_id).await?;
+    let earlier = repository::of_orders(db, &[input.order_id]).await?;
+    let parcels = fulfillments::repository::of_orders(db, &[input.order_id], None).await?;
+    let intent = purchase::plan(&mut sale, input, parcels.len(), &earlier, facts)?;
+    Ok((sale, intent))
+}
+
 /// Records the intent to buy a label for a locked order. Every client error arises before the first write.
 async fn record_intent(tx: &Transaction, caller: &Caller, input: OrderToLabel, facts: &Facts) -> Result<Label, Error> {
-    let mut sale = Sale::read(tx, input.order_id).await?;
-    let earlier = repository::of_orders(tx, &[input.order_id]).await?;
-    let parcels = fulfillments::repository::of_orders(tx, &[input.order_id], None).await?;
-    let (plan, request) = match purchase::plan(&mut sale, input, parcels.len(), &earlier, facts)? {
+    let (sale, intent) = plan(tx, input, facts).await?;
+    let (plan, request) = match intent {
         Intent::Reuse(label) => return save(tx, caller, BUY, &sale.order, *label).await,
         Intent::Buy(purchase) => *purchase,
     };

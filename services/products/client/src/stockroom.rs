@@ -74,6 +74,20 @@ pub struct Shortage {
     pub quantity: i32,
 }
 
+/// Units of one variant that an order's parcels took from one location.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+pub struct ShippedStock {
+    /// The order's id.
+    #[graphql(skip)]
+    pub order_id: OrderId,
+    /// The id of the variant, which may be a component of a bundle.
+    pub product_id: ProductId,
+    /// The location's id.
+    pub location_id: LocationId,
+    /// The number of units.
+    pub quantity: i32,
+}
+
 /// A stock count.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate, Bounds, InputObject)]
 #[serde(deny_unknown_fields)]
@@ -324,6 +338,15 @@ pub trait StockroomApi: Send + Sync {
         caller: &Caller,
         #[param(service::ids::UpTo100, description = "Comma-separated order ids, at most 100")] ids: &[OrderId],
     ) -> Result<Vec<Shortage>, Error>;
+
+    /// Returns the locations that gave the units of several orders' parcels, newest first ({access}). Parcels that
+    /// name their location are left out, and so are untracked units.
+    #[get("/stock/shipped", staff(OrdersRead))]
+    async fn shipped_stock(
+        &self,
+        caller: &Caller,
+        #[param(service::ids::UpTo100, description = "Comma-separated order ids, at most 100")] ids: &[OrderId],
+    ) -> Result<Vec<ShippedStock>, Error>;
 
     /// Records a count, and returns one result for each item ({access}). Sold units stay sold.
     #[post("/stock/counts", staff(CatalogueWrite), errors(409 = "`stock_not_ready`"))]

@@ -16,8 +16,8 @@ use domain::OrderId;
 use domain::{IncomingStockId, ProductId};
 pub use model::Stockroom;
 use products_client::stockroom::{
-    AdjustOnHand, CountResult, CountStock, CreateIncomingStock, IncomingStock, OfProduct, ReceiveStock, Shortage,
-    Stock, StockExport, StockExportQuery, StockMovement, StockMovementKind, StockroomApi, TransferStock,
+    AdjustOnHand, CountResult, CountStock, CreateIncomingStock, IncomingStock, OfProduct, ReceiveStock, ShippedStock,
+    Shortage, Stock, StockExport, StockExportQuery, StockMovement, StockMovementKind, StockroomApi, TransferStock,
     UpdateIncomingStock,
 };
 use products_client::{MAX_LISTS, ProductsClient};
@@ -43,6 +43,11 @@ impl StockroomApi for Products {
     async fn shortages(&self, _: &Caller, ids: &[OrderId]) -> Result<Vec<Shortage>, Error> {
         check_count(ids.len(), MAX_LISTS)?;
         repository::shortages(&self.database.read().await?, ids).await
+    }
+
+    async fn shipped_stock(&self, _: &Caller, ids: &[OrderId]) -> Result<Vec<ShippedStock>, Error> {
+        check_count(ids.len(), MAX_LISTS)?;
+        repository::shipped_stock(&self.database.read().await?, ids).await
     }
 
     async fn stock_of_products(&self, _: &Caller, ids: &[ProductId]) -> Result<Vec<Stock>, Error> {

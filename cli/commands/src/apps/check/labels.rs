@@ -1,6 +1,6 @@
-//! Checks of test labels: repeated keys, corrections, tracking and voids.
+//! Checks of test labels: repeated keys, corrections, tracking, voids and prices.
 
-use apps::protocol::{BuyLabel, LabelPurchase, LabelVoid, ReadTracking, VoidLabel};
+use apps::protocol::{BuyLabel, LabelPurchase, LabelVoid, QuoteLabel, ReadTracking, VoidLabel};
 
 use super::{Run, report::Checked, samples::Samples, target::Target};
 use crate::error::Result;
@@ -33,6 +33,12 @@ pub(super) async fn check(run: &mut Run<'_>, samples: &Samples) -> Result<()> {
         report.record("Voids twice, and then replies voided to the key", buyer.void_twice(first, &void).await);
     }
     report.record("Leaves no label of this check valid", buyer.void_all().await);
+    match app.send(&QuoteLabel { parcel: samples.label().parcel }).await {
+        Err(error) if error.is_unknown_type() => {
+            report.heading(format!("The optional label.quote: skipped, as {error}"))
+        }
+        reply => drop(report.record("Replies to label.quote", reply.map_err(|error| error.to_string()))),
+    }
     Ok(())
 }
 

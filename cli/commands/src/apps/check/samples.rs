@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use apps::protocol::{
-    Address, BuyLabel, CreatePayment, Customer, GetTaxRates, LabelItem, Line, ListDiscounts, Named, Purchase, Shipping,
-    Source, ValidateCheckout,
+    Address, BuyLabel, CreatePayment, Customer, GetTaxRates, LabelItem, Line, ListDiscounts, Named, Parcel, Purchase,
+    Shipping, Source, ValidateCheckout,
 };
 use chrono::{TimeDelta, Utc};
 use domain::{CategoryId, Currency, LabelId, Language, Money, OrderId, PaymentId, ProductId, UserId};
@@ -138,15 +138,16 @@ impl Samples {
     pub fn label(&self) -> BuyLabel {
         let (label, shipping_method_name) = (self.undeliverable_label(), Some("Standard".to_owned()));
         let callback_url = Some(format!("{}/webhooks/labels/{}", self.shop_url, label.key));
-        BuyLabel { shipping_method_name, recipient: address(), email: Some(EMAIL.to_owned()), callback_url, ..label }
+        let parcel =
+            Parcel { shipping_method_name, recipient: address(), email: Some(EMAIL.to_owned()), ..label.parcel };
+        BuyLabel { key: label.key, parcel, service_id: None, callback_url }
     }
 
     /// A sparse test label, for an address without a house number or a valid postal code.
     pub fn undeliverable_label(&self) -> BuyLabel {
         let (name, unit_value) = ("Gift box".to_owned(), self.money(1000));
         let (sku, weight_grams, tariff_code, origin_country) = (None, None, None, None);
-        BuyLabel {
-            key: LabelId::new(),
+        let parcel = Parcel {
             test: true,
             order_id: OrderId::new(),
             order_number: "P-100001".to_owned(),
@@ -161,8 +162,8 @@ impl Samples {
             items: vec![LabelItem { name, sku, quantity: 2, unit_value, weight_grams, tariff_code, origin_country }],
             needs_customs: false,
             amount_to_collect: None,
-            callback_url: None,
-        }
+        };
+        BuyLabel { key: LabelId::new(), parcel, service_id: None, callback_url: None }
     }
 
     fn custom_line(&self) -> Line {

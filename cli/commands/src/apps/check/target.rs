@@ -49,7 +49,7 @@ impl Target {
             ("a signature that is an hour old", sign(&self.secret, 60)?),
         ];
         for (flaw, message) in forgeries {
-            let outcome = match self.sender.post(&self.url, message, R::CAPABILITY.timeout()).await {
+            let outcome = match self.sender.post(&self.url, message, R::TIMEOUT).await {
                 Err(CallError::Status(400..=499)) => continue,
                 Ok(_) | Err(CallError::Invalid(_)) => "the app accepted it".to_owned(),
                 Err(error) => error.to_string(),

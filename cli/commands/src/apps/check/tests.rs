@@ -34,6 +34,7 @@ enum Quirk {
     BuysVoidedKey,
     LosesFirstLabel,
     RefusesVoids,
+    QuotesNoName,
     HasPanels,
     NeedsAccount,
     IgnoresActionKeys,
@@ -98,6 +99,7 @@ impl App {
                 self.buy(data);
                 return Err(StatusCode::INTERNAL_SERVER_ERROR);
             }
+            ("label.quote", _) if self.has(QuotesNoName) => json!({"services": [{"id": "post"}]}),
             ("label.buy", _) => self.buy(data),
             ("label.void", _) if self.has(RefusesVoids) => json!({"status": "refused", "message": "Too late"}),
             ("label.void", Some(index)) => {
@@ -252,8 +254,9 @@ async fn each_defect_fails_with_its_cause() {
 
 #[tokio::test]
 async fn each_defect_of_labels_fails_and_leaves_no_label() {
-    let cases: [(&[Quirk], &str); 8] = [
+    let cases: [(&[Quirk], &str); 9] = [
         (&[AcceptsAnySignature, BuysTwice], "with no signature must get a 4xx status"),
+        (&[QuotesNoName], "services[0].name is required"),
         (&[BuysRealLabels], "a test order got a real label"),
         (&[BuysTwice], "one key bought two labels"),
         (&[ValidatesFirst], "FAILED  Returns a key's label"),

@@ -80,6 +80,8 @@ async fn a_count_keeps_sold_units_sold(desk: &Desk) {
 
     sale.ship(&Value::Null).await;
     admin.wait_for_stock(&saddle, [12, 3, 9]).await;
+    let shipped = desk.get(&format!("order(id: {}) {{ shippedStock {{ productId quantity }} }}", sale.id)).await;
+    assert_eq!(shipped["shippedStock"], json!([{"productId": saddle, "quantity": 1}]));
     let overtaken = json!({"items": [{"productId": saddle, "onHand": 13, "expectedOnHand": 13}]});
     assert_refused(admin, "CountStock", overtaken, "STOCK_CHANGED").await;
 

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use addresses::VatArea;
 use apps::api::AppDetails;
-use apps::protocol::{Address, BuyLabel};
+use apps::protocol::{Address, BuyLabel, Parcel};
 use domain::{Currency, LabelId, Language, ProductId, UserId};
 use orders_client::ItemQuantity;
 use orders_client::fulfillments::CreateFulfillment;
@@ -68,7 +68,7 @@ pub fn plan(
     earlier: &[Stored],
     facts: &Facts,
 ) -> Result<Intent, Error> {
-    let OrderToLabel { order_id, items, weight_grams, expected_address_stamp, ship_anyway } = input;
+    let OrderToLabel { order_id, items, weight_grams, expected_address_stamp, ship_anyway, service_id } = input;
     if earlier.iter().any(Stored::is_in_progress) {
         return Err(Error::conflict("label_pending", "a label of this order is still being bought or voided"));
     }
@@ -116,8 +116,8 @@ pub fn plan(
 
     let used = earlier.iter().filter(|it| it.plan.fingerprint == fingerprint && it.status != LabelStatus::Failed);
     let method = order.shipping_method.as_ref();
-    let request = BuyLabel {
-        key: LabelId(Uuid::new_v5(&fingerprint, used.count().to_string().as_bytes())),
+    let key = LabelId(Uuid::new_v5(&fingerprint, used.count().to_string().as_bytes()));
+    let parcel = Parcel {
         test,
         order_id,
         order_number: order.number_or_short(),
@@ -132,8 +132,8 @@ pub fn plan(
         items: contents.into_iter().map(|(item, _)| item).collect(),
         needs_customs,
         amount_to_collect,
-        callback_url: None,
     };
+    let request = BuyLabel { key, parcel, service_id, callback_url: None };
     let location_id = facts.checks.origins.of(order_id)?;
     let plan =
         Plan { fingerprint, items, weight_grams, address_stamp, amount_to_collect, location_id, ship_anyway, test };

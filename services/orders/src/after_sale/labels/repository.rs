@@ -110,7 +110,7 @@ pub(super) async fn find(db: &Connection, id: LabelId) -> Result<Stored, Error> 
 /// Stores a pending label, perhaps in place of a failed one.
 pub(super) async fn record_intent(tx: &Transaction, app: AppId, plan: &Plan, request: &BuyLabel) -> Result<(), Error> {
     let data = serde_json::to_string(request).map_err(Error::internal)?;
-    let row = tx.query_opt(RECORD_LABEL, &[&request.key, &request.order_id, &app, &Json(plan), &data]).await?;
+    let row = tx.query_opt(RECORD_LABEL, &[&request.key, &request.parcel.order_id, &app, &Json(plan), &data]).await?;
     row.map(drop).ok_or_else(|| Error::internal(format!("the key of label {} is already used", request.key)))
 }
 

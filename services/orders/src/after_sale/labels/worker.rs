@@ -8,7 +8,7 @@ use apps::protocol::{BuyLabel, LabelPurchase, LabelVoid, ReadTracking, Standalon
 use apps::relay::{RelayedCall, RelayedReply, RelayedType};
 use axum::http::StatusCode;
 use database::{BoxFuture, Transaction};
-use domain::OrderId;
+use domain::{AppId, OrderId};
 use futures_util::future::join_all;
 use orders_client::labels::LabelStatus;
 use serde_json::{Value, json};
@@ -75,7 +75,7 @@ impl Labels {
         let finding = match (label.status, reference, &label.request, &label.tracking) {
             (LabelStatus::Pending, Some(_), ..) => return self.ship(label).await,
             (LabelStatus::Pending, None, Some(request), _) => {
-                let reply = self.call(label, RelayedType::Buy, request.clone()).await?;
+                let reply = self.call(label.app_id, RelayedType::Buy, request.clone()).await?;
                 let purchase = read::<BuyLabel>(reply)?;
                 let checked = tokio::task::spawn_blocking(|| purchase.map(without_large_files)).await;
                 checked.map_err(Error::internal)?.map_or(Finding::Unknowable, Finding::Purchase)
@@ -83,7 +83,7 @@ impl Labels {
             (LabelStatus::Pending, None, None, _) => Finding::Unknowable,
             (LabelStatus::Voiding, Some(reference), ..) => {
                 let reply =
-                    self.call(label, RelayedType::Void, json!(VoidLabel { key, reference }).to_string()).await?;
+                    self.call(label.app_id, RelayedType::Void, json!(VoidLabel { key, reference }).to_string()).await?;
                 let deleted = || LabelVoid::Refused { message: "The app was deleted.".to_owned() };
                 Finding::Void(read::<VoidLabel>(reply)?.unwrap_or_else(deleted))
             }
@@ -92,7 +92,7 @@ impl Labels {
             (LabelStatus::Bought, Some(reference), _, Some(tracking)) if label.has_live_parcel => {
                 let request =
                     ReadTracking { key, reference, tracking_number: tracking.number.clone(), callback_url: None };
-                let reply = self.call(label, RelayedType::Track, json!(request).to_string()).await?;
+                let reply = self.call(label.app_id, RelayedType::Track, json!(request).to_string()).await?;
                 let Some(report) = read::<ReadTracking>(reply)? else { return Ok(Release::Abandoned) };
                 Finding::Tracking(Some(report))
             }
@@ -107,8 +107,8 @@ impl Labels {
     }
 
     /// Returns an app's valid reply, or `None` if the app is deleted.
-    async fn call(&self, label: &Stored, kind: RelayedType, data: String) -> Result<Option<Value>, Error> {
-        match self.apps.relay_call(&self.caller()?, label.app_id, RelayedCall { kind, data }).await {
+    pub(super) async fn call(&self, app: AppId, kind: RelayedType, data: String) -> Result<Option<Value>, Error> {
+        match self.apps.relay_call(&self.caller()?, app, RelayedCall { kind, data }).await {
             Ok(RelayedReply::Reply(reply)) => json::from_str(&reply).map(Some).map_err(Error::internal),
             Ok(RelayedReply::Error(cause)) => Err(Error::new(StatusCode::SERVICE_UNAVAILABLE, "unavailable", cause)),
             Err(error) if error.code == "app_not_found" => Ok(None),
@@ -138,7 +138,7 @@ impl Labels {
     }
 }
 
-fn read<R: Standalone>(reply: Option<Value>) -> Result<Option<R::Reply>, Error> {
+pub(super) fn read<R: Standalone>(reply: Option<Value>) -> Result<Option<R::Reply>, Error> {
     reply.map(|reply| R::read(&reply)).transpose().map_err(Error::internal)
 }
 

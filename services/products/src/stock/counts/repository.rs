@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use database::{Command, Connection, Row, Transaction};
 use domain::{OrderId, ProductId};
 use json::Json;
-use products_client::stockroom::{Shortage, StockMovement, StockMovementKind};
+use products_client::stockroom::{ShippedStock, Shortage, StockMovement, StockMovementKind};
 use service::{Error, Page, PageQuery};
 use uuid::Uuid;
 
@@ -43,6 +43,9 @@ database::statements! {
             LATERAL (SELECT -p.stock_quantity - coalesce(sum(quantity - settled), 0) AS missing FROM inventory_reservations
                      WHERE product_id = p.id AND quantity > settled AND released_at IS NULL AND order_id > own.order_id) AS newer
         WHERE missing > 0 ORDER BY order_id, p.name";
+    SHIPPED_STOCK = "SELECT order_id, product_id, location_id, -sum(change)::int AS quantity FROM stock_movements
+        WHERE order_id = ANY($1) AND kind = 'shipped' AND named_location_id IS NULL
+        GROUP BY 1, 2, 3 HAVING sum(change) < 0 ORDER BY max(created_at) DESC, location_id";
     SAVE_STOCK: NamedSql = "WITH offered AS (
             UPDATE products p
             SET stock_quantity = p.stock_quantity + line.change, updated_at = now(), change_position = NULL,
@@ -237,4 +240,15 @@ pub async fn shortages(db: &Connection, orders: &[OrderId]) -> Result<Vec<Shorta
         quantity: row.get("quantity"),
     };
     Ok(db.query(SHORTAGES, &[&orders]).await?.iter().map(shortage).collect())
+}
+
+/// Lists the units that these orders' parcels took without naming a location, newest first.
+pub async fn shipped_stock(db: &Connection, orders: &[OrderId]) -> Result<Vec<ShippedStock>, Error> {
+    let units = |row: &Row| ShippedStock {
+        order_id: row.get("order_id"),
+        product_id: row.get("product_id"),
+        location_id: row.get("location_id"),
+        quantity: row.get("quantity"),
+    };
+    Ok(db.query(SHIPPED_STOCK, &[&orders]).await?.iter().map(units).collect())
 }
