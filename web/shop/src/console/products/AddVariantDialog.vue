@@ -8,7 +8,7 @@ import QuantityField from './QuantityField.vue'
 import StatusSelect from './StatusSelect.vue'
 import { useCreateVariant } from './useCreateVariant'
 import { placeErrors, stateOf, useProductRules } from './useProductRules'
-import VariantFields from './VariantFields.vue'
+import StockFields from './StockFields.vue'
 import VariantImageField from './VariantImageField.vue'
 import { proposedSku } from './variants'
 
@@ -50,8 +50,8 @@ const rules = () => translate(problemsOf(form.value))
     <OptionValueFields v-model="form.options" :group="product.group" />
     <StatusSelect v-model="form.status" />
     <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-    <VariantFields v-model:form="form" :unstocked="quantity === 0" :proposed-sku="proposal">
+    <StockFields v-model:form="form" :unstocked="quantity === 0" :proposed-sku="proposal">
       <template #quantity><QuantityField v-if="form.stockPolicy !== 'UNTRACKED'" v-model="quantity" /></template>
-    </VariantFields>
+    </StockFields>
   </FormDialog>
 </template>

@@ -21,7 +21,7 @@ import FilesSection from './files/FilesSection.vue'
 import FormSection from './FormSection.vue'
 import InputsSection from './inputs/InputsSection.vue'
 import LocationSelect from './LocationSelect.vue'
-import NewOptions from './NewOptions.vue'
+import OptionFields from './OptionFields.vue'
 import NewVariants from './NewVariants.vue'
 import OptionValueFields from './OptionValueFields.vue'
 import PriceHistory from './PriceHistory.vue'
@@ -41,7 +41,7 @@ import { stateOf, useProductRules } from './useProductRules'
 import { useProductReload } from './useProducts'
 import { useVariantCells } from './useVariantCells'
 import VariantCell from './VariantCell.vue'
-import VariantFields from './VariantFields.vue'
+import StockFields from './StockFields.vue'
 import VariantImageField from './VariantImageField.vue'
 
 /** The form of a new product, a saved product or one variant. Give it a new key when the scope changes. */
@@ -153,7 +153,7 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
             :disabled="!product && (pending || created !== null)"
             class="min-w-0 space-y-5"
           >
-            <VariantFields
+            <StockFields
               v-model:form="form"
               :bundle="bundle"
               :for-several="options.length > 0"
@@ -173,7 +173,7 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
                 <QuantityField v-else-if="options.length === 0" v-model="quantity" />
                 <ThresholdField :threshold="product?.lowStockThreshold" />
               </template>
-            </VariantFields>
+            </StockFields>
           </fieldset>
           <SwatchFields
             v-if="scope !== 'variant'"
@@ -198,7 +198,7 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
         <slot :cells="cells" :refresh="refresh" />
         <FormSection v-if="!product" :title="$t('consoleProducts.variants.title')">
           <fieldset :disabled="pending || created !== null" class="min-w-0 space-y-4">
-            <NewOptions v-model="options" />
+            <OptionFields v-model="options" />
           </fieldset>
           <NewVariants v-if="variants.length > 0" :variants="variants" :form="form" />
         </FormSection>

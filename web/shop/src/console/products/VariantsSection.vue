@@ -15,7 +15,7 @@ import type { Product } from './productForm'
 import { useVariants } from './useProducts'
 import type { VariantRow } from './useProducts'
 import type { Cells } from './useVariantCells'
-import VariantImagesDialog from './VariantImagesDialog.vue'
+import VariantImages from './VariantImages.vue'
 import { titleOf } from './variants'
 import VariantTable from './VariantTable.vue'
 
@@ -107,7 +107,7 @@ function finish() {
       @close="close"
     />
     <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
-    <VariantImagesDialog v-if="dialog === 'images'" :group="group" :variants="variants" @close="finish" />
+    <VariantImages v-if="dialog === 'images'" :group="group" :variants="variants" @close="finish" />
     <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
     <EditVariantDialog
       v-if="editing"

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { reactive } from 'vue'
 import { createI18n } from 'vue-i18n'
 import { emptyForm } from './productForm'
-import VariantFields from './VariantFields.vue'
+import StockFields from './StockFields.vue'
 
 vi.mock('./useProducts', () => ({ useCurrencies: () => ({ currencies: { value: [] }, ownCurrency: { value: 'EUR' } }), useTaxClasses: () => [] }))
 vi.mock('./useVariantWarnings', () => ({ useVariantWarnings: () => ({}) }))
@@ -11,7 +11,7 @@ vi.mock('./useVariantWarnings', () => ({ useVariantWarnings: () => ({}) }))
 function show(unstocked: boolean) {
   const form = reactive(emptyForm('EUR'))
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
-  const page = mount(VariantFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { CheckboxIndicator: true } } })
+  const page = mount(StockFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { CheckboxIndicator: true } } })
   const toggleShipping = () => page.findAll('[role=checkbox]').at(-1)?.trigger('click')
   return { form, toggleShipping, choose: (policy: string) => page.findAll('select').at(-1)?.setValue(policy) }
 }
