@@ -3,32 +3,26 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import { useShop } from '@/shop/useShop'
 import SelectField from '@/ui/SelectField.vue'
-import { useFormat } from '@/ui/useFormat'
-import ExportButton from '../parts/files/ExportButton.vue'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+import ExportStatus from '../parts/files/ExportStatus.vue'
 import { readInteger } from '../parts/forms/numbers'
 import ListPage from '../parts/lists/ListPage.vue'
 import SearchBox from '../parts/lists/SearchBox.vue'
 import { useFilters } from '../parts/lists/useFilters'
-import { useReading } from '../parts/data/useReading'
-import { CSV_COLUMNS, csvRow } from './customerCsv'
+import { useSelection } from '../parts/lists/useSelection'
+import BulkActions from './BulkActions.vue'
 import CustomerDialog from './CustomerDialog.vue'
 import CustomerTable from './CustomerTable.vue'
-import { CustomersQuery } from './documents'
+import { useCustomerExport } from './useCustomerExport'
 import { useCustomers } from './useCustomers'
-import type { Customer } from './useCustomers'
 
 const PER_PAGE = 25
-const PER_EXPORT_PAGE = 100
 const CHOICES = { orders: ['1', '2', '5'], newsletter: ['yes', 'no'], account: ['yes', 'no'] }
 
 const { t } = useI18n()
 const router = useRouter()
 const { can } = useSession()
-const { shop } = useShop()
-const { region } = useFormat()
-const read = useReading()
 const { filters, paging, picked, typed } = useFilters('q', 'tag', 'orders', 'newsletter', 'account')
 
 const flagOf = (text: string) => (text ? text === 'yes' : null)
@@ -44,49 +38,54 @@ const list = useCustomers(() => ({ ...filter.value, first: PER_PAGE, after: pagi
 
 const optionsOf = (name: keyof typeof CHOICES) =>
   ['', ...CHOICES[name]].map((value) => ({ value, text: t(`consoleCustomers.filters.${name}.${value || 'all'}`) }))
-const exportPage = async (after: string | null) =>
-  (await read(CustomersQuery, { ...filter.value, first: PER_EXPORT_PAGE, after })).customers
-const rowsOf = (customer: Customer) => [csvRow(customer, shop.value.currency, region.value)]
+const filterCount = computed(() => Object.values({ ...filter.value, q: null }).filter((value) => value !== null).length)
+const showsFilters = ref(filterCount.value > 0)
+
+const chosen = useSelection('prost.selectedCustomers', () => filter.value)
+const { job, exportAll } = useCustomerExport()
+const more = computed(() => [
+  { label: t('console.export.action'), icon: 'i-lucide-download', disabled: list.rows.length === 0, onSelect: () => exportAll(filter.value) },
+])
 const isCreating = ref(false)
 </script>
 
 <template>
-  <ListPage :title="$t('console.customers')" :list="list" :paging="paging" keep-rows-on-error>
+  <ListPage :title="$t('console.customers')" :list="list" :paging="paging" :more keep-rows-on-error>
     <template #buttons>
-      <ExportButton
-        v-if="list.rows.length > 0"
-        :key="JSON.stringify(filter)"
-        file-name="customers.csv"
-        :columns="CSV_COLUMNS"
-        :page-at="exportPage"
-        :rows-of="rowsOf"
-      />
-      <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="isCreating = true">
+      <UButton v-if="can('CUSTOMERS_WRITE')" @click="isCreating = true">
         {{ $t('consoleCustomers.add') }}
       </UButton>
     </template>
     <template #above>
-      <div class="mb-5 grid grid-cols-2 gap-2 md:flex md:flex-wrap">
-        <SearchBox v-model="typed.q" :label="$t('consoleCustomers.search')" class="col-span-2 grow" />
-        <SelectField
-          v-for="(_, name) in CHOICES"
-          :key="name"
-          v-model="picked[name]"
-          :label="$t(`consoleCustomers.filters.${name}.label`)"
-          :options="optionsOf(name)"
-          label-hidden
-        />
-        <SearchBox v-model="typed.tag" :label="$t('consoleCustomers.filters.tag')" class="md:w-36" />
+      <ExportStatus :job />
+      <div class="mb-4 flex flex-wrap gap-2">
+        <SearchBox v-model="typed.q" :label="$t('consoleCustomers.search')" class="flex-1 md:basis-56" />
+        <SecondaryButton icon="i-lucide-list-filter" class="md:hidden" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">
+          {{ $t('consoleOrders.filters.action', filterCount) }}
+        </SecondaryButton>
+        <div class="w-full grid-cols-2 gap-2 md:contents" :class="showsFilters ? 'grid' : 'hidden'">
+          <SelectField
+            v-for="(_, name) in CHOICES"
+            :key="name"
+            v-model="picked[name]"
+            :label="$t(`consoleCustomers.filters.${name}.label`)"
+            :options="optionsOf(name)"
+            label-hidden
+          />
+          <SearchBox v-model="typed.tag" :label="$t('consoleCustomers.filters.tag')" class="md:w-36" />
+        </div>
       </div>
     </template>
     <template #table>
       <CustomerTable
+        v-model:chosen="chosen"
         :customers="list.rows"
         :fetching="list.fetching"
         :empty-text="$t(isFiltered ? 'consoleCustomers.noneText' : 'consoleCustomers.noneYet')"
       />
     </template>
   </ListPage>
+  <BulkActions :key="JSON.stringify(filter)" v-model="chosen" :filter :has-pages="Boolean(paging.after || list.next)" @tagged="list.refresh" />
   <CustomerDialog
     v-if="isCreating"
     @saved="router.push({ name: 'console-customer', params: { id: $event } })"

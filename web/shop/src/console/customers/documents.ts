@@ -74,6 +74,17 @@ export const CustomersQuery = graphql(
   [CustomerFields],
 )
 
+export const CustomersByIdsQuery = graphql(
+  `
+    query CustomersByIds($ids: [ID!]!) {
+      customersByIds(ids: $ids) {
+        ...CustomerFields
+      }
+    }
+  `,
+  [CustomerFields],
+)
+
 export const CustomerQuery = graphql(
   `
     query Customer($id: ID!) {
@@ -133,6 +144,8 @@ export const CustomerDataQuery = graphql(`
 export const CreateCustomerMutation = mutation('createCustomer', 'customer { id }')
 
 export const UpdateCustomerMutation = mutation('updateCustomer', 'customer { ...CustomerPageFields }', [CustomerPageFields])
+
+export const TagCustomersMutation = mutation('tagCustomers')
 
 export const EraseCustomerMutation = mutation('eraseCustomer')
 

@@ -3,7 +3,7 @@ import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
-import QuietButton from '../parts/buttons/QuietButton.vue'
+import ExportStatus from '../parts/files/ExportStatus.vue'
 import AttentionCount from '../parts/values/AttentionCount.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -11,12 +11,12 @@ import { useFilters } from '../parts/lists/useFilters'
 import { useMayOpen } from '../parts/access/useMayOpen'
 import { useHealth } from '../useHealth'
 import TrackingImportDialog from './bulk/TrackingImportDialog.vue'
-import OrderExport from './OrderExport.vue'
 import { FILTER_NAMES, TABS, filterOf, listOf, switchTo } from './orderFilter'
 import OrderFilters from './OrderFilters.vue'
 import OrderList from './OrderList.vue'
 import RefundsDueTable from './RefundsDueTable.vue'
 import StuckTable from './StuckTable.vue'
+import { useOrderExport } from './useOrderExport'
 import { useQueueCounts } from './useOrders'
 
 const { can } = useSession()
@@ -44,16 +44,18 @@ const tabs = computed(() =>
 
 const isImporting = ref(false)
 const list = useTemplateRef('list')
+const { job, exportAll } = useOrderExport()
+const more = computed(() => [
+  isFilterable.value && !isSearchRefused.value && { label: t('console.export.action'), icon: 'i-lucide-download', onSelect: () => exportAll(filter.value) },
+  can('ORDERS_WRITE') && { label: t('consoleOrders.import.action'), icon: 'i-lucide-upload', onSelect: () => (isImporting.value = true) },
+])
 </script>
 
 <template>
-  <PageHead :title="$t('console.orders')">
-    <OrderExport v-if="isFilterable && !isSearchRefused" :key="JSON.stringify(filter)" :filter="filter" />
-    <QuietButton v-if="can('ORDERS_WRITE')" icon="i-lucide-upload" @click="isImporting = true">
-      {{ $t('consoleOrders.import.action') }}
-    </QuietButton>
+  <PageHead :title="$t('console.orders')" :more>
     <UButton v-if="mayOpen(NEW_ORDER)" :to="NEW_ORDER">{{ $t('consoleOrders.create') }}</UButton>
   </PageHead>
+  <ExportStatus :job />
   <RouterLink
     v-if="stuck > 0 && !isStuck"
     :to="withChanges(switchTo('STUCK'))"

@@ -1,5 +1,6 @@
 // The admin console: products, categories, orders, messages and customers.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, before, describe, test } from 'node:test'
 import { closeWhenDone } from '../support/consoleJourneys.js'
 import { focusIsOn, keys } from '../support/keys.js'
@@ -430,9 +431,17 @@ describe('messages', () => {
 })
 
 describe('customers', () => {
-  test('the admin role is granted and removed, except from the last admin', () =>
+  test('are tagged and exported, and the admin role is granted and removed, except from the last admin', () =>
     withConsole('/console/customers', async (page) => {
       await page.getByRole('search', { name: 'Name, email, phone or address' }).getByRole('searchbox').fill('demo@')
+      await page.waitForURL(/q=demo/)
+      await page.getByRole('row', { name: 'demo@prost.example' }).getByRole('checkbox').click()
+      await page.getByRole('button', { name: 'Edit tags' }).click()
+      await page.getByRole('dialog').getByLabel('Add tags').fill('Fair')
+      await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
+      await page.getByRole('table').getByText('Fair').waitFor()
+      const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export selected' }).click()])
+      assert.match(await readFile(await file.path(), 'utf8'), /^[^\n]+\n[^\n]*demo@prost.example,[^\n]*,Fair,$/)
       await page.getByRole('link', { name: 'demo@prost.example' }).click()
       for (const [act, role] of [
         ['Make admin', 'Admin'],
