@@ -3,23 +3,22 @@ import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
 import { useTheme } from '@/app/theme/useTheme'
 import { useShop } from '@/shop/useShop'
-import { useFormat } from '@/ui/useFormat'
-import type { Period } from '../reports/dateRange'
 import { barOption, initChart, readPalette } from './chart'
 import type { BarSeries, Chart } from './chart'
 
 /** A bar chart over time in the theme's colours, with the same figures in a table below. */
-const props = defineProps<BarSeries & { title: string; bars: readonly Period[] }>()
+const props = defineProps<BarSeries & { title: string; unit: 'day' | 'hour' }>()
 
 const { isDark } = useTheme()
 const { shop } = useShop()
-const { calendarDay } = useFormat()
-const labels = computed(() => props.bars.map(({ from, to }) => [...new Set([from, to])].map(calendarDay).join(' – ')))
+/** Bars that only the earlier period has get its dates, in brackets. */
+const allLabels = computed(() => [...props.labels, ...(props.earlier?.labels.slice(props.labels.length).map((label) => `(${label})`) ?? [])])
+const textOf = (value?: number) => (value === undefined ? '–' : props.format(value))
 const box = useTemplateRef('box')
 const chart = shallowRef<Chart>()
 
 function draw() {
-  chart.value?.setOption(barOption(labels.value, props, readPalette()), { replaceMerge: 'series' })
+  chart.value?.setOption(barOption({ ...props, labels: allLabels.value }, readPalette()), { replaceMerge: 'series' })
 }
 
 onMounted(() => {
@@ -29,7 +28,7 @@ onMounted(() => {
 })
 onBeforeUnmount(() => chart.value?.dispose())
 useResizeObserver(box, () => chart.value?.resize())
-watch(() => [labels.value, props.values, props.earlier, props.format], draw)
+watch(() => [allLabels.value, props.values, props.earlier, props.format], draw)
 // The theme's class is set by another watcher: the colours are read after it.
 watch(isDark, () => void nextTick(draw))
 </script>
@@ -53,16 +52,16 @@ watch(isDark, () => void nextTick(draw))
           <caption class="sr-only">{{ title }}</caption>
           <thead class="text-left text-xs text-muted">
             <tr>
-              <th scope="col" class="py-1 font-medium">{{ $t('consoleOverview.day', { zone: shop.timeZone }) }}</th>
+              <th scope="col" class="py-1 font-medium">{{ $t(`consoleOverview.${unit}`, { zone: shop.timeZone }) }}</th>
               <th scope="col" class="py-1 text-right font-medium">{{ title }}</th>
               <th v-if="earlier" scope="col" class="py-1 text-right font-medium">{{ earlier.name }}</th>
             </tr>
           </thead>
           <tbody class="divide-y divide-(--ui-border-muted)">
-            <tr v-for="(label, index) in labels" :key="index">
+            <tr v-for="(label, index) in allLabels" :key="index">
               <th scope="row" class="py-1 text-left font-normal">{{ label }}</th>
-              <td class="figures py-1 text-right">{{ format(values[index] ?? 0) }}</td>
-              <td v-if="earlier" class="figures py-1 text-right">{{ format(earlier.values[index] ?? 0) }}</td>
+              <td class="figures py-1 text-right">{{ textOf(values[index]) }}</td>
+              <td v-if="earlier" class="figures py-1 text-right">{{ textOf(earlier.values[index]) }}</td>
             </tr>
           </tbody>
         </table>

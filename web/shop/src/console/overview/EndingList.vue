@@ -5,7 +5,7 @@ import OrderStatusTag from '../orders/OrderStatusTag.vue'
 import { useFailures } from '../orders/useFailures'
 import type { Ending } from './figures'
 
-/** The results of the checkouts. */
+/** The checkouts that did not end as a confirmed order. */
 defineProps<{ endings: readonly Ending[] }>()
 const { nameOf } = useFailures()
 const { percent } = useFormat()
@@ -24,7 +24,7 @@ const { percent } = useFormat()
       <tr v-for="ending in endings" :key="`${ending.outcome}${ending.code}`">
         <td class="py-2">
           <RouterLink
-            :to="{ name: 'console-orders', query: ending.outcome === 'CONFIRMED' ? {} : { status: ending.outcome } }"
+            :to="{ name: 'console-orders', query: { status: ending.outcome } }"
             class="inline-flex flex-wrap items-baseline gap-x-3 hover:underline"
           >
             <OrderStatusTag :status="ending.outcome" />

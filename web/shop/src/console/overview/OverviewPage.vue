@@ -40,6 +40,7 @@ const variables = computed(() => ({ days: daysIn(dates.period), to: dates.period
 const pause = computed(() => dates.problem !== null)
 const { data, error, isCurrent, refresh } = usePolledQuery({ query: ReportsQuery, variables, pause }, EVERY_MS)
 const reports = computed(() => (isCurrent.value ? data.value?.reports : undefined))
+const failures = computed(() => endings(reports.value?.sagaOutcomes ?? []))
 const latest = useOrders({ first: LATEST, view: 'ALL' })
 
 const samplesAdded = ref(0)
@@ -59,7 +60,7 @@ function showSamples() {
   </PageHead>
 
   <ProblemSection v-if="can('SYSTEM_READ')" />
-  <div class="space-y-10">
+  <div class="space-y-6 sm:space-y-10">
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
     <SampleOrders
       v-if="shop.demo && can('ORDERS_WRITE')"
@@ -90,7 +91,7 @@ function showSamples() {
         <section>
           <SectionHead :title="$t('consoleOverview.outcomes.title')" />
           <LoadingLines v-if="!reports" :count="3" />
-          <EndingList v-else-if="reports.sagaOutcomes.length > 0" :endings="endings(reports.sagaOutcomes)" />
+          <EndingList v-else-if="failures.length > 0" :endings="failures" />
           <p v-else class="border-t border-default py-4 text-sm text-muted">
             {{ $t('consoleOverview.outcomes.none') }}
           </p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import type { ResultOf } from '@/graphql/tada'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
@@ -7,8 +7,8 @@ import { digitsOfCurrency, fromMinor, toMinor } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { useFormat } from '@/ui/useFormat'
 import ChangeText from '../reports/ChangeText.vue'
-import { barsOf, sumsIn } from '../reports/dateRange'
-import type { Period } from '../reports/dateRange'
+import { timeUnitOf } from '../reports/dateRange'
+import SalesChart from '../reports/SalesChart.vue'
 import { useCompared } from '../reports/useDateRange'
 import type { DateRange } from '../reports/useDateRange'
 import { SalesFiguresQuery } from './documents'
@@ -18,12 +18,10 @@ import TopProducts from './TopProducts.vue'
 const props = defineProps<{ dates: DateRange }>()
 type Sales = ResultOf<typeof SalesFiguresQuery>
 
-// The chart library is as large as the rest of the console, so the figures do not wait for it.
-const BarChart = defineAsyncComponent(() => import('./BarChart.vue'))
-
 const { shop } = useShop()
-const { money, number, percent, roundMoney } = useFormat()
-const { current, earlier, error, retry } = useCompared(SalesFiguresQuery, props.dates)
+const { money, number, percent } = useFormat()
+const more = { unit: timeUnitOf(props.dates.period) }
+const { current, earlier, error, retry } = useCompared(SalesFiguresQuery, props.dates, () => ({ current: more, earlier: more }))
 
 const currencies = computed(() => {
   const sold = current.value?.salesSummary.map(({ netSales }) => netSales.currencyCode) ?? []
@@ -69,13 +67,7 @@ const tiles = computed(() => {
   ]
 })
 
-function seriesOf(sales: Sales, period: Period) {
-  const rows = sales.days
-    .flatMap((breakdown) => breakdown.rows)
-    .filter(({ netSales }) => netSales.currencyCode === currency.value)
-  const values = rows.map(({ key, netSales }) => ({ day: key ?? '', value: minorOf(netSales.amount, currency.value) }))
-  return sumsIn(barsOf(period, props.dates.period), values)
-}
+const timesOf = (sales: Sales) => sales.times.flatMap(({ rows }) => rows)
 </script>
 
 <template>
@@ -108,18 +100,7 @@ function seriesOf(sales: Sales, period: Period) {
     />
     <div class="grid grid-cols-1 gap-x-10 gap-y-8 lg:grid-cols-2">
       <div>
-        <BarChart
-          :title="$t('consoleBooks.summary.lines.netSales')"
-          :bars="barsOf(dates.period)"
-          :values="seriesOf(current, dates.period)"
-          :earlier="
-            earlier && dates.earlier
-              ? { name: $t(`consoleReports.comparisons.${dates.comparison}`), values: seriesOf(earlier, dates.earlier) }
-              : undefined
-          "
-          :format="asMoney"
-          :axis="(minor: number) => roundMoney(minor / 10 ** digitsOfCurrency(currency), currency)"
-        />
+        <SalesChart :dates :currency :rows="timesOf(current)" :earlier-rows="earlier && timesOf(earlier)" />
         <p class="mt-2 text-xs text-muted">{{ $t('consoleBooks.netSalesText') }}</p>
       </div>
       <TopProducts :period="dates.period" :currency="currency" />

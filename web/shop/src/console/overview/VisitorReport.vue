@@ -6,7 +6,7 @@ import { useFormat } from '@/ui/useFormat'
 import SectionHead from '../parts/layout/SectionHead.vue'
 import { usePercentText } from '../parts/values/usePercentText'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
-import { barsOf, sumsIn } from '../reports/dateRange'
+import { barsOf, labelOf, sumsIn } from '../reports/dateRange'
 import type { Period } from '../reports/dateRange'
 import { VisitorsQuery } from './documents'
 
@@ -19,7 +19,7 @@ const EVERY_MS = 60_000
 const SHOWN_AT_FIRST = 5
 
 const { t } = useI18n()
-const { number } = useFormat()
+const { calendarDay, number } = useFormat()
 const percentText = usePercentText()
 const variables = computed(() => props.period)
 const { data, error, refresh } = usePolledQuery({ query: VisitorsQuery, variables }, EVERY_MS)
@@ -27,7 +27,7 @@ const { data, error, refresh } = usePolledQuery({ query: VisitorsQuery, variable
 const report = computed(() => data.value?.visitors)
 const bars = computed(() => barsOf(props.period))
 const values = computed(() =>
-  sumsIn(bars.value, report.value?.days.map(({ day, visits }) => ({ day, value: visits })) ?? []),
+  sumsIn(bars.value, report.value?.days.map(({ day, visits }) => ({ at: day, value: visits })) ?? []),
 )
 const showsAll = ref(false)
 
@@ -50,7 +50,8 @@ const nameOf = (source: string | null) =>
       </div>
       <BarChart
         :title="$t('consoleOverview.visitors.title')"
-        :bars="bars"
+        unit="day"
+        :labels="bars.map((bar) => labelOf(bar, calendarDay))"
         :values="values"
         :format="number"
         :axis="number"

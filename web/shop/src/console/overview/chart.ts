@@ -36,9 +36,10 @@ export function readPalette(): Palette {
 }
 
 export interface BarSeries {
+  labels: readonly string[]
   values: readonly number[]
-  /** The values of the period that is compared. */
-  earlier?: { name: string; values: readonly number[] }
+  /** The period that is compared. It can have more bars, as January has before February. */
+  earlier?: { name: string; labels: readonly string[]; values: readonly number[] }
   /** Formats a value for the tooltip. */
   format: (value: number) => string
   /** Formats a short axis label. */
@@ -46,9 +47,9 @@ export interface BarSeries {
 }
 
 /** The options of a minimal bar chart over time. */
-export function barOption(labels: readonly string[], { values, earlier, format, axis }: BarSeries, palette: Palette): EChartsCoreOption {
+export function barOption({ labels, values, earlier, format, axis }: BarSeries, palette: Palette): EChartsCoreOption {
   const text = { color: palette.muted, fontFamily: palette.font, fontSize: 12 }
-  const bars = (data: readonly number[], color: string) => ({ type: 'bar', data: data.slice(0, labels.length), barMaxWidth: 28, itemStyle: { color, borderRadius: [2, 2, 0, 0] } })
+  const bars = (data: readonly number[], color: string) => ({ type: 'bar', data: [...data], barMaxWidth: 28, itemStyle: { color, borderRadius: [2, 2, 0, 0] } })
   return {
     animation: false,
     grid: { left: 4, right: 4, top: 12, bottom: 4, containLabel: true },
@@ -75,8 +76,10 @@ export function barOption(labels: readonly string[], { values, earlier, format, 
       backgroundColor: palette.ground,
       borderColor: palette.line,
       textStyle: { ...text, color: palette.text },
-      formatter: (points: { name: string; value: number; seriesIndex: number }[]) =>
-        points.map(({ name, value, seriesIndex }) => `${seriesIndex === 0 ? name : earlier?.name}: ${format(value)}`).join('\n'),
+      formatter: (points: { name: string; value: number; seriesIndex: number; dataIndex: number }[]) =>
+        points
+          .map(({ name, value, seriesIndex, dataIndex }) => `${seriesIndex === 0 ? name : `${earlier?.name}, ${earlier?.labels[dataIndex]}`}: ${format(value)}`)
+          .join('\n'),
     },
   }
 }

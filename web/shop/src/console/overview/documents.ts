@@ -7,8 +7,6 @@ export const ReportsQuery = graphql(`
         cartsFilled
         checkouts
         confirmed
-        shipped
-        delivered
       }
       sagaOutcomes(days: $days) {
         outcome
@@ -20,14 +18,14 @@ export const ReportsQuery = graphql(`
 `)
 
 export const SalesFiguresQuery = graphql(`
-  query SalesFigures($from: Date!, $to: Date!, $until: DateTime) {
+  query SalesFigures($from: Date!, $to: Date!, $until: DateTime, $unit: SalesDimension!) {
     salesSummary(from: $from, to: $to, until: $until) {
       orders
       netSales { ...MoneyFields }
       averageOrderValue { ...MoneyFields }
     }
-    days: salesBreakdown(by: DAY, from: $from, to: $to, until: $until, first: 366) {
-      rows { key netSales { ...MoneyFields } }
+    times: salesBreakdown(by: $unit, from: $from, to: $to, until: $until, first: 366) {
+      rows { key name netSales { ...MoneyFields } }
     }
     customers: salesBreakdown(by: CUSTOMER_TYPE, from: $from, to: $to, until: $until, first: 2) {
       rows { key orders }

@@ -3,7 +3,7 @@ import type { ReportsQuery } from './documents'
 
 type Reports = ResultOf<typeof ReportsQuery>['reports']
 
-export const FUNNEL_STEPS = ['cartsFilled', 'checkouts', 'confirmed', 'shipped', 'delivered'] as const
+export const FUNNEL_STEPS = ['cartsFilled', 'checkouts', 'confirmed'] as const
 
 export interface Step {
   step: (typeof FUNNEL_STEPS)[number]
@@ -32,7 +32,7 @@ export interface Ending {
   share: number
 }
 
-/** Order outcomes over all days, most frequent first. */
+/** The outcomes other than a confirmed order, most frequent first. Their shares are of all outcomes. */
 export function endings(outcomes: Reports['sagaOutcomes']): Ending[] {
   const sums = new Map<string, Ending>()
   for (const { outcome, code, sagas } of outcomes) {
@@ -43,5 +43,5 @@ export function endings(outcomes: Reports['sagaOutcomes']): Ending[] {
   }
   const all = [...sums.values()]
   const total = Math.max(all.reduce((sum, { sagas }) => sum + sagas, 0), 1)
-  return all.map((ending) => ({ ...ending, share: ending.sagas / total })).sort((a, b) => b.sagas - a.sagas)
+  return all.filter(({ outcome }) => outcome !== 'CONFIRMED').map((ending) => ({ ...ending, share: ending.sagas / total })).sort((a, b) => b.sagas - a.sagas)
 }

@@ -12,7 +12,7 @@ export const OrderTasksQuery = graphql(`
       }
     }
     shippingProblems: orders(first: 100, view: SHIPPING_PROBLEMS) { edges { cursor } pageInfo { hasNextPage } }
-    awaitingPaymentCount
+    unpaid: orders(first: 100, view: UNPAID) { edges { cursor } pageInfo { hasNextPage } }
     openReturnCount
     openWithdrawalCount
   }

@@ -55,7 +55,7 @@ export function useTasks() {
         to: ordersIn({ view: 'TO_SHIP' }),
       },
       { name: 'shippingProblems', count: problems?.edges.length, hasMore: problems?.pageInfo.hasNextPage, hasFailed, to: ordersIn({ view: 'SHIPPING_PROBLEMS' }) },
-      { name: 'awaiting', count: counts?.awaitingPaymentCount, hasFailed, to: ordersIn({ view: 'UNPAID' }) },
+      { name: 'awaiting', count: counts?.unpaid.edges.length, hasMore: counts?.unpaid.pageInfo.hasNextPage, hasFailed, to: ordersIn({ view: 'UNPAID' }) },
       {
         name: 'refunds',
         count: refundCount,

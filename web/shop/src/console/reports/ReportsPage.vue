@@ -6,11 +6,12 @@ import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import { useFilters } from '../parts/lists/useFilters'
+import { timeUnitOf } from './dateRange'
 import DateRangePicker from './DateRangePicker.vue'
 import SalesTable from './SalesTable.vue'
 import { RANGE_FILTERS, keyOf, useDateRange } from './useDateRange'
 
-const DIMENSIONS = ['PRODUCT', 'CATEGORY', 'COUNTRY', 'DISCOUNT', 'PAYMENT_METHOD', 'CUSTOMER_TYPE'] as const
+const DIMENSIONS = ['PRODUCT', 'VARIANT', 'TIME', 'CATEGORY', 'COUNTRY', 'DISCOUNT', 'PAYMENT_METHOD', 'CUSTOMER_TYPE'] as const
 const slugOf = (dimension: string) => dimension.toLowerCase().replace('_', '-')
 
 const { t } = useI18n()
@@ -18,7 +19,8 @@ const dates = useDateRange('last30')
 const { filters, withChanges } = useFilters('by', ...RANGE_FILTERS)
 const { start, pending, failureText } = useBookDownload()
 
-const by = computed(() => DIMENSIONS.find((dimension) => slugOf(dimension) === filters.value.by) ?? 'PRODUCT')
+const tab = computed(() => DIMENSIONS.find((dimension) => slugOf(dimension) === filters.value.by) ?? 'PRODUCT')
+const by = computed(() => (tab.value === 'TIME' ? timeUnitOf(dates.period) : tab.value))
 const tabs = computed(() =>
   DIMENSIONS.map((value) => ({
     value,
@@ -29,7 +31,7 @@ const tabs = computed(() =>
 </script>
 
 <template>
-  <PageHead :title="$t('consoleReports.title')" :text="$t('consoleReports.text')">
+  <PageHead :title="$t('consoleReports.title')" :text="$t('consoleReports.text')" class="max-sm:[&>p]:sr-only">
     <SecondaryButton
       icon="i-lucide-download"
       :loading="pending !== null"
@@ -41,6 +43,6 @@ const tabs = computed(() =>
   </PageHead>
   <p v-if="failureText" role="alert" class="mb-4 text-sm text-error">{{ failureText }}</p>
   <DateRangePicker :dates="dates" compares class="mb-4" />
-  <FilterTabs :tabs="tabs" :current="by" :label="$t('consoleReports.tabs')" class="mb-4" />
+  <FilterTabs :tabs="tabs" :current="tab" :label="$t('consoleReports.tabs')" class="mb-4" />
   <SalesTable v-if="!dates.problem" :key="by + keyOf(dates)" :by="by" :dates="dates" />
 </template>

@@ -14,6 +14,7 @@ import DataTable from '../parts/lists/DataTable.vue'
 import { useTaxNames } from '../taxes/useTaxNames'
 import ChangeText from './ChangeText.vue'
 import { SalesBreakdownQuery } from './documents'
+import SalesChart from './SalesChart.vue'
 import { useCompared } from './useDateRange'
 import type { DateRange } from './useDateRange'
 
@@ -27,15 +28,17 @@ const STAFF_DISCOUNT = '00000000-0000-0000-0000-000000000000'
 const AMOUNTS = ['grossSales', 'discounts', 'refunds'] as const
 const PAGES: Record<string, string> = {
   PRODUCT: 'console-product',
+  VARIANT: 'console-product',
   CATEGORY: 'console-category',
   DISCOUNT: 'console-discount',
 }
 
 const { t } = useI18n()
-const { money, number, percent } = useFormat()
+const { calendarDay, money, number, percent } = useFormat()
 const { countryOf } = useTaxNames()
 const catalogLanguage = useCatalogLanguage()
-const first = ref(50)
+const isOverTime = props.by === 'DAY' || props.by === 'HOUR'
+const first = ref(isOverTime ? MAX_ROWS : 50)
 // A row may have ranked far lower in the earlier period.
 const { current, earlier, error, fetching, retry } = useCompared(SalesBreakdownQuery, props.dates, () => ({
   current: { by: props.by, first: first.value },
@@ -44,9 +47,20 @@ const { current, earlier, error, fetching, retry } = useCompared(SalesBreakdownQ
 
 const { data: offered } = useQuery({ query: PaymentOptionsQuery, variables: {}, pause: props.by !== 'PAYMENT_METHOD' })
 
+/** An hour is named `2027-10-31 02:00 +01:00`. Its offset shows on a day that has two. */
+function hourOf(name: string) {
+  const offsets = new Set(current.value?.salesBreakdown.flatMap(({ rows }) => rows.map((row) => row.name?.slice(17))))
+  return name.slice(11, 16) + (offsets.size > 1 ? ` (UTC${name.slice(17)})` : '')
+}
+
+/** A deleted variant has neither a SKU nor a page. */
+const hasPage = ({ key, sku }: Row) => key && key !== STAFF_DISCOUNT && (props.by !== 'VARIANT' || sku)
+
 function nameOf({ key, name }: Row) {
   if (key === null) return name ?? t(`consoleReports.by.${props.by}.none`)
   if (key === STAFF_DISCOUNT) return t('consoleReports.staffDiscounts')
+  if (props.by === 'DAY') return calendarDay(key)
+  if (props.by === 'HOUR') return hourOf(name ?? '')
   if (props.by === 'COUNTRY') return countryOf(key)
   if (props.by === 'CUSTOMER_TYPE') return t(`consoleReports.customers.${key}`)
   if (props.by !== 'PAYMENT_METHOD') return name ?? t('consoleReports.unnamedDiscount')
@@ -78,7 +92,7 @@ function tableOf({ rows, rowCount, others, unassigned, total }: Breakdown) {
       ...row,
       id: `row ${row.key} ${row.name}`,
       was: earlierRows.get(row.key ?? row.name),
-      page: row.key && row.key !== STAFF_DISCOUNT ? PAGES[props.by] : undefined,
+      page: hasPage(row) ? PAGES[props.by] : undefined,
       text: nameOf(row),
     })),
     ...sum('others', others),
@@ -97,9 +111,10 @@ function tableOf({ rows, rowCount, others, unassigned, total }: Breakdown) {
     })),
     { id: 'netSales', header: t('consoleBooks.summary.lines.netSales'), numeric: true },
     { id: 'share', header: t('consoleReports.share'), numeric: true, class: 'max-sm:hidden' },
-    ...(props.dates.earlier ? [{ id: 'change', header: t('consoleReports.change'), numeric: true }] : []),
+    ...(props.dates.earlier && !isOverTime ? [{ id: 'change', header: t('consoleReports.change'), numeric: true }] : []),
   ]
-  return { currency, lines, counts, columns, total: netOf(total), hasMore: others !== null }
+  const earlierTimes = earlier.value && (before?.rows ?? [])
+  return { currency, rows, earlierTimes, lines, counts, columns, total: netOf(total), hasMore: others !== null }
 }
 const tables = computed(() => current.value?.salesBreakdown.map(tableOf))
 </script>
@@ -111,10 +126,11 @@ const tables = computed(() => current.value?.salesBreakdown.map(tableOf))
     {{ $t('consoleBooks.summary.empty') }}
   </p>
   <div v-else class="space-y-8 text-sm">
-    <div v-for="{ currency, lines, counts, columns, total, hasMore } in tables" :key="currency">
+    <div v-for="{ currency, rows, earlierTimes, lines, counts, columns, total, hasMore } in tables" :key="currency">
       <h2 v-if="tables.length > 1" class="font-semibold text-highlighted">
         {{ $t('consoleReports.salesIn', { currency }) }}
       </h2>
+      <SalesChart v-if="isOverTime" :dates :currency :rows :earlier-rows="earlierTimes" class="mb-4" />
       <DataTable
         :rows="lines"
         :columns="columns"
@@ -132,6 +148,7 @@ const tables = computed(() => current.value?.salesBreakdown.map(tableOf))
               {{ row.text }}
             </ConsoleLink>
             <template v-else>{{ row.text }}</template>
+            <p v-if="row.sku" class="text-xs text-muted">{{ row.sku }}</p>
             <p v-if="row.id === 'unassigned'" class="text-xs text-muted">{{ $t('consoleReports.unassignedText') }}</p>
           </div>
         </template>

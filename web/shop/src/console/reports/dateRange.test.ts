@@ -70,6 +70,6 @@ it('a chart has bars of days, weeks or months, which hold each day once', () => 
   expect(barsOf({ from: '2027-01-01', to: '2027-03-31' }).at(-1)).toEqual({ from: '2027-03-26', to: '2027-03-31' })
   const months = barsOf({ from: '2028-01-01', to: '2028-12-31' })
   expect([months.length, months[1]]).toEqual([12, { from: '2028-02-01', to: '2028-02-29' }])
-  const values = [{ day: '2028-01-31', value: 5 }, { day: '2028-03-01', value: 2 }, { day: '2028-03-31', value: -3 }]
+  const values = [{ at: '2028-01-31', value: 5 }, { at: '2028-03-01', value: 2 }, { at: '2028-03-31', value: -3 }]
   expect(sumsIn(months, values).slice(0, 4)).toEqual([5, 0, -1, 0])
 })

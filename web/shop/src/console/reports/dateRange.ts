@@ -94,6 +94,12 @@ export function barsOf(period: Period, like = period): Period[] {
   return bars
 }
 
-/** The sum of the daily values in each bar. */
-export const sumsIn = (bars: readonly Period[], values: readonly { day: string; value: number }[]) =>
-  bars.map(({ from, to }) => values.reduce((sum, { day, value }) => (from <= day && day <= to ? sum + value : sum), 0))
+/** The bars of a single day, as times on the shop's clock. */
+export const HOURS = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).map((hour) => ({ from: `${hour}:00`, to: `${hour}:59` }))
+
+export const timeUnitOf = (period: Period) => (period.from === period.to ? 'HOUR' : 'DAY')
+export const labelOf = ({ from, to }: Period, format: (day: string) => string) => [...new Set([from, to])].map(format).join(' – ')
+
+/** The sum of the values in each bar. Each is `at` a day, or at a time for `HOURS`. */
+export const sumsIn = (bars: readonly Period[], values: readonly { at: string; value: number }[]) =>
+  bars.map(({ from, to }) => values.reduce((sum, { at, value }) => (from <= at && at <= to ? sum + value : sum), 0))

@@ -4,6 +4,7 @@ export const SalesRowFields = graphql(`
   fragment SalesRowFields on SalesRow @_unmask {
     key
     name
+    sku
     orders
     units
     grossSales { ...MoneyFields }

@@ -18,12 +18,12 @@ vi.mock('../overview/chart', () => ({ initChart: () => undefined, barOption: () 
 const MARCH = 'from=2026-03-01&to=2026-03-31'
 const euros = (amount: number) => ({ amount: amount.toFixed(2), currencyCode: 'EUR' })
 const row = (key: string | null, amount: number, orders = 1) => ({
-  ...{ key, name: null, orders, units: null },
+  ...{ key, name: null, sku: null, orders, units: null },
   ...{ grossSales: euros(amount), discounts: euros(0), refunds: euros(0), netSales: euros(amount) },
 })
 
 async function open(query: string, setup: () => () => VNode, respond: (variables: MockRequest['variables']) => unknown) {
-  const routes = ['console-reports', 'console-books', 'console-orders', 'console-discount'].map((name) => ({ name, path: `/${name}/:id?`, component: { render: () => null } }))
+  const routes = ['console-reports', 'console-books', 'console-orders', 'console-discount', 'console-product'].map((name) => ({ name, path: `/${name}/:id?`, component: { render: () => null } }))
   const router = createRouter({ history: createMemoryHistory(), routes })
   await router.push(`/console-reports?${query}`)
   const client = new Client({
@@ -91,7 +91,7 @@ it('the overview has each figure with its change, and a chart of both periods', 
     if (by) return { salesBreakdown: [] }
     return {
       salesSummary: [{ orders, netSales: euros(sales), averageOrderValue: euros(sales / orders) }],
-      days: [{ rows: [row(from, sales)] }],
+      times: [{ rows: [row(from, sales)] }],
       customers: [{ rows: [row('NEW', 0, 1), row('RETURNING', 0, orders - 1)] }],
     }
   })
@@ -104,5 +104,22 @@ it('the overview has each figure with its change, and a chart of both periods', 
     ])
     expect(texts('tbody tr', 'td')[0]).toEqual(['€120.00', '€80.00'])
   }, 10_000)
+  page.unmount()
+})
+
+const report = (rows: object[]) => ({ salesBreakdown: [{ rowCount: rows.length, rows, others: null, unassigned: null, total: row(null, 0) }] })
+
+it('a single day has a bar for each hour of the clock, and a row for each that passed', async () => {
+  const hours = ['02:00 +02:00', '02:00 +01:00', '23:00 +01:00'].map((time) => ({ ...row(time, 10), name: `2026-10-25 ${time}` }))
+  const { page, texts } = await open('by=time&from=2026-10-25&to=2026-10-25&compare=none', () => () => h(ReportsPage), ({ by }) => report(by === 'HOUR' ? hours : []))
+  await vi.waitFor(() => expect(texts('figure tbody tr', 'th, td')).toHaveLength(24), 10_000)
+  expect(texts('figure tbody tr', 'th, td').filter(([, sum]) => sum !== '€0.00')).toEqual([['02:00', '€20.00'], ['23:00', '€10.00']])
+  expect(texts('tbody tr', 'td').slice(24).map(([name]) => name)).toEqual(['02:00 (UTC+02:00)', '02:00 (UTC+01:00)', '23:00 (UTC+01:00)', 'Total'])
+  page.unmount()
+})
+
+it('the chart keeps the days that only the earlier period has', async () => {
+  const { page, texts } = await open('by=time&from=2026-02-01&to=2026-02-28', () => () => h(ReportsPage), ({ to }) => report([row(String(to), 7)]))
+  await vi.waitFor(() => expect(texts('figure tbody tr', 'th, td').at(-1)).toEqual([expect.stringMatching(/^\((Jan 31|31 Jan)\)$/), '–', '€7.00']), 10_000)
   page.unmount()
 })

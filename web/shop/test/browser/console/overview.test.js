@@ -68,7 +68,7 @@ test('no empty state is shown while the reports load', () =>
       if (/query (Reports|SalesBreakdown)\b/.test(route.request().postData() ?? '')) await responded
       await route.continue()
     })
-    const zeros = page.getByText(/^(No sales in|No finished orders)/)
+    const zeros = page.getByText(/^(No sales in|None in this date)/)
     await page.getByRole('link', { name: 'Overview' }).click()
     await page.getByRole('heading', { name: 'Top products' }).waitFor()
     await page.getByRole('link', { name: /^Orders to ship 1/ }).waitFor()
@@ -100,18 +100,13 @@ test('the figures match the orders', () =>
     assert.deepEqual(steps.map((step) => step.split('\n').slice(0, 2)), [
       ['Added to cart', '3'],
       ['Checkouts', '3'],
-      ['Ordered', '2'],
-      ['Shipped', '1'],
-      ['Delivered', '0'],
+      ['Ordered', '67%'],
     ])
 
-    const endings = await section(page, 'Completed and failed checkouts').locator('tbody tr').evaluateAll((rows) =>
+    const endings = await section(page, 'Failed and cancelled orders').locator('tbody tr').evaluateAll((rows) =>
       rows.map(({ cells }) => [...cells].slice(0, 3).map((cell) => cell.innerText.replace('\n', ' '))),
     )
-    assert.deepEqual(endings, [
-      ['Confirmed', '2', '67%'],
-      ['Failed Payment declined', '1', '33%'],
-    ])
+    assert.deepEqual(endings, [['Failed Payment declined', '1', '33%']])
 
     const items = sold.flatMap((order) => order.items)
     const best = section(page, 'Top products').getByRole('listitem').filter({ hasText: items[0].name.split(' - ')[0] })
@@ -133,7 +128,7 @@ test('the figures match the orders', () =>
     await row(product).getByRole('link').click()
     await page.getByRole('heading', { level: 1, name: product }).waitFor()
     await page.goBack()
-    for (const [tab, name] of [['Discounts', 'No discount'], ['New and returning customers', 'Returning customers']]) {
+    for (const [tab, name] of [['Variants', items[0].name], ['Discounts', 'No discount'], ['New and returning customers', 'Returning customers']]) {
       await page.getByRole('navigation', { name: 'Sales by' }).getByRole('link', { name: tab }).click()
       await row(name).waitFor()
       await row('Total').getByText(euros(netSales), { exact: true }).waitFor()
