@@ -3,6 +3,8 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import CustomerTable from '../customers/CustomerTable.vue'
+import DiscountStatus from '../discounts/DiscountStatus.vue'
+import { useDiscountTexts } from '../discounts/useDiscountTexts'
 import ImportedMatches from '../importedOrders/ImportedMatches.vue'
 import UnsentTag from '../messages/UnsentTag.vue'
 import OrderTable from '../orders/OrderTable.vue'
@@ -16,7 +18,8 @@ import { useFind } from './useFind'
 import { usePlaces } from './usePlaces'
 
 const { filters } = useFilters('q')
-const { found, imported, products, productsError, total, error, fetching, retry } = useFind(() => filters.value.q)
+const { found, imported, products, productsError, discounts, discountsError, total, error, fetching, retry } = useFind(() => filters.value.q)
+const { titleOf, offerOf } = useDiscountTexts()
 const places = usePlaces()
 const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
 </script>
@@ -24,7 +27,7 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
 <template>
   <PageHead
     :title="filters.q ? $t('console.found', { q: filters.q }) : $t('console.find')"
-    :text="$t('console.findHint')"
+    :text="total + pages.length > 0 ? undefined : $t('console.findHint')"
   />
   <section v-if="pages.length > 0" class="mb-10">
     <SectionHead :title="$t('consoleSettings.places')" />
@@ -32,7 +35,7 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
   </section>
   <div v-if="found" role="status" class="max-w-prose text-sm text-warning *:mb-6">
     <p v-if="found.unreachable.length > 0">
-      {{ $t('console.foundPartly', { services: found.unreachable.join(', ') }) }}
+      {{ $t('console.foundPartly') }}
     </p>
     <p v-if="found.hasMore">{{ $t('console.foundMore') }}</p>
   </div>
@@ -42,7 +45,7 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
   </div>
   <p
     v-else-if="
-      found && total + pages.length === 0 && !imported.error.value && !productsError && found.unreachable.length === 0
+      found && total + pages.length === 0 && !imported.error.value && !productsError && !discountsError && found.unreachable.length === 0
     "
     class="max-w-prose border-t border-default py-10 text-muted"
   >
@@ -77,6 +80,23 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
             {{ name }}
           </RouterLink>
           <span class="text-muted">{{ sku }}</span>
+        </li>
+      </ul>
+    </section>
+    <section v-if="discounts.length > 0 || discountsError">
+      <SectionHead :title="$t('consoleDiscounts.title')">
+        <RouterLink :to="{ name: 'console-discounts', query: { q: filters.q } }" class="text-sm text-primary hover:underline">
+          {{ $t('consoleProducts.preview.more') }}
+        </RouterLink>
+      </SectionHead>
+      <FaultNotice v-if="discountsError" :fault="discountsError" @retry="retry" />
+      <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
+        <li v-for="discount in discounts" :key="discount.id" class="flex flex-wrap gap-x-4 py-2.5">
+          <RouterLink :to="{ name: 'console-discount', params: { id: discount.id } }" class="font-medium wrap-anywhere text-highlighted hover:underline">
+            {{ titleOf(discount) }}
+          </RouterLink>
+          <span class="text-muted">{{ offerOf(discount) }}</span>
+          <DiscountStatus :status="discount.status" />
         </li>
       </ul>
     </section>

@@ -1,5 +1,6 @@
 import { graphql } from '@/graphql/tada'
 import { CustomerFields } from '../customers/documents'
+import { DiscountFields } from '../discounts/documents'
 import { OrderRowFields } from '../orders/documents'
 
 export const FindQuery = graphql(
@@ -43,6 +44,21 @@ export const FindQuery = graphql(
     }
   `,
   [CustomerFields, OrderRowFields],
+)
+
+export const FoundDiscountsQuery = graphql(
+  `
+    query FoundDiscounts($search: String!) {
+      discounts(first: 5, search: $search) {
+        edges {
+          node {
+            ...DiscountFields
+          }
+        }
+      }
+    }
+  `,
+  [DiscountFields],
 )
 
 export const FoundProductsQuery = graphql(`

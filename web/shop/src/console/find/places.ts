@@ -14,7 +14,7 @@ export const FIELDS: Record<string, string> = {
   manual: 'enabled instructions days cashOnDelivery maxTotal payAtPickup',
   limits: 'minimumOrderValue maxOpenOrders',
   business: 'reverseCharge',
-  shipping: 'consoleDestinations.freeFrom consoleDestinations.shipping consoleDestinations.taxIncluded consoleDestinations.shippingTax consoleDestinations.method.pickup',
+  shipping: 'consoleDestinations.freeFrom consoleDestinations.shipping consoleDestinations.taxIncluded consoleDestinations.shippingTax consoleDestinations.method.pickup consoleDestinations.method.limits consoleDestinations.places.title consoleDestinations.surcharges.title',
   taxes: 'consoleTaxes.taxClass consoleTaxes.scheme.title consoleTaxes.netPrices.label',
   invoices: 'timing invoicePrefix creditNotePrefix footer',
   returns: 'returnDays returnInstructions',

@@ -6,7 +6,7 @@ import { useImportedOrders } from '../importedOrders/useImportedOrders'
 import { useLacks } from '../parts/access/useLacks'
 import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { filterOf } from '../products/productFilter'
-import { FindQuery, FoundProductsQuery } from './documents'
+import { FindQuery, FoundDiscountsQuery, FoundProductsQuery } from './documents'
 
 const NOTHING = { search: { users: [], orders: [], deadLetters: { items: [] }, unsentEvents: [], truncated: [], unreachable: [] }, customer: null }
 
@@ -22,6 +22,10 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   const catalogue = useFreshQuery({ query: FoundProductsQuery, variables, pause: skipsProducts })
   const products = computed(() => (skipsProducts.value ? [] : (catalogue.data.value?.products.edges.map(({ node }) => node) ?? [])))
   const { can } = useSession()
+  const skipsDiscounts = computed(() => !can('DISCOUNTS_READ') || /^$|.{101}/.test(toValue(text)))
+  const offers = useFreshQuery({ query: FoundDiscountsQuery, variables: () => ({ search: toValue(text) }), pause: skipsDiscounts })
+  const discounts = computed(() => (skipsDiscounts.value ? [] : (offers.data.value?.discounts.edges.map(({ node }) => node) ?? [])))
+  const isLoading = computed(() => byName.fetching || imported.fetching.value || catalogue.fetching.value || offers.fetching.value)
   const maySearch = computed(() => can('ORDERS_READ') || can('CUSTOMERS_READ') || can('SYSTEM_READ'))
   const { data, error, fetching, refresh } = useFreshQuery({
     query: FindQuery,
@@ -30,7 +34,7 @@ export function useFind(text: MaybeRefOrGetter<string>) {
   })
   const found = computed(() => {
     const result = maySearch.value || toValue(text) === '' ? data.value : NOTHING
-    if (!result?.search || byName.fetching || imported.fetching.value || catalogue.fetching.value) return undefined
+    if (!result?.search || isLoading.value) return undefined
     const { search, customer } = result
     const customers = customer ? [customer] : byName.rows
     const users = search.users.filter(({ id, isGuest }) => !isGuest && !customers.some(({ accountId }) => accountId === id))
@@ -41,13 +45,15 @@ export function useFind(text: MaybeRefOrGetter<string>) {
     imported,
     products,
     productsError: catalogue.error,
+    discounts,
+    discountsError: offers.error,
     total: computed(() => {
       if (!found.value) return 0
       const { customers, orders, users, deadLetters, unsentEvents } = found.value
-      return products.value.length + customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
+      return products.value.length + discounts.value.length + customers.length + orders.length + imported.orders.value.length + users.length + deadLetters.items.length + unsentEvents.length
     }),
     error: computed(() => error.value ?? byName.error),
-    fetching: computed(() => fetching.value || byName.fetching || imported.fetching.value || catalogue.fetching.value),
-    retry: () => Promise.all([refresh(), byName.error && byName.refresh(), catalogue.error.value && catalogue.refresh()]),
+    fetching: computed(() => fetching.value || isLoading.value),
+    retry: () => Promise.all([refresh(), byName.error && byName.refresh(), catalogue.error.value && catalogue.refresh(), offers.error.value && offers.refresh()]),
   }
 }

@@ -13,6 +13,7 @@ import TextAreaField from '../parts/forms/TextAreaField.vue'
 import { useFields } from '../parts/forms/useFields'
 import MissingRateNotice from '../priceLists/MissingRateNotice.vue'
 import CheckField from './CheckField.vue'
+import DomainNote from './DomainNote.vue'
 import FilterFields from './FilterFields.vue'
 import InvoiceFields from './InvoiceFields.vue'
 import LanguageFields from './LanguageFields.vue'
@@ -93,6 +94,8 @@ onBeforeRouteUpdate(mayLeave)
       <LanguageFields v-model="form.languages" />
     </SettingsSection>
     <SettingsSection v-if="shows('seller')" id="seller"><SellerFields v-model:form="form" /></SettingsSection>
+
+    <SettingsSection v-if="shows('domain')" id="domain"><DomainNote /></SettingsSection>
 
     <SettingsSection v-if="shows('home')" id="home">
       <TextAreaField v-bind="field('home.text')" :rows="3" />

@@ -14,7 +14,7 @@ interface Topic {
 
 export const GROUPS: Record<string, Topic[]> = {
   store: [
-    { id: 'general', icon: 'i-lucide-store', sections: ['general', 'seller', 'home'] },
+    { id: 'general', icon: 'i-lucide-store', sections: ['general', 'seller', 'domain', 'home'] },
     { id: 'languages', icon: 'i-lucide-globe', sections: ['languages'] },
     { id: 'email', icon: 'i-lucide-mail', sections: ['mailServer', 'notifications', 'reminders'], related: 'emails' },
     { id: 'emails', icon: 'i-lucide-mail-open', page: ['settings/emails', 'consoleEmails.title'] },
