@@ -23,18 +23,17 @@ useHealth()
       {{ $t('app.skip') }}
     </a>
     <header
-      class="border-b border-default bg-muted lg:sticky lg:top-0 lg:flex lg:h-dvh lg:flex-col lg:border-r lg:border-b-0 print:hidden"
+      class="relative border-b border-default bg-muted lg:sticky lg:top-0 lg:flex lg:h-dvh lg:flex-col lg:border-r lg:border-b-0 print:hidden"
     >
-      <div class="flex items-center gap-x-3 px-4 pt-3 lg:flex-wrap lg:px-5 lg:pt-6">
+      <div class="flex flex-wrap items-center gap-x-3 px-5 pt-6 max-lg:hidden">
         <p class="min-w-0 text-lg leading-tight"><ShopLogo /></p>
-        <p class="text-sm text-muted max-sm:sr-only">{{ $t('console.title') }}</p>
-        <ConsoleTools class="ml-auto lg:hidden" />
+        <p class="text-sm text-muted">{{ $t('console.title') }}</p>
       </div>
-      <FindBox class="px-4 pt-3 lg:px-3 lg:pt-5" />
-      <ConsoleNav class="lg:flex-1" />
-      <ConsoleTools class="hidden px-3 pb-4 lg:flex" />
+      <!-- On a phone, it shares one row with the menu's button. -->
+      <FindBox class="top-2 right-34 left-4 max-lg:absolute lg:px-3 lg:pt-5" />
+      <ConsoleNav class="lg:flex-1"><ConsoleTools /></ConsoleNav>
     </header>
-    <main id="content" tabindex="-1" class="min-w-0 px-4 py-6 sm:px-8 lg:py-8 print:p-0">
+    <main id="content" tabindex="-1" class="min-w-0 p-4 sm:px-8 sm:py-6 lg:py-8 print:p-0">
       <div class="mx-auto" :class="{ 'max-w-[78rem]': $route.name !== 'console-storefront' }">
         <TestBanner v-if="testMode" class="mb-5 rounded" />
         <PasswordReminder />

@@ -9,7 +9,7 @@ import { useOpenReturns } from './returns/useReturns'
 import { useProblems } from './status/useStatus'
 import { useUnusedPages } from './useUnusedPages'
 
-/** A sidebar with the sub-entries of the current entry. On a phone, a button opens all entries. */
+/** A sidebar with the sub-entries of the current entry. On a phone, a button opens all entries, and the slot. */
 const route = useRoute()
 const mayOpen = useMayOpen()
 const { urgentCount } = useProblems()
@@ -46,12 +46,13 @@ function closeMenu() {
 </script>
 
 <template>
-  <nav :aria-label="$t('console.pages')" class="px-3 py-1 lg:overflow-y-auto lg:py-4" @keydown.esc="closeMenu">
+  <div class="flex min-h-0 flex-col" @keydown.esc="closeMenu">
+  <nav :aria-label="$t('console.pages')" class="flex flex-col px-3 py-1.5 lg:flex-1 lg:overflow-y-auto lg:py-4">
     <button
       ref="toggle"
       type="button"
       :class="LINK"
-      class="w-full font-medium lg:hidden"
+      class="self-end font-medium lg:hidden"
       :aria-expanded="isMenuOpen"
       aria-controls="console-menu"
       @click="isMenuOpen = !isMenuOpen"
@@ -62,7 +63,7 @@ function closeMenu() {
     </button>
     <ul
       id="console-menu"
-      class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pb-2"
+      class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pt-2"
       :class="{ 'max-lg:hidden': !isMenuOpen }"
     >
       <li v-for="section in sections" :key="section.text" class="break-inside-avoid">
@@ -103,4 +104,6 @@ function closeMenu() {
       </li>
     </ul>
   </nav>
+  <div class="px-3 pb-3" :class="{ 'max-lg:hidden': !isMenuOpen }"><slot /></div>
+  </div>
 </template>

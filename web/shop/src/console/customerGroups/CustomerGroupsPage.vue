@@ -5,7 +5,6 @@ import { RouterLink } from 'vue-router'
 import { useSession } from '@/account/useSession'
 import { useAction } from '@/graphql/useAction'
 import { useFormat } from '@/ui/useFormat'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import IconButton from '../parts/lists/IconButton.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -42,12 +41,10 @@ const deleting = shallowRef<CustomerGroup>()
     :text="$t('consoleCustomerGroups.lead')"
     :list="{ rows: groups, error, fetching, refresh }"
     :columns="columns"
+    :more="[can('CATALOGUE_READ') && { label: $t('consolePriceLists.title'), to: { name: 'console-price-lists' } }]"
     :empty="{ title: $t('consoleCustomerGroups.empty.title'), text: $t('consoleCustomerGroups.empty.text') }"
   >
     <template #buttons>
-      <SecondaryButton v-if="can('CATALOGUE_READ')" :to="{ name: 'console-price-lists' }">
-        {{ $t('consolePriceLists.title') }}
-      </SecondaryButton>
       <UButton v-if="can('CUSTOMERS_WRITE')" icon="i-lucide-plus" @click="editing = null">
         {{ $t('consoleCustomerGroups.new') }}
       </UButton>

@@ -47,7 +47,7 @@ const columns = computed(() => [
     : { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
   { id: 'payment', header: t('consoleOrders.payments.title') },
   { id: 'fulfillment', header: t('consoleOrders.fulfillment'), class: 'cell-right' },
-  { id: 'tags', header: t('console.tags.label'), class: 'cell-wide' },
+  { id: 'tags', header: t('console.tags.label'), class: 'cell-wide', hidden: !props.orders.some(({ tags }) => tags?.length) },
 ])
 </script>
 

@@ -11,7 +11,6 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useSession } from '@/account/useSession'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
-import QuietButton from '../parts/buttons/QuietButton.vue'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import MarkdownField from '../parts/editor/MarkdownField.vue'
@@ -59,16 +58,14 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
     <PageHead
       :title="$t(slug ? 'consolePages.edit' : 'consolePages.new')"
       :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }"
+      :more="slug && state === 'ready' ? [
+        { label: $t('consoleProducts.inShop'), icon: 'i-lucide-store', to: `/pages/${slug}` },
+        can('SETTINGS_WRITE') && { label: $t('consolePages.delete'), icon: 'i-lucide-trash-2', color: 'error', onSelect: () => (isDeleting = true) },
+      ] : undefined"
     >
       <template v-if="slug && state === 'ready'" #default>
-        <QuietButton :to="`/pages/${slug}`" icon="i-lucide-store">
-          {{ $t('consoleProducts.inShop') }}
-        </QuietButton>
         <SecondaryButton :to="{ name: 'console-storefront', query: { page: slug } }" icon="i-lucide-panel-top">
           {{ $t('consoleStorefront.sections') }}
-        </SecondaryButton>
-        <SecondaryButton v-if="can('SETTINGS_WRITE')" icon="i-lucide-trash-2" @click="isDeleting = true">
-          {{ $t('consolePages.delete') }}
         </SecondaryButton>
       </template>
     </PageHead>

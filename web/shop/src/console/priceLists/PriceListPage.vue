@@ -10,8 +10,7 @@ import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import DiscountStatus from '../discounts/DiscountStatus.vue'
-import QuietButton from '../parts/buttons/QuietButton.vue'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+import type { RareActions } from '../parts/buttons/rareActions'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -55,28 +54,27 @@ async function remove() {
   await nextTick()
   await router.replace({ name: 'console-price-lists' })
 }
+
+const more = computed((): RareActions => {
+  const shown = list.value
+  if (!shown) return []
+  const mayWrite = can('CATALOGUE_WRITE')
+  return [
+    { label: t('consolePriceLists.export'), icon: 'i-lucide-download', disabled: isExporting.value, onSelect: () => download(shown) },
+    mayWrite && { label: t('consolePriceLists.import.title'), icon: 'i-lucide-upload', onSelect: () => (dialog.value = 'import') },
+    mayWrite && { label: t('consolePriceLists.duplicate'), icon: 'i-lucide-copy', to: { name: 'console-price-list-new', query: { from: shown.id } } },
+    mayWrite && { label: t('consolePriceLists.delete.action'), icon: 'i-lucide-trash-2', color: 'error', onSelect: () => (dialog.value = 'delete') },
+  ]
+})
 </script>
 
 <template>
   <PageHead
     :title="list?.name ?? $t('consolePriceLists.list')"
     :up="{ to: { name: 'console-price-lists' }, text: $t('consolePriceLists.title') }"
+    :more
   >
     <template #beside><DiscountStatus v-if="list" :status="list.status" /></template>
-    <QuietButton v-if="list" icon="i-lucide-download" :loading="isExporting" @click="download(list)">
-      {{ $t('consolePriceLists.export') }}
-    </QuietButton>
-    <template v-if="list && can('CATALOGUE_WRITE')">
-      <QuietButton icon="i-lucide-upload" @click="dialog = 'import'">
-        {{ $t('consolePriceLists.import.title') }}
-      </QuietButton>
-      <SecondaryButton :to="{ name: 'console-price-list-new', query: { from: id } }">
-        {{ $t('consolePriceLists.duplicate') }}
-      </SecondaryButton>
-      <SecondaryButton @click="dialog = 'delete'">
-        {{ $t('consolePriceLists.delete.action') }}
-      </SecondaryButton>
-    </template>
   </PageHead>
   <div role="status">
     <div v-if="imported" class="mb-6 max-w-2xl border-l-2 border-primary py-1 pl-4 text-sm">

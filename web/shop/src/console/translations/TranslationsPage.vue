@@ -10,7 +10,6 @@ import { LOCALES } from '@/app/i18n'
 import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { save } from '../parts/files/download'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
@@ -107,16 +106,12 @@ async function exportAll() {
     :list="list"
     :paging="paging"
     :empty="empty"
+    :more="[
+      { label: $t('consoleTranslations.export'), icon: 'i-lucide-download', onSelect: exportAll },
+      mayWrite && { label: $t('consoleTranslations.import.open'), icon: 'i-lucide-upload', onSelect: () => (importing = mayLeave()) },
+    ]"
     clear-on-load
   >
-    <template #buttons>
-      <SecondaryButton icon="i-lucide-download" loading-auto @click="exportAll">
-        {{ $t('consoleTranslations.export') }}
-      </SecondaryButton>
-      <SecondaryButton v-if="mayWrite" icon="i-lucide-upload" @click="importing = mayLeave()">
-        {{ $t('consoleTranslations.import.open') }}
-      </SecondaryButton>
-    </template>
     <template #above>
       <FaultNotice v-if="exportFault" :fault="exportFault" @retry="exportAll" />
       <FilterTabs :tabs="tabs" :current="filter.kind" :label="$t('consoleTranslations.kind')" />

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
+import MoreActions from '../parts/buttons/MoreActions.vue'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import type { Progress } from '../parts/data/progress'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
@@ -26,7 +27,7 @@ const { t } = useI18n()
 const router = useRouter()
 const toast = useToast()
 
-const steps = computed<Step[]>(() => ['edit', props.endpoint.enabled ? 'disable' : 'enable', 'rotate', 'delete'])
+const steps = computed<Step[]>(() => ['edit', props.endpoint.enabled ? 'disable' : 'enable'])
 const step = ref<Step | null>(null)
 const rotated = ref<{ secret: string | null } | null>(null)
 const close = () => (step.value = null)
@@ -45,6 +46,10 @@ async function confirm() {
   <SecondaryButton v-for="(name, index) in steps" :key="index" @click="step = name">
     {{ $t(`${texts}.${name}.action`) }}
   </SecondaryButton>
+  <MoreActions :actions="[
+    { label: $t(`${texts}.rotate.action`), onSelect: () => (step = 'rotate') },
+    { label: $t(`${texts}.delete.action`), color: 'error', onSelect: () => (step = 'delete') },
+  ]" />
   <slot v-if="step === 'edit'" name="edit" :close="close" />
   <FormDialog
     v-else-if="step"

@@ -6,6 +6,7 @@ import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { anyProduct, ask, becomeCustomer, enterDetails } from '../../shopper.js'
+import { chooseRare } from '../support/consoleJourneys.js'
 import { assertAccessible } from '../support/accessible.js'
 import { logInAsOperator, visitConsole } from '../support/operator.js'
 import { openShop, visitor } from '../support/shop.js'
@@ -29,7 +30,7 @@ async function takeSecret(page, pattern) {
 
 /** Presses a button of the page, and the same one in the dialog that it opens. */
 async function confirm(page, name) {
-  await button(page.getByRole('main'), name).click()
+  await (name === 'Disable' ? button(page.getByRole('main'), name).click() : chooseRare(page, name))
   await button(page.getByRole('dialog'), name).click()
 }
 

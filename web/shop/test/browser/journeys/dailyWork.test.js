@@ -5,6 +5,7 @@ import { Buffer } from 'node:buffer'
 import { env } from 'node:process'
 import { after, before, test } from 'node:test'
 import { anyProduct, ask, becomeCustomer } from '../../shopper.js'
+import { chooseRare } from '../support/consoleJourneys.js'
 import { assertAccessible } from '../support/accessible.js'
 import { openMailbox } from '../support/mailbox.js'
 import { logInAsOperator, numberOf, placeOrder, until } from '../support/operator.js'
@@ -102,7 +103,7 @@ async function payByLink(page, number) {
 async function shipFromFile(page, numbers) {
   await page.goto('/console/orders')
   await sees('orders', page.getByRole('link', { name: numbers[0] }))
-  await press(page, 'Import tracking')
+  await chooseRare(page, 'Import tracking')
   const dialog = page.getByRole('dialog')
   const rows = ['Order number,Carrier,Tracking number', ...numbers.map((number, at) => `${number},UPS,1Z99${at}`)]
   await dialog.locator('input[type=file]').setInputFiles({ name: 'labels.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) })

@@ -11,7 +11,8 @@ export async function createProduct(page, sku) {
   await page.getByLabel('Price', { exact: true }).fill('2.40')
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('heading', { level: 1, name: `Tonic ${sku}` }).waitFor()
-  await page.getByRole('link', { name: 'View in shop' }).click()
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name: 'View in shop' }).click()
   await page.getByText('€2.40').first().waitFor()
 }
 
@@ -48,3 +49,9 @@ export async function replayDeadLetter(page, eventId) {
 
 /** Presses the Close button that appears when the work is done. The one in the corner would stop the work. */
 export const closeWhenDone = (page) => page.getByRole('dialog').getByRole('button', { name: 'Close' }).nth(1).click()
+
+/** Chooses a rare action from the first menu "More actions" in `scope`. */
+export async function chooseRare(page, name, scope = page.getByRole('main')) {
+  await scope.getByRole('button', { name: 'More actions' }).first().click()
+  await page.getByRole('menuitem', { name, exact: true }).click()
+}

@@ -33,7 +33,7 @@ function goUp(to: RouteLocationRaw) {
 </script>
 
 <template>
-  <div class="mb-6 flex flex-wrap items-end justify-between gap-x-6 gap-y-4">
+  <div class="mb-4 flex flex-wrap items-end justify-between gap-x-3 gap-y-2 sm:mb-6 sm:gap-x-6">
     <div class="min-w-0">
       <RouterLink v-if="parent" v-slot="{ href }" :to="parent.to" custom>
         <a
@@ -49,11 +49,13 @@ function goUp(to: RouteLocationRaw) {
         <h1 :lang="lang" class="text-heading font-semibold text-highlighted [overflow-wrap:anywhere]">{{ title }}</h1>
         <slot name="beside" />
       </div>
-      <p v-if="text" class="mt-1.5 max-w-prose text-sm text-muted">{{ text }}</p>
     </div>
     <div v-if="$slots.default || more" class="flex flex-wrap items-center gap-2">
       <slot />
       <MoreActions :actions="more ?? []" />
     </div>
+    <p v-if="text" class="w-full text-sm text-muted">
+      <span class="block max-w-prose">{{ text }}</span>
+    </p>
   </div>
 </template>

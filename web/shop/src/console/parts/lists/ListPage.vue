@@ -16,6 +16,7 @@ import type { List } from './useList'
 const props = defineProps<{
   /** The page's heading. A list that is only part of a page has none, and its table needs a `label`. */
   title?: string
+  /** Explains the page. A phone hides it, to show the rows first. */
   text?: string
   up?: { to: RouteLocationRaw; text: string }
   more?: RareActions
@@ -53,7 +54,7 @@ const showsRows = computed(() => !props.list.error || (props.keepRowsOnError && 
 </script>
 
 <template>
-  <PageHead v-if="title" :title="title" :text="text" :up="up" :more="more">
+  <PageHead v-if="title" :title="title" :text="text" :up="up" :more="more" class="max-sm:[&>p]:sr-only">
     <template v-if="$slots.buttons" #default><slot name="buttons" /></template>
   </PageHead>
   <slot name="above" />
