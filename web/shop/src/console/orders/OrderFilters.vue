@@ -20,7 +20,6 @@ const otherLists = computed(() => {
   const offered = [
     '',
     'SHIPPED',
-    'BALANCE_DUE',
     'FAILED_CHECKOUTS',
     can('REFUNDS_READ') ? 'REFUND_DUE' : '',
     can('SYSTEM_READ') ? 'STUCK' : '',

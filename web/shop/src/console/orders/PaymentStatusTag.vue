@@ -6,5 +6,5 @@ defineProps<{ status: string }>()
 </script>
 
 <template>
-  <OutcomeTag :text="$t(`consoleOrders.paymentStatus.${status}`)" v-bind="lookOfPayment(status)" />
+  <OutcomeTag :text="$t(`consoleOrders.paymentStatus.${status}`)" v-bind="lookOfPayment(status === 'PENDING' ? 'UNPAID' : status)" />
 </template>

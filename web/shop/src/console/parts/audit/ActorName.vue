@@ -4,7 +4,7 @@ import ApiKeyName from '../../apiKeys/ApiKeyName.vue'
 import ConsoleLink from '../access/ConsoleLink.vue'
 import { useActor } from './useActor'
 
-/** The actor of a change: an account by its email address, an API key by its name, or a shell login. */
+/** The actor of a change: an account by its email address, an API key by its name, a shell login, or the shop itself. */
 const props = defineProps<{ actor: string }>()
 
 const OF_KEY = 'key:'
@@ -22,5 +22,5 @@ const { account, email } = useActor(() => props.actor)
     {{ email ?? shortId(account) }}
   </ConsoleLink>
   <ApiKeyName v-else-if="actor.startsWith(OF_KEY)" :id="actor.slice(OF_KEY.length)" />
-  <span v-else>{{ actor }}</span>
+  <span v-else>{{ actor.startsWith('service:') ? $t('console.automatic') : actor }}</span>
 </template>
