@@ -36,13 +36,13 @@ database::statements! {
         FROM products p WHERE id = ANY($1)";
     /// Newer orders lack their units first, as in `FIGURES`.
     SHORTAGES = "SELECT order_id, p.id, p.name, least(units, missing)::int AS quantity
-        FROM (SELECT order_id, product_id, quantity - settled AS units FROM inventory_reservations
-              WHERE order_id = ANY($1) AND quantity > settled AND released_at IS NULL OFFSET 0) AS own,
+        FROM (SELECT order_id, product_id, quantity - settled AS units, released_at FROM inventory_reservations
+              WHERE order_id = ANY($1) OFFSET 0) AS own,
             LATERAL (SELECT id, name, stock_quantity FROM products
                      WHERE id = own.product_id AND stock_quantity < 0 AND stock_policy <> 'untracked' OFFSET 0) AS p,
             LATERAL (SELECT -p.stock_quantity - coalesce(sum(quantity - settled), 0) AS missing FROM inventory_reservations
                      WHERE product_id = p.id AND quantity > settled AND released_at IS NULL AND order_id > own.order_id) AS newer
-        WHERE missing > 0 ORDER BY order_id, p.name";
+        WHERE units > 0 AND released_at IS NULL AND missing > 0 ORDER BY order_id, p.name";
     SHIPPED_STOCK = "SELECT order_id, product_id, location_id, -sum(change)::int AS quantity FROM stock_movements
         WHERE order_id = ANY($1) AND kind = 'shipped' AND named_location_id IS NULL
         GROUP BY 1, 2, 3 HAVING sum(change) < 0 ORDER BY max(created_at) DESC, location_id";
