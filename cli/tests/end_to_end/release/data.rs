@@ -44,6 +44,8 @@ const CORRECTIONS: &[(&str, &str, &str)] = &[
     ("0.3.0", r#""amount": "113.70""#, r#""amount": "93.30""#),
     // A swapped unit and a further one on other terms shared a line, at their average price.
     ("0.3.0", r#", {"added": [{"quantity": 2}]}"#, r#", {"added": [{"quantity": 1}, {"quantity": 1}]}"#),
+    // A bundle had no weight. Getting that of its contents is a change of the product.
+    ("0.5.0", r#"15, "inStock": true, "version": 2"#, r#"15, "inStock": true, "version": 3"#),
 ];
 
 /// The API's responses after the release itself had finished the dump's orders.
@@ -208,6 +210,10 @@ async fn migrate_and_sell(version: &str) -> Shop {
     // This comes first, because staff can ship as soon as the shop is ready.
     if version == "0.5.0" {
         disputes::assert_shipping_is_refused(&shop).await;
+        let owner = shop.database.owner().await;
+        let unweighed = "SELECT count(*) FROM catalog.products WHERE is_bundle AND contents_weight IS NULL";
+        let is_done = || async { oracle::count(&owner, unweighed).await == 0 };
+        eventually(TIMEOUT, || async { is_done().await.then_some(()).ok_or_else(|| unweighed.to_owned()) }).await;
     }
     // The oracle requires empty queues and outboxes, no dead letters, and a final status for every order.
     oracle::holds(&shop, 0, TIMEOUT).await;

@@ -16,6 +16,7 @@ use crate::surface::{Response, World};
 /// and tax comparisons change nothing. Removing the demo and sending a test email can simply be repeated.
 const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/customer-tags"),
+    ("cart", Method::POST, "/edit-discounts"),
     ("cart", Method::POST, "/edit-prices"),
     ("cart", Method::POST, "/edit-shipping"),
     ("cart", Method::POST, "/purchase-rules/refresh"),
@@ -23,6 +24,7 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("cart", Method::POST, "/order-prices"),
     ("cart", Method::POST, "/draft-prices"),
     ("cart", Method::POST, "/redemptions"),
+    ("orders", Method::POST, "/labels/quotes"),
     ("orders", Method::POST, "/draft-order-previews"),
     ("orders", Method::POST, "/tracking-file-previews"),
     ("orders", Method::POST, "/imported-customers"),
