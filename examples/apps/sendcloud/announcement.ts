@@ -1,5 +1,5 @@
 // Turns `label.buy` into the body of Sendcloud's `POST /shipments/announce`. No I/O.
-import type { Address, BuyLabel, Item } from './protocol'
+import type { Address, Item, Parcel } from './protocol'
 import { splitStreet } from './street'
 
 /** Sendcloud has no test keys. This option, the unstamped letter, is never charged. */
@@ -12,18 +12,20 @@ export class Refusal extends Error {
   constructor(english: string, readonly german: string) {
     super(english)
   }
+
+  textIn(language: string) {
+    return language === 'de' ? this.german : this.message
+  }
 }
 
 /** Returns the body without its `external_reference_id`, or throws a `Refusal`. */
-export function announcement(request: BuyLabel, options: Map<string, string>) {
+export function announcement(request: Parcel, option: string) {
   if (request.amountToCollect) {
     throw new Refusal(
       'This app cannot buy labels for cash on delivery. Buy the label elsewhere, and ship the order by hand.',
       'Diese App kann keine Etiketten für Nachnahme kaufen. Kaufen Sie das Etikett anderswo und versenden Sie die Bestellung von Hand.',
     )
   }
-  // A test order needs an option too, so that a trial finds the missing ones.
-  const option = optionOf(request, options)
   const export_type = request.recipient.company ? 'commercial_b2b' : 'commercial_b2c'
   const customs = { invoice_number: request.orderNumber, export_reason: 'commercial_goods', export_type }
   // Under the Windsor Framework, carriers declare the contents of parcels from Great Britain to Northern Ireland.
@@ -41,9 +43,12 @@ export function announcement(request: BuyLabel, options: Map<string, string>) {
   }
 }
 
-function optionOf({ shippingMethodId, shippingOptionId, shippingMethodName }: BuyLabel, options: Map<string, string>) {
-  const option = [shippingOptionId, shippingMethodId, shippingMethodName, '*'].map((name) => name && options.get(name)).find(Boolean)
-  if (option) return option
+/** Returns the option of the order's shipping method, if it has one. */
+export function optionOf({ shippingMethodId, shippingOptionId, shippingMethodName }: Parcel, options: Map<string, string>) {
+  return [shippingOptionId, shippingMethodId, shippingMethodName, '*'].map((name) => name && options.get(name)).find(Boolean) || undefined
+}
+
+export function refuseMethod({ shippingMethodName }: Parcel): never {
   const name = JSON.stringify(shippingMethodName ?? '*')
   const [english, german] = shippingMethodName ? [`The shipping method ${name}`, `Die Versandart ${name}`] : ['The default shipping method', 'Die Standardversandart']
   throw new Refusal(
@@ -89,7 +94,7 @@ function customsItem(item: Item) {
 }
 
 /** An item needs a weight. One without it gets the average of the parcel's units. */
-function describedItem(item: Item, { weightGrams, items }: BuyLabel) {
+function describedItem(item: Item, { weightGrams, items }: Parcel) {
   const units = items.reduce((sum, { quantity }) => sum + quantity, 0)
   return parcelItem(item, item.weightGrams ?? Math.max(1, Math.floor(weightGrams / units)))
 }

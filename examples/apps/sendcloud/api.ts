@@ -25,6 +25,14 @@ export type Shipment = {
   errors?: Problem[]
 }
 
+export type ShippingOption = {
+  code: string
+  name?: string
+  functionalities?: { returns?: boolean; labelless?: boolean }
+  requirements?: { is_service_point_required?: boolean }
+  quotes?: { price?: { total?: { value: string; currency: string } } }[] | null
+}
+
 /** The calls that serve one request of the shop. They share a deadline. */
 export class Sendcloud {
   constructor(private readonly deadline: AbortSignal) {}

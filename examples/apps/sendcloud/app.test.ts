@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { env } from 'node:process'
 import { after, test } from 'node:test'
 import { Webhook } from 'standardwebhooks'
-import type { Address, BuyLabel } from './protocol'
+import type { Address, BuyLabel, Quote } from './protocol'
 import { splitStreet } from './street'
 
 const APP_SECRET = `whsec_${btoa(randomUUID())}`
@@ -43,6 +43,7 @@ function label() {
     key,
     attempts,
     buy: (changes: Partial<BuyLabel> = {}) => send('label.buy', { ...request, ...changes }),
+    quote: (changes: Partial<BuyLabel> = {}) => send('label.quote', { ...request, ...changes }),
     ask: (type: string) => send(type, { key, reference: attempts().at(-1)?.id, callbackUrl }),
     move: (status: string) => fetch(`${origin}/move/${attempts().at(-1)?.id}`, { method: 'POST', body: new URLSearchParams({ status }) }),
   }
@@ -156,6 +157,17 @@ test('a label is voided at once or from the queue, until the carrier has it', as
   await buy()
   await move('SORTED')
   assert.deepEqual(await ask('label.void'), { status: 'refused', message: 'Sendcloud: The carrier already has this parcel.' })
+})
+
+test('quotes the options for home delivery, and buys the chosen one', async () => {
+  const { quote, buy, attempts } = label()
+  const { services, defaultServiceId }: Quote = await quote()
+  assert.deepEqual(services.map(({ id, price }) => `${id} ${price?.amount}`), ['postnl:standard 6.25', 'dpd:classic 5.40', 'dhl:express 12.50', 'dhl:freight undefined'])
+  assert.deepEqual([defaultServiceId, attempts().length], ['postnl:standard', 0])
+  assert.deepEqual(await quote({ weightGrams: 40_000 }), { services: [{ id: 'dhl:freight', name: 'DHL Freight', price: null }] })
+  assert.match((await quote(to({ line1: 'Am Hof' }))).message, /no house number/)
+  await buy({ shippingMethodName: 'Unknown', serviceId: 'dpd:classic' })
+  assert.equal(attempts()[0]?.ship_with.properties.shipping_option_code, 'dpd:classic')
 })
 
 test('a signed webhook calls the shop, which reads the status', async () => {

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { env } from 'node:process'
 import { text } from 'node:stream/consumers'
 import type { announcement } from './announcement'
-import type { Parcel, Shipment } from './api'
+import type { Parcel, Shipment, ShippingOption } from './api'
 
 type Announcement = ReturnType<typeof announcement> & { external_reference_id: string }
 type Stored = Omit<Announcement, 'parcels'> & Shipment
@@ -73,6 +73,17 @@ function announce(input: Announcement): Reply {
   return [201, { data: { ...shipment, parcels: [{ ...parcel, label_file: fails ? null : pdf(shipment, 'label').toString('base64') }] } }]
 }
 
+/** Prices rise with each started kilogram. Like a merchant's own contract, the freight option has none. */
+function shippingOptions({ parcels, calculate_quotes }: Pick<Announcement, 'parcels'> & { calculate_quotes?: boolean }): Reply {
+  const kilograms = Math.ceil(Number(parcels[0]?.weight.value))
+  const option = (code: string, name: string, cents: number | null, is_service_point_required = false): ShippingOption => {
+    const quotes = cents && calculate_quotes ? [{ price: { total: { value: ((cents + 60 * kilograms) / 100).toFixed(2), currency: 'EUR' } } }] : null
+    return { code, name, requirements: { is_service_point_required }, quotes }
+  }
+  const parcelOptions = [option('dhl:express', 'DHL Express', 1190), option('dpd:classic', 'DPD Classic', 480), option('postnl:standard', 'PostNL Standard', 565), option('postnl:pakjegemak', 'PostNL Service Point', 400, true)]
+  return [200, { data: [option('dhl:freight', 'DHL Freight', null), ...(kilograms > 30 ? [] : parcelOptions)] }]
+}
+
 function cancel({ to_address, parcels: [parcel] }: Stored): Reply {
   if (parcel.status.code.startsWith('CANCEL')) return refusal(409, 'invalid', 'This shipment is already being cancelled.')
   if (parcel.status.code !== 'READY_TO_SEND') return refusal(409, 'invalid', 'The carrier already has this parcel.')
@@ -84,6 +95,7 @@ function cancel({ to_address, parcels: [parcel] }: Stored): Reply {
 function api(route: string, shipment: Stored | undefined, query: URLSearchParams, body: string): Reply {
   const matches = (it: Stored) => (['order_number', 'external_reference_id'] as const).every((name) => !query.has(name) || query.get(name) === it[name])
   if (route === 'POST /shipments/announce') return announce(JSON.parse(body))
+  if (route === 'POST /shipping-options') return shippingOptions(JSON.parse(body))
   if (route === 'GET /shipments') return [200, { data: shipments.filter(matches) }]
   if (shipment && route === 'GET /shipments/ID') return [200, { data: shipment }]
   if (shipment && route === 'POST /shipments/ID/cancel') return cancel(shipment)

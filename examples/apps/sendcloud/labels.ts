@@ -1,11 +1,11 @@
 // Buying and voiding. The app stores nothing: Sendcloud keeps each attempt under the `external_reference_id` KEY-1, KEY-2 and so on.
 import { env } from 'node:process'
-import { announcement, Refusal, TEST_OPTION } from './announcement'
+import { announcement, optionOf, Refusal, refuseMethod, TEST_OPTION } from './announcement'
 import type { Problem, Sendcloud, Shipment } from './api'
 import type { BuyLabel, Purchase, Void } from './protocol'
 import { CANCELLED, hasLeft, watch } from './tracking'
 
-const options = readOptions(env.SENDCLOUD_OPTIONS ?? '')
+export const options = readOptions(env.SENDCLOUD_OPTIONS ?? '')
 
 function readOptions(json: string) {
   try {
@@ -32,15 +32,17 @@ export async function buyLabel(sendcloud: Sendcloud, request: BuyLabel): Promise
   const earlier = attempts.find((it) => !hasFailed(it) && !isCancelled(it)) ?? attempts.find(isCancelled)
   if (earlier) return purchaseOf(sendcloud, earlier, request)
   try {
+    // A test order needs an option too, so that a trial finds the missing ones.
+    const option = request.serviceId ?? optionOf(request, options) ?? refuseMethod(request)
     // Concurrent requests choose the same id, so all but one get 409 with that one's shipment. None tries a further id.
-    const body = { ...announcement(request, options), external_reference_id: next }
+    const body = { ...announcement(request, option), external_reference_id: next }
     const { status, data, errors } = await sendcloud.call<Shipment>('POST', '/shipments/announce', [400, 402, 403, 404, 409, 412, 422], body)
     if (status >= 400 && status !== 409) return { status: 'failed', message: explain(errors, `status ${status}`) }
     if (!data) throw new Error(`Sendcloud replied ${status} without the shipment ${next}`)
     return await purchaseOf(sendcloud, data, request)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    return { status: 'failed', message: request.language === 'de' ? error.german : error.message }
+    return { status: 'failed', message: error.textIn(request.language) }
   }
 }
 

@@ -8,6 +8,7 @@ import { Webhook, WebhookVerificationError } from 'standardwebhooks'
 import { Sendcloud } from './api'
 import { buyLabel, voidLabel } from './labels'
 import type { AppRequest } from './protocol'
+import { quoteLabel } from './quotes'
 import { readTracking, receiveWebhook } from './tracking'
 
 const MAX_REQUEST_BYTES = 1_000_000
@@ -20,6 +21,8 @@ const connect = () => new Sendcloud(AbortSignal.timeout(DEADLINE_MS))
 
 function handle({ type, data }: AppRequest) {
   switch (type) {
+    case 'label.quote':
+      return quoteLabel(connect(), data)
     case 'label.buy':
       return buyLabel(connect(), data)
     case 'label.void':

@@ -14,8 +14,7 @@ export type Item = {
   originCountry: string | null
 }
 
-export type BuyLabel = {
-  key: string
+export type Parcel = {
   test: boolean
   orderNumber: string
   language: string
@@ -29,11 +28,12 @@ export type BuyLabel = {
   items: Item[]
   needsCustoms: boolean
   amountToCollect: Money | null
-  callbackUrl: string | null
 }
+export type BuyLabel = Parcel & { key: string; serviceId?: string | null; callbackUrl: string | null }
 export type ReadTracking = { reference: string; callbackUrl: string | null }
 
 export type AppRequest =
+  | { type: 'label.quote'; data: Parcel }
   | { type: 'label.buy'; data: BuyLabel }
   | { type: 'label.void'; data: { reference: string } }
   | { type: 'tracking.read'; data: ReadTracking }
@@ -44,6 +44,7 @@ export type Purchase =
   | { status: 'failed'; message: string }
   | { status: 'voided' }
 
+export type Quote = { services: { id: string; name: string; price: Money | null }[]; defaultServiceId?: string; message?: string }
 export type Void = { status: 'voided' } | { status: 'refused'; message: string }
 export type Progress = 'pending' | 'in_transit' | 'ready_for_pickup' | 'delivered' | 'problem' | 'returned'
 export type TrackingReport = { status: Progress; at?: string; message?: string }
