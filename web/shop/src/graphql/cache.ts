@@ -2,6 +2,9 @@ import { cacheExchange } from '@urql/exchange-graphcache'
 import type { Data, Resolver } from '@urql/exchange-graphcache'
 import { EMBEDDED_TYPES } from './generated/embedded'
 
+/** Types whose objects have one id but a different price for each address or parcel, and so must not share an entry. */
+export const PRICED_PER_REQUEST = ['ShippingOption', 'LabelService']
+
 /** Resolves an entity from the cache by id, unless the server has returned null for it. */
 function byId(type: string): Resolver {
   return (_, args, cache, info) => {
@@ -16,8 +19,8 @@ function byId(type: string): Resolver {
  */
 export function createCache() {
   return cacheExchange({
-    // Objects without an id are embedded anyway, and listed only to silence a warning. A shipping option depends on the address.
-    keys: Object.fromEntries(['ShippingOption', ...(import.meta.env.DEV ? EMBEDDED_TYPES : [])].map((name) => [name, () => null])),
+    // Objects without an id are embedded anyway, and listed only to silence a warning.
+    keys: Object.fromEntries([...PRICED_PER_REQUEST, ...(import.meta.env.DEV ? EMBEDDED_TYPES : [])].map((name) => [name, () => null])),
     resolvers: {
       Query: {
         // An entity that is cached from a list shows at once, and its own query completes it.

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { withGoods } from '@/orders/afterSale'
 import ParcelLink from '@/orders/ParcelLink.vue'
 import UnitList from '@/orders/UnitList.vue'
@@ -11,6 +12,7 @@ import VoidLabel from '../labels/VoidLabel.vue'
 import { LABEL_COLUMNS, parcelLabelRow } from '../orders/bulk/packing'
 import { hasBalance } from '../orders/outcomes'
 import type { ConsoleOrder, ConsoleParcel } from '../orders/useOrders'
+import MoreActions from '../parts/buttons/MoreActions.vue'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { writeCarrierCsv } from '../parts/files/csv'
 import { save } from '../parts/files/download'
@@ -22,6 +24,7 @@ import ParcelDialog from './ParcelDialog.vue'
 
 const props = defineProps<{ order: ConsoleOrder }>()
 const emit = defineEmits<{ tried: [] }>()
+const { t } = useI18n()
 const { can } = useSession()
 const { money, region } = useFormat()
 const { hasSeveral, nameOf } = useLocations()
@@ -40,6 +43,19 @@ const parcels = computed(() =>
   withGoods(props.order.fulfillments, props.order.items).map((parcel) => ({ parcel, label: labelOf(parcel.id) })),
 )
 const isChangeable = computed(() => props.order.status !== 'DELIVERED' && can('ORDERS_WRITE'))
+
+function rareActions(parcel: ConsoleParcel) {
+  const isSent = !props.order.shippingMethod?.pickup
+  const hasCash = Boolean(parcel.amountToCollect) && hasBalance(props.order)
+  const ask = (mode: 'track' | 'cancel') => () => (asked.value = { parcel, mode })
+  return [
+    isSent &&
+      hasCash &&
+      !labelOf(parcel.id) && { label: t('consoleOrders.labels.action'), onSelect: () => exportLabel(parcel) },
+    isSent && isChangeable.value && { label: t('consoleOrders.acts.track.action'), onSelect: ask('track') },
+    isChangeable.value && { label: t('consoleAfterSale.parcels.cancel.action'), onSelect: ask('cancel') },
+  ]
+}
 
 function exportLabel(parcel: ConsoleParcel) {
   const rows = [parcelLabelRow(props.order, parcel, region.value)]
@@ -83,7 +99,7 @@ function exportLabel(parcel: ConsoleParcel) {
           {{ $t('consoleOrders.slip.collect', { amount: money(parcel.amountToCollect) }) }}
         </p>
         <div v-if="!parcel.cancelledAt" class="flex flex-wrap gap-2 pt-1">
-          <PrintLabels v-if="label && isPrintable(label)" :labels="[label]" size="sm" />
+          <PrintLabels v-if="label && isPrintable(label)" :label="label" />
           <SecondaryButton
             :to="{ name: 'console-packing-slip', params: { id: order.id }, query: { parcel: parcel.number } }"
             :aria-label="$t('consoleAfterSale.parcels.slip', { n: parcel.number })"
@@ -92,28 +108,12 @@ function exportLabel(parcel: ConsoleParcel) {
           >
             {{ $t('consoleOrders.slip.title') }}
           </SecondaryButton>
-          <SecondaryButton
-            v-if="parcel.amountToCollect && hasBalance(order) && !order.shippingMethod?.pickup && !label"
-            size="sm"
-            @click="exportLabel(parcel)"
-          >
-            {{ $t('consoleOrders.labels.action') }}
-          </SecondaryButton>
-          <SecondaryButton
-            v-if="isChangeable && !order.shippingMethod?.pickup"
-            size="sm"
-            @click="asked = { parcel, mode: 'track' }"
-          >
-            {{ $t('consoleOrders.acts.track.action') }}
-          </SecondaryButton>
           <VoidLabel
             v-if="isChangeable && label?.status === 'BOUGHT' && !parcel.deliveryStatus"
             :id="label.id"
             @tried="emit('tried')"
           />
-          <SecondaryButton v-if="isChangeable" size="sm" @click="asked = { parcel, mode: 'cancel' }">
-            {{ $t('consoleAfterSale.parcels.cancel.action') }}
-          </SecondaryButton>
+          <MoreActions :actions="rareActions(parcel)" size="sm" />
         </div>
       </li>
     </ul>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { goodsOf, lackingAt, lastOrigin, proposedOrigin } from './origins'
+import { goodsOf, lackingAt, lastOrigin, proposedOrigin, takenElsewhere } from './origins'
 import type { StockedItem } from './origins'
 
 const locations = [{ id: 'main', sellsOnline: true }, { id: 'van', sellsOnline: false }, { id: 'shop', sellsOnline: true }]
@@ -34,6 +34,11 @@ it.each([
 it('proposes only the pickup’s location to staff who cannot read the stock', () => {
   const goods = goodsOf(items({ ...tea(), stock: null }))
   expect([proposedOrigin(goods, locations, 'shop'), proposedOrigin(goods, locations)]).toEqual(['shop', ''])
+})
+
+it('takes what the first location lacks from others that sell online, for the later parcels', () => {
+  const goods = goodsOf(items(tea(9, 50, 8)))
+  expect(takenElsewhere([goods, goods, goods], locations).map((taken) => taken.map((it) => `${it.quantity} ${it.locationId}`))).toEqual([[], ['5 shop'], ['3 shop']])
 })
 
 it('restocks at the location of the last parcel that left', () => {

@@ -43,6 +43,33 @@ export function proposedOrigin(goods: Goods, locations: readonly { id: string; s
   return ranked.find((id) => goods.length > 0 && lackingAt(goods, id).length === 0) ?? ranked.find((id) => id === pickupId) ?? ''
 }
 
+/** Where a parcel's units are: those in `stock` at their locations, and all others at `locationId`. */
+export interface Origin {
+  locationId: string
+  stock: readonly { productId: string; locationId: string; quantity: number }[]
+}
+
+/**
+ * Predicts the server's choice for parcels without a location, each after the one before: the first location, and then the others
+ * that sell online. Returns the units that each parcel takes from those others.
+ */
+export function takenElsewhere(parcels: readonly Goods[], locations: readonly { id: string; sellsOnline: boolean }[]) {
+  const gone = new Map<string, number>()
+  return parcels.map((goods) =>
+    goods.flatMap(({ variant: { id: productId, name, stock }, units }) => {
+      const earlier = gone.get(productId) ?? 0
+      gone.set(productId, earlier + units)
+      let reached = 0
+      return locations.filter(({ sellsOnline }) => sellsOnline).flatMap(({ id: locationId }, index) => {
+        const from = Math.max(reached, earlier)
+        reached += Math.max(0, stock?.levels.find((level) => level.locationId === locationId)?.onHand ?? 0)
+        const quantity = Math.min(reached, earlier + units) - from
+        return index > 0 && quantity > 0 ? [{ productId, name, locationId, quantity }] : []
+      })
+    }),
+  )
+}
+
 /** The location of an order's last parcel, to which its units are likely to return. Empty if it named none. */
 export const lastOrigin = (parcels: readonly { cancelledAt: string | null; locationId: string | null }[]) =>
   parcels.filter(({ cancelledAt }) => !cancelledAt).at(-1)?.locationId ?? ''

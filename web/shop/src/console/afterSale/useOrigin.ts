@@ -6,8 +6,8 @@ import { batchesOf, READ_BATCH_SIZE } from '../orders/bulk/batches'
 import { useReading } from '../parts/data/useReading'
 import { useLocations } from '../stock/useLocations'
 import { ParcelStockQuery } from './documents'
-import { goodsOf, lackingAt, proposedOrigin } from './origins'
-import type { ParcelItems } from './origins'
+import { goodsOf, lackingAt, proposedOrigin, takenElsewhere } from './origins'
+import type { Origin, ParcelItems } from './origins'
 
 /**
  * The location that some orders ship from, which follows the proposal until staff choose one. The stock is read once, so
@@ -25,7 +25,7 @@ export function useOrigin(orderIds: () => readonly string[], chosen: () => Parce
     const orders = []
     for (const batch of batchesOf(ids.value.split(',').filter(Boolean), READ_BATCH_SIZE)) {
       const { ordersByIds, shippingMethods } = await read(ParcelStockQuery, { ids: batch, withStock: can('CATALOGUE_READ') })
-      orders.push(...ordersByIds.map(({ items, shippingMethod }) => ({ items, pickupId: shippingMethods.find(({ id }) => id === shippingMethod?.methodId)?.locationId })))
+      orders.push(...ordersByIds.map(({ id: orderId, items, shippingMethod }) => ({ orderId, items, pickupId: shippingMethods.find(({ id }) => id === shippingMethod?.methodId)?.locationId })))
     }
     fault.value = undefined
     return orders
@@ -40,7 +40,21 @@ export function useOrigin(orderIds: () => readonly string[], chosen: () => Parce
   })
   const choice = ref<string>()
   const id = computed({ get: () => choice.value ?? proposal.value, set: (value) => (choice.value = value) })
+  const automatic = computed(() => (id.value ? [] : orders.value.filter(({ pickupId }) => !pickupId)))
+  const taken = computed(() => takenElsewhere(automatic.value.map(({ items }) => goodsOf(items, chosen())), locations.value))
+  const defaultId = computed(() => locations.value[0]?.id ?? '')
+
+  function originOf(order: (typeof orders.value)[number]): Origin {
+    const locationId = id.value || order.pickupId || (can('CATALOGUE_READ') ? defaultId.value : '')
+    return { locationId, stock: taken.value[automatic.value.indexOf(order)] ?? [] }
+  }
+
   return {
+    planned: computed(() => new Map(orders.value.map((order) => [order.orderId, originOf(order)]))),
+    /** The units of all orders together that come from other locations than the default one. */
+    elsewhere: computed(() => takenElsewhere([goodsOf(automatic.value.flatMap(({ items }) => items), chosen())], locations.value).flat()),
+    /** What the default location lacks, if another is proposed. */
+    avoided: computed(() => ({ name: nameOf(defaultId.value), lacking: id.value && !choice.value ? lackingAt(goods.value, defaultId.value) : [] })),
     id,
     name: computed(() => nameOf(id.value)),
     lacking: computed(() => (id.value ? lackingAt(goods.value, id.value) : [])),

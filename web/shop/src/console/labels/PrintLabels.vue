@@ -1,40 +1,23 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { useDownload } from '@/app/download'
-import { useErrorText } from '@/ui/useErrorText'
+import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import type { Label } from './labels'
+import { useLabelFiles } from './useLabels'
 
-/** Downloads labels as one PDF, and their customs documents as another. Attributes pass through to both buttons. */
-const props = defineProps<{ labels: readonly Label[]; primary?: boolean }>()
-defineOptions({ inheritAttrs: false })
-const { download, pending, failure } = useDownload()
-const textOf = useErrorText('console')
-
-const files = computed(() => [
-  { name: 'customs', labels: props.labels.filter(({ hasCustomsDocuments }) => hasCustomsDocuments) },
-  { name: 'labels', labels: props.labels },
-])
-const print = (name: string, labels: readonly Label[]) =>
-  download('/downloads/labels', `${name}.pdf`, undefined, {
-    ids: labels.map(({ id }) => id),
-    customs: name === 'customs',
-  })
+/** Downloads a label, and its customs documents. */
+const props = defineProps<{ label: Label }>()
+const { files, save, saving, failure } = useLabelFiles(() => [props.label])
 </script>
 
 <template>
-  <UButton
-    v-for="file in files.filter(({ labels: own }) => own.length > 0)"
+  <SecondaryButton
+    v-for="file in files"
     :key="file.name"
-    v-bind="$attrs"
-    :color="primary && file.name === 'labels' ? 'primary' : 'neutral'"
-    :variant="primary && file.name === 'labels' ? 'solid' : 'outline'"
-    :loading="pending !== null"
+    size="sm"
+    :loading="saving"
     icon="i-lucide-printer"
-    @click="print(file.name, file.labels)"
+    @click="save(file)"
   >
-    {{ $t(`consoleLabels.print.${file.name}`, file.labels.length) }}
-  </UButton>
-  <p v-if="failure" role="alert" class="order-last w-full text-sm text-error">
-    {{ textOf({ code: failure.code?.toUpperCase() ?? '', field: null, message: $t('consoleLabels.print.failed') }) }}
-  </p>
+    {{ $t(`consoleLabels.print.${file.name}`) }}
+  </SecondaryButton>
+  <p v-if="failure" role="alert" class="order-last w-full text-sm text-error">{{ failure }}</p>
 </template>

@@ -17,6 +17,17 @@ export const LabelFields = graphql(`
 
 export const LabelAppQuery = graphql(`query LabelApp { labelApp { name testMode } }`)
 
+export const LabelQuotesQuery = graphql(`
+  query LabelQuotes($orders: [OrderToLabelInput!]!, $locationId: ID) {
+    labelQuotes(orders: $orders, locationId: $locationId) {
+      orderId
+      services { id name isDefault price { ...MoneyFields } }
+      message
+      userErrors { ...UserErrorFields }
+    }
+  }
+`)
+
 export const OrderLabelsQuery = graphql(`query OrderLabels($ids: [ID!]!) { ordersByIds(ids: $ids) { id labels { ...LabelFields } } }`, [LabelFields])
 
 export const OrderAddressesQuery = graphql(

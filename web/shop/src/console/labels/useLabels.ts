@@ -1,7 +1,10 @@
 import { useQuery } from '@urql/vue'
 import { computed, reactive, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useDownload } from '@/app/download'
 import type { UserError } from '@/graphql/errors'
 import { useAction } from '@/graphql/useAction'
+import { useErrorText } from '@/ui/useErrorText'
 import { batchesOf } from '../orders/bulk/batches'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
 import { BuyLabelsMutation, LabelAppQuery, OrderLabelsQuery } from './documents'
@@ -11,10 +14,24 @@ import type { Label } from './labels'
 const BATCH_SIZE = 100
 const EVERY_MS = 1_000
 
-/** The app that buys labels, if there is one. */
+/** The app that buys labels: null if there is none, and undefined while that is unknown. */
 export function useLabelApp() {
   const { data } = useQuery({ query: LabelAppQuery, variables: {}, requestPolicy: 'cache-and-network' })
   return computed(() => data.value?.labelApp)
+}
+
+/** The PDFs of some labels: one with the labels, and one with any customs documents. */
+export function useLabelFiles(labels: () => readonly Label[]) {
+  const { t } = useI18n()
+  const textOf = useErrorText('console')
+  const { download, pending, failure } = useDownload()
+  const fileOf = (name: 'labels' | 'customs') => ({ name, ids: labels().filter((it) => name === 'labels' || it.hasCustomsDocuments).map(({ id }) => id) })
+  return {
+    files: computed(() => [fileOf('labels'), fileOf('customs')].filter(({ ids }) => ids.length > 0)),
+    save: ({ name, ids }: ReturnType<typeof fileOf>) => download('/downloads/labels', `${name}.pdf`, undefined, { ids, customs: name === 'customs' }),
+    saving: computed(() => pending.value !== null),
+    failure: computed(() => failure.value && textOf({ code: failure.value.code?.toUpperCase() ?? '', field: null, message: t('consoleLabels.print.failed') })),
+  }
 }
 
 /** Buys a label for each of several orders, and follows the purchases. `known` are earlier labels, by order id. */
@@ -41,7 +58,7 @@ export function useLabels(known: readonly (readonly [string, Label])[]) {
   }
 
   /** Stops at a request that fails. */
-  async function buy(orders: readonly { orderId: string; weightGrams: number | null }[], locationId?: string | null) {
+  async function buy(orders: readonly { orderId: string; weightGrams: number | null; serviceId?: string }[], locationId?: string | null) {
     for (const batch of batchesOf(orders, BATCH_SIZE)) {
       const payload = await run({ orders: batch, locationId })
       if (!payload) return

@@ -17,6 +17,7 @@ const stubs = {
   Checkbox: { emits: ['update:modelValue'], template: '<i id="anyway" @click="$emit(\'update:modelValue\', true)" />' },
   QuantityPicker: { emits: ['update:modelValue'], template: '<i id="two" @click="$emit(\'update:modelValue\', { tea: \'2\' })" />' },
   OriginSelect: { emits: ['change'], template: '<i id="origin" @click="$emit(\'change\', \'shop\')" />' },
+  LabelPrice: { emits: ['update:modelValue'], template: '<i id="service" @click="$emit(\'update:modelValue\', \'van\')" />' },
   TrackingInputs: true,
   TextField: { props: ['modelValue'], template: '<input :value="modelValue" />' },
 }
@@ -68,12 +69,13 @@ it('ships the whole order unless fewer units are chosen', async () => {
   expect([whole.locationId, part.locationId]).toEqual([null, 'shop'])
 })
 
-it('buys a label for the chosen units with their weight, but not on Enter', async () => {
+it('buys a label for the chosen units with their weight and service, but not on Enter', async () => {
   executeMutation.mockResolvedValue({})
   const dialog = await askToShip([], '0.00', 'hosted', true)
   expect(dialog.get('input').element.value).toBe('750')
   expect(dialog.get('input').element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }))).toBe(false)
   await dialog.get('#two').trigger('click')
+  await dialog.get('#service').trigger('click')
   await dialog.trigger('submit')
-  expect(executeMutation.mock.lastCall?.[0].input.orders).toEqual([{ orderId: 'order', items: [{ itemId: 'tea', quantity: 2 }], weightGrams: 500, shipAnyway: false }])
+  expect(executeMutation.mock.lastCall?.[0].input.orders).toEqual([{ orderId: 'order', items: [{ itemId: 'tea', quantity: 2 }], weightGrams: 500, serviceId: 'van', shipAnyway: false }])
 })

@@ -11,6 +11,7 @@ import { chosenItems, isEverything, linesOf, unitCount } from '../afterSale/quan
 import type { Line, Typed } from '../afterSale/quantities'
 import QuantityPicker from '../afterSale/QuantityPicker.vue'
 import { isInProgress, readWeightGrams } from '../labels/labels'
+import LabelPrice from '../labels/LabelPrice.vue'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
 import PaymentFlags from './PaymentFlags.vue'
 import TrackingInputs from './TrackingInputs.vue'
@@ -69,6 +70,7 @@ const locationId = ref<string | null | undefined>(null)
 /** The weight follows the chosen units until staff type one. */
 const typedWeight = ref<string | null>(null)
 const weight = computed(() => typedWeight.value ?? String(weightGrams(props.order, chosen.value) || ''))
+const serviceId = ref<string>()
 const isParcel = computed(() => asked.value === 'ship' || asked.value === 'label')
 const isIncomplete = computed(() => {
   const lacksDetails = asked.value === 'label' ? !readWeightGrams(weight.value) : tracking.value === undefined
@@ -99,6 +101,7 @@ function ask(act: Act) {
   lines.value = linesOf<ConsoleItem>(goods.length > 0 ? goods : props.order.items, (item) => item.unshippedQuantity)
   quantities.value = {}
   typedWeight.value = null
+  serviceId.value = undefined
   shipsAnyway.value = false
   asked.value = act
   // A dispute or refund may have arrived since the last poll.
@@ -119,6 +122,7 @@ async function confirm(act: Act) {
     items,
     locationId: locationId.value,
     weightGrams: readWeightGrams(weight.value),
+    serviceId: serviceId.value || undefined,
     shipAnyway: shipsAnyway.value,
   }
   // A refusal may be due to a flag that the page does not show yet.
@@ -182,6 +186,12 @@ async function confirm(act: Act) {
       />
       <p v-if="isPartial" class="text-sm text-muted">{{ $t('consoleAfterSale.parcels.rest') }}</p>
       <OriginSelect :order-ids="[order.id]" :items="chosen" @change="locationId = $event" />
+      <LabelPrice
+        v-if="asked === 'label'"
+        v-model="serviceId"
+        :parcel="{ orderId: order.id, weightGrams: readWeightGrams(weight), items: chosen }"
+        :location-id="locationId"
+      />
     </div>
   </FormDialog>
 </template>

@@ -41,6 +41,14 @@ const labelApp = useLabelApp()
 const isMarking = ref(false)
 const title = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 usePageTitle(() => title.value)
+
+const recipientOf = ({
+  fullName,
+  line1,
+  city,
+  countryCode,
+}: Partial<Record<'fullName' | 'line1' | 'city' | 'countryCode', string | null>>) =>
+  [fullName, line1, city, countryCode].filter(Boolean).join(', ')
 </script>
 
 <template>
@@ -91,6 +99,10 @@ usePageTitle(() => title.value)
   </p>
 
   <div v-else :key="order.id" class="space-y-10">
+    <!-- On a narrow screen, the customer's details are far down. -->
+    <p v-if="order.shippingAddress" class="-mt-2 mb-5 text-sm wrap-anywhere text-toned lg:hidden">
+      {{ recipientOf(order.shippingAddress) }}
+    </p>
     <PaymentFlags :flags="flagsOf(order)" :shortages="order.stockShortages" />
     <PaymentNotice :order="order" @tried="changed" />
     <LabelNotices :order="order" @tried="changed" />

@@ -47,7 +47,12 @@ const columns = computed(() => [
     : { id: 'total', header: t('consoleOrders.total'), class: 'cell-right', numeric: true },
   { id: 'payment', header: t('consoleOrders.payments.title') },
   { id: 'fulfillment', header: t('consoleOrders.fulfillment'), class: 'cell-right' },
-  { id: 'tags', header: t('console.tags.label'), class: 'cell-wide', hidden: !props.orders.some(({ tags }) => tags?.length) },
+  {
+    id: 'tags',
+    header: t('console.tags.label'),
+    class: 'cell-wide',
+    hidden: !props.orders.some(({ tags }) => tags?.length),
+  },
 ])
 </script>
 
@@ -109,13 +114,16 @@ const columns = computed(() => [
       <p v-if="hasBalance(row)" class="text-xs text-muted">
         {{ $t('consoleOrders.balance.short', { amount: money(row.balanceDue) }) }}
       </p>
-      <p v-for="flag in flagsOf(row)" :key="flag" class="text-xs font-medium text-error">
+      <p v-for="flag in flagsOf({ payments: row.payments })" :key="flag" class="text-xs font-medium text-error">
         {{ $t(`consoleOrders.flags.${flag}.name`) }}
       </p>
     </template>
     <template #fulfillment="{ row }">
       <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />
       <p v-if="row.failureCode" class="text-xs whitespace-normal text-muted">{{ nameOf(row.failureCode) }}</p>
+      <p v-for="flag in flagsOf({ ...row, payments: null })" :key="flag" class="text-xs font-medium text-error">
+        {{ $t(`consoleOrders.flags.${flag}.name`) }}
+      </p>
     </template>
     <template #tags="{ row }"><TagList :tags="row.tags" class="@min-[50rem]:max-w-36" /></template>
   </DataTable>

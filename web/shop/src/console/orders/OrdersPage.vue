@@ -46,8 +46,17 @@ const isImporting = ref(false)
 const list = useTemplateRef('list')
 const { job, exportAll } = useOrderExport()
 const more = computed(() => [
-  isFilterable.value && !isSearchRefused.value && { label: t('console.export.action'), icon: 'i-lucide-download', onSelect: () => exportAll(filter.value) },
-  can('ORDERS_WRITE') && { label: t('consoleOrders.import.action'), icon: 'i-lucide-upload', onSelect: () => (isImporting.value = true) },
+  isFilterable.value &&
+    !isSearchRefused.value && {
+      label: t('console.export.action'),
+      icon: 'i-lucide-download',
+      onSelect: () => exportAll(filter.value),
+    },
+  can('ORDERS_WRITE') && {
+    label: t('consoleOrders.import.action'),
+    icon: 'i-lucide-upload',
+    onSelect: () => (isImporting.value = true),
+  },
 ])
 </script>
 

@@ -6,5 +6,8 @@ defineProps<{ status: string }>()
 </script>
 
 <template>
-  <OutcomeTag :text="$t(`consoleOrders.paymentStatus.${status}`)" v-bind="lookOfPayment(status === 'PENDING' ? 'UNPAID' : status)" />
+  <OutcomeTag
+    :text="$t(`consoleOrders.paymentStatus.${status}`)"
+    v-bind="lookOfPayment(status === 'PENDING' ? 'UNPAID' : status)"
+  />
 </template>

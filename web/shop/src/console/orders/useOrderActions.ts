@@ -17,6 +17,7 @@ interface Details {
   items: { itemId: string; quantity: number }[] | null
   locationId?: string | null
   weightGrams: number | null
+  serviceId?: string
   /** Whether staff have confirmed the order's flags. */
   shipAnyway: boolean
 }
@@ -34,8 +35,8 @@ export function useOrderActions() {
 
   const acts: Record<Act, (order: ConsoleOrder, details: Details) => Promise<boolean>> = {
     retry: async ({ id }) => (await actions.retry.run({ id })) !== null,
-    label: async ({ id }, { items, weightGrams, locationId, shipAnyway }) => {
-      const [result] = (await actions.label.run({ locationId, orders: [{ orderId: id, items, weightGrams, shipAnyway }] }))?.results ?? []
+    label: async ({ id }, { items, weightGrams, serviceId, locationId, shipAnyway }) => {
+      const [result] = (await actions.label.run({ locationId, orders: [{ orderId: id, items, weightGrams, serviceId, shipAnyway }] }))?.results ?? []
       if (result) actions.label.userErrors.value = result.userErrors
       return Boolean(result?.label)
     },

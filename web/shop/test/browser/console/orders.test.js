@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
+import { chooseRare } from '../support/consoleJourneys.js'
 import { assertAccessible } from '../support/accessible.js'
 import { caller, dispute, numberOf, placeOrder, visitConsole } from '../support/operator.js'
 import { openShop } from '../support/shop.js'
@@ -15,8 +16,8 @@ after(() => shop?.close())
 
 const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 
-async function download(page, button) {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)])
+async function download(page, button, click = press) {
+  const [file] = await Promise.all([page.waitForEvent('download'), click(page, button)])
   return readFile(await file.path(), 'utf8')
 }
 
@@ -27,11 +28,12 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
     const dialog = page.getByRole('dialog')
     await page.getByRole('searchbox', { name: /^Order number/ }).fill('anna OHM')
     await page.getByRole('checkbox', { name: 'Select all orders on this page' }).click()
-    await press(page, 'Edit tags')
+    await page.getByRole('region').getByRole('button', { name: 'More actions' }).click()
+    await page.getByRole('menuitem', { name: 'Edit tags' }).click()
     await dialog.getByLabel('Add tags').fill('Monday')
     await press(dialog, 'Save')
     await page.getByRole('table').getByText('Monday').nth(1).waitFor()
-    assert.match(await download(page, 'Export'), new RegExp(`${first},.*,demo@prost.example,confirmed,paid,unfulfilled,Monday,`))
+    assert.match(await download(page, 'Export', chooseRare), new RegExp(`${first},.*,demo@prost.example,confirmed,paid,unfulfilled,Monday,`))
     await press(page, 'Export for labels')
     assert.match(await download(page, 'Export 2 orders'), new RegExp(`${first},Anna Ohm,,Am Hof 1,,50667,Cologne,`))
 
@@ -39,7 +41,7 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
     await customer('mutation ($input: CorrectOrderAddressInput!) { correctOrderAddress(input: $input) { userErrors { code } } }', {
       input: { id: ids[1], shippingAddress },
     })
-    await press(page, 'Import tracking')
+    await chooseRare(page, 'Import tracking')
     await dialog.getByLabel('Shipping carrier').fill('DHL')
     const buffer = Buffer.from(`Order number,Tracking number\n${first},0034\n${moved},0035\nP-999999,0036\n`)
     await dialog.locator('input[type=file]').setInputFiles({ name: 'tracking.csv', mimeType: 'text/csv', buffer })
@@ -51,7 +53,8 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
 
     // A label with the new address lets the order ship. The list keeps its search and selection meanwhile.
     await page.getByRole('checkbox', { name: `Select order ${moved}` }).click()
-    await page.getByRole('link', { name: 'Packing slips' }).click()
+    await page.getByRole('link', { name: 'Print', exact: true }).click()
+    await page.getByRole('heading', { name: 'Pick list for 1 order' }).waitFor()
     await page.getByText('Neumarkt 2').waitFor()
     await page.emulateMedia({ media: 'print' })
     assert.doesNotMatch(await page.locator('body').innerText(), new RegExp(`€|Overview|${ids[1]}`))
@@ -68,7 +71,7 @@ test('orders are found, tagged, printed and exported, and shipped from a trackin
 
     await page.getByRole('link', { name: moved }).click()
     await page.getByRole('listitem').filter({ hasText: 'A parcel was shipped by admin.' }).getByText('UPS 1Z99').waitFor()
-    await press(page, 'Update tracking')
+    await chooseRare(page, 'Update tracking', page.getByRole('listitem'))
     await dialog.getByLabel('Tracking URL').fill('https://example.com/1Z99')
     await press(dialog, 'Update tracking')
     await page.getByRole('link', { name: '1Z99', exact: true }).waitFor()
@@ -96,7 +99,7 @@ test('a parcel has its own packing slip, and a cancelled one can be shipped agai
     await page.getByRole('cell', { name: /^€/ }).waitFor()
     await page.goBack()
 
-    await page.getByRole('button', { name: 'Cancel parcel' }).click()
+    await chooseRare(page, 'Cancel parcel', page.getByRole('listitem'))
     await dialog.getByRole('button', { name: 'Cancel parcel' }).click()
     await page.getByRole('button', { name: 'Cancel order' }).waitFor()
     await page.getByRole('button', { name: 'Mark as shipped', exact: true }).click()

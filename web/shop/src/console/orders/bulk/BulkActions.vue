@@ -1,12 +1,14 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
-import ActionErrors from '@/ui/ActionErrors.vue'
+import { computed, ref, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useSession } from '@/account/useSession'
 import BuyLabelsDialog from '../../labels/BuyLabelsDialog.vue'
 import { useLabelApp } from '../../labels/useLabels'
+import MoreActions from '../../parts/buttons/MoreActions.vue'
 import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
-import { pagesOf, useLongRead } from '../../parts/data/useLongRead'
+import { useLongRead } from '../../parts/data/useLongRead'
 import { useReading } from '../../parts/data/useReading'
+import SelectionBar from '../../parts/lists/SelectionBar.vue'
 import type { OrderFilter } from '../orderFilter'
 import { ordersOf } from './batches'
 import DeliveriesDialog from './DeliveriesDialog.vue'
@@ -15,93 +17,59 @@ import LabelsDialog from './LabelsDialog.vue'
 import type { OrderToShip } from './packing'
 import ShipmentsDialog from './ShipmentsDialog.vue'
 import TagsDialog from './TagsDialog.vue'
-import { MAX_SELECTED } from './useSelection'
 
-/** The actions on the selected orders. They stay at the bottom of the window, so that selecting moves no row. */
+/** The actions on the selected orders. */
 const props = defineProps<{ filter: OrderFilter; hasPages: boolean }>()
 const emit = defineEmits<{ tagged: []; shipped: [] }>()
 const chosen = defineModel<readonly string[]>({ required: true })
 const { can } = useSession()
+const { t } = useI18n()
 const read = useReading()
 const labelApp = useLabelApp()
-const { collect, cancel, count, fault, pending } = useLongRead()
-watch(chosen, cancel)
+const reading = useLongRead()
 
-const dialog = ref<'buy' | 'reprint' | 'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
+const dialog = ref<'buy' | 'ship' | 'deliver' | 'labels' | 'tags' | null>(null)
 const orders = shallowRef<readonly OrderToShip[]>([])
 
-async function selectMatching() {
-  const matching = await collect(
-    pagesOf(async (after) => (await read(MatchingOrdersQuery, { ...props.filter, after })).orders),
-    MAX_SELECTED,
-  )
-  if (matching) chosen.value = matching.map(({ id }) => id)
-}
+const matching = async (after: string | null) => (await read(MatchingOrdersQuery, { ...props.filter, after })).orders
 
-async function open(name: 'buy' | 'reprint' | 'ship' | 'deliver' | 'labels') {
-  const current = await collect(ordersOf(chosen.value, (ids) => read(OrdersToShipQuery, { ids })))
+async function open(name: 'buy' | 'ship' | 'deliver' | 'labels') {
+  const current = await reading.collect(ordersOf(chosen.value, (ids) => read(OrdersToShipQuery, { ids })))
   if (!current) return
   orders.value = current
   dialog.value = name
 }
+
+/** With a label app, shipping by hand and a carrier's own tool are the exception. */
+const rare = computed(() => [
+  labelApp.value && can('ORDERS_WRITE') && { label: t('consoleOrders.acts.ship.action'), onSelect: () => open('ship') },
+  labelApp.value && { label: t('consoleOrders.labels.action'), onSelect: () => open('labels') },
+  can('ORDERS_WRITE') &&
+    props.filter.view !== 'TO_SHIP' && {
+      label: t('consoleOrders.acts.deliver.action'),
+      onSelect: () => open('deliver'),
+    },
+  can('ORDERS_WRITE') && { label: t('consoleOrders.tags.edit'), onSelect: () => (dialog.value = 'tags') },
+])
 </script>
 
 <template>
-  <section
-    v-show="chosen.length > 0"
-    :aria-label="$t('consoleOrders.shipments.select')"
-    class="sticky bottom-0 z-20 mt-4 flex flex-wrap items-center justify-between gap-2 rounded-lg border border-accented bg-default p-3 shadow-lg"
-  >
-    <div class="flex flex-wrap items-center gap-x-3">
-      <p role="status" class="text-sm font-medium text-highlighted">
-        {{
-          pending
-            ? $t('console.export.progress', { n: count })
-            : $t(`consoleOrders.bulk.${chosen.length < MAX_SELECTED ? 'selected' : 'limit'}`, { n: chosen.length })
-        }}
-      </p>
-      <UButton v-if="hasPages" variant="link" size="sm" class="px-0" @click="selectMatching">
-        {{ $t('consoleOrders.bulk.all', { max: MAX_SELECTED }) }}
-      </UButton>
-      <UButton variant="link" size="sm" class="px-0" @click="chosen = []">{{ $t('consoleOrders.bulk.clear') }}</UButton>
-    </div>
-    <div class="-m-1 flex gap-2 overflow-x-auto p-1 *:shrink-0">
-      <UButton v-if="labelApp && can('ORDERS_WRITE')" size="sm" @click="open('buy')">
-        {{ $t('consoleLabels.buy.title') }}
-      </UButton>
-      <SecondaryButton v-if="labelApp" size="sm" @click="open('reprint')">
-        {{ $t('consoleLabels.reprint.title') }}
-      </SecondaryButton>
-      <UButton
-        v-if="can('ORDERS_WRITE')"
-        :color="labelApp ? 'neutral' : 'primary'"
-        :variant="labelApp ? 'outline' : 'solid'"
-        size="sm"
-        @click="open('ship')"
-      >
-        {{ $t('consoleOrders.acts.ship.action') }}
-      </UButton>
-      <SecondaryButton size="sm" :to="{ name: 'console-orders-print' }">
-        {{ $t('consoleOrders.print.slips') }}
-      </SecondaryButton>
-      <SecondaryButton size="sm" :to="{ name: 'console-orders-print', query: { list: 'pick' } }">
-        {{ $t('consoleOrders.print.pick') }}
-      </SecondaryButton>
-      <SecondaryButton size="sm" @click="open('labels')">{{ $t('consoleOrders.labels.action') }}</SecondaryButton>
-      <SecondaryButton v-if="can('ORDERS_WRITE') && filter.view !== 'TO_SHIP'" size="sm" @click="open('deliver')">
-        {{ $t('consoleOrders.acts.deliver.action') }}
-      </SecondaryButton>
-      <SecondaryButton v-if="can('ORDERS_WRITE')" size="sm" @click="dialog = 'tags'">
-        {{ $t('consoleOrders.tags.edit') }}
-      </SecondaryButton>
-    </div>
-    <ActionErrors domain="console" :errors="[]" :fault="fault" class="w-full" />
+  <SelectionBar v-model="chosen" :reading :matching="hasPages ? matching : undefined">
+    <UButton v-if="can('ORDERS_WRITE')" size="sm" @click="open(labelApp ? 'buy' : 'ship')">
+      {{ $t(labelApp ? 'consoleLabels.buy.title' : 'consoleOrders.acts.ship.action') }}
+    </UButton>
+    <SecondaryButton size="sm" icon="i-lucide-printer" :to="{ name: 'console-orders-print' }">
+      {{ $t('consoleOrders.slip.print') }}
+    </SecondaryButton>
+    <SecondaryButton v-if="!labelApp" size="sm" @click="open('labels')">
+      {{ $t('consoleOrders.labels.action') }}
+    </SecondaryButton>
+    <MoreActions :actions="rare" size="sm" />
     <ShipmentsDialog v-if="dialog === 'ship'" :orders="orders" @done="emit('shipped')" @close="dialog = null" />
     <BuyLabelsDialog
-      v-else-if="dialog === 'buy' || dialog === 'reprint'"
+      v-else-if="dialog === 'buy'"
       :orders="orders"
       :test-mode="labelApp?.testMode"
-      :reprint="dialog === 'reprint'"
       @done="emit('shipped')"
       @close="dialog = null"
     />
@@ -113,5 +81,5 @@ async function open(name: 'buy' | 'reprint' | 'ship' | 'deliver' | 'labels') {
       @close="dialog = null"
     />
     <TagsDialog v-else-if="dialog === 'tags'" :ids="chosen" @tried="emit('tagged')" @close="dialog = null" />
-  </section>
+  </SelectionBar>
 </template>

@@ -16,35 +16,51 @@ export interface ReportRow {
 </script>
 
 <script setup lang="ts" generic="Row extends ReportRow">
-/** What happens to each order of a bulk action, problems first. Links open a new tab, which keeps the report. */
-const props = defineProps<{ rows: readonly Row[] }>()
-const sorted = computed(() => [...props.rows].sort((a, b) => Number(b.tone === 'bad') - Number(a.tone === 'bad')))
+/** What happens to each order of a bulk action. Problems come first, and stay in view. Links open a new tab, which keeps the report. */
+const props = defineProps<{ rows: readonly Row[]; heading?: string }>()
+const problems = computed(() => props.rows.filter(({ tone }) => tone === 'bad'))
+const others = computed(() => props.rows.filter(({ tone }) => tone !== 'bad'))
 </script>
 
 <template>
-  <ul
-    v-if="rows.length > 0"
-    tabindex="0"
-    class="max-h-72 divide-y divide-(--ui-border-muted) overflow-y-auto border-y border-default text-sm"
-  >
-    <li
-      v-for="row in sorted"
-      :key="row.line ?? row.number"
-      class="flex flex-wrap items-baseline gap-x-3 py-2 wrap-anywhere"
+  <template v-for="(list, index) in [problems, others]" :key="index">
+    <div
+      v-if="list.length > 0"
+      class="text-sm"
+      :class="
+        index === 0
+          ? 'sticky -top-4 z-10 rounded border border-error bg-default px-3 sm:-top-6'
+          : 'border-y border-default'
+      "
     >
-      <span v-if="row.line" class="text-muted">{{ $t('consoleOrders.import.line', { n: row.line }) }}</span>
-      <RouterLink
-        v-if="row.id"
-        :to="{ name: 'console-order', params: { id: row.id } }"
-        target="_blank"
-        class="font-medium text-primary hover:underline"
+      <p v-if="index === 0" role="status" class="pt-2 font-semibold text-highlighted">
+        {{ heading ?? $t('consoleOrders.bulk.problems', list.length) }}
+      </p>
+      <ul
+        tabindex="0"
+        class="relative divide-y divide-(--ui-border-muted) overflow-y-auto"
+        :class="index === 0 ? 'max-h-[38dvh]' : 'max-h-[30dvh]'"
       >
-        {{ row.number }}
-      </RouterLink>
-      <span v-else class="font-medium">{{ row.number }}</span>
-      <span v-if="row.detail">{{ row.detail }}</span>
-      <span :class="TONE_CLASSES[row.tone]">{{ row.text }}</span>
-      <slot :row="row" />
-    </li>
-  </ul>
+        <li
+          v-for="row in list"
+          :key="row.line ?? row.number"
+          class="flex flex-wrap items-baseline gap-x-3 gap-y-1 py-2 wrap-anywhere"
+        >
+          <span v-if="row.line" class="text-muted">{{ $t('consoleOrders.import.line', { n: row.line }) }}</span>
+          <RouterLink
+            v-if="row.id"
+            :to="{ name: 'console-order', params: { id: row.id } }"
+            target="_blank"
+            class="font-medium text-primary hover:underline"
+          >
+            {{ row.number }}
+          </RouterLink>
+          <span v-else class="font-medium">{{ row.number }}</span>
+          <span v-if="row.detail">{{ row.detail }}</span>
+          <span :class="TONE_CLASSES[row.tone]">{{ row.text }}</span>
+          <slot :row="row" />
+        </li>
+      </ul>
+    </div>
+  </template>
 </template>

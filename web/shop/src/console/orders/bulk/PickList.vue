@@ -1,12 +1,24 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import MetadataList from '@/ui/MetadataList.vue'
 import { pickLines } from './packing'
 import type { PickedOrder } from './packing'
 
-const props = defineProps<{ orders: readonly PickedOrder[] }>()
+const props = defineProps<{ orders: readonly PickedOrder[]; locations: readonly { id: string; name: string }[] }>()
+const { t } = useI18n()
 const catalogLanguage = useCatalogLanguage()
+/** A shop with one location shows it nowhere. */
+const places = computed(() => {
+  const lines = pickLines(props.orders)
+  if (props.locations.length < 2) return [{ name: '', lines }]
+  const elsewhere = lines.filter(({ locationId }) => props.locations.every(({ id }) => id !== locationId))
+  return [
+    ...props.locations.map(({ id, name }) => ({ name, lines: lines.filter(({ locationId }) => locationId === id) })),
+    { name: t('consoleOrders.print.noLocation'), lines: elsewhere },
+  ].filter((place) => place.lines.length > 0)
+})
 const noted = computed(() => props.orders.filter(({ customerNote }) => customerNote))
 </script>
 
@@ -17,7 +29,13 @@ const noted = computed(() => props.orders.filter(({ customerNote }) => customerN
     <h2 class="text-heading font-semibold text-highlighted">
       {{ $t('consoleOrders.print.pickTitle', orders.length) }}
     </h2>
-    <table class="mt-6 w-full text-left text-sm">
+    <p v-if="places.length > 1" class="mt-1 text-sm font-semibold text-highlighted">
+      {{ $t('consoleOrders.print.locations', { n: places.length, names: places.map(({ name }) => name).join(', ') }) }}
+    </p>
+    <table v-for="{ name, lines } in places" :key="name" class="mt-6 w-full text-left text-sm">
+      <caption v-if="name" class="break-after-avoid text-left text-base font-semibold text-highlighted">
+        {{ name }}
+      </caption>
       <thead class="border-b border-inverted">
         <tr>
           <th scope="col" class="w-20 py-2 pr-4">{{ $t('consoleOrders.quantity') }}</th>
@@ -26,7 +44,7 @@ const noted = computed(() => props.orders.filter(({ customerNote }) => customerN
         </tr>
       </thead>
       <tbody class="divide-y divide-default">
-        <tr v-for="(line, index) in pickLines(orders)" :key="index" class="break-inside-avoid align-baseline">
+        <tr v-for="(line, index) in lines" :key="index" class="break-inside-avoid align-baseline">
           <td class="figures py-2.5 pr-4 font-semibold text-highlighted">{{ line.quantity }}</td>
           <td class="py-2.5 pr-4 font-mono text-xs wrap-anywhere">{{ line.sku || '–' }}</td>
           <td class="py-2.5 wrap-anywhere">

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useShop } from '@/shop/useShop'
 import { whyNotShipped } from './packing'
 import type { OrderToShip } from './packing'
 import ShippingRun from './ShippingRun.vue'
+import { useObstacleText } from './useObstacleText'
 
 /** Ships the selected orders, with optional tracking numbers. */
 const props = defineProps<{ orders: readonly OrderToShip[] }>()
 const emit = defineEmits<{ done: []; close: [] }>()
-const { t } = useI18n()
+const obstacleText = useObstacleText()
 const { shop } = useShop()
 
 const carrier = ref('')
@@ -26,7 +26,7 @@ const rows = computed(() =>
     const [obstacle, number] = [whyNotShipped(order, shop.value), numbers.value[order.id]?.trim()]
     return {
       ...order,
-      text: t(`consoleOrders.bulk.status.${obstacle ?? 'READY'}`),
+      text: obstacleText(obstacle ?? 'READY', order),
       tone: obstacle ? ('bad' as const) : ('quiet' as const),
       shipment: obstacle ? null : { ...order, tracking: number ? { carrier: carrier.value.trim(), number } : null },
     }

@@ -194,15 +194,18 @@ export const OrdersToShipQuery = graphql(
   [AddressFields, LabelFields],
 )
 
-export const PackingSlipsQuery = graphql(
+export const OrdersToPrintQuery = graphql(
   `
-    query PackingSlips($ids: [ID!]!) {
+    query OrdersToPrint($ids: [ID!]!) {
       ordersByIds(ids: $ids) {
         ...PackingSlipFields
+        labels { ...LabelFields }
+        stockShortages { name quantity }
+        shippedStock { productId locationId quantity }
       }
     }
   `,
-  [PackingSlipFields],
+  [PackingSlipFields, LabelFields],
 )
 
 export const TrackingFileQuery = graphql(`

@@ -1,6 +1,6 @@
 import type { ResultOf } from '@/graphql/tada'
 import type { MetadataItem } from '@/ui/metadata'
-import type { ParcelItems } from '../../afterSale/origins'
+import type { Origin, ParcelItems } from '../../afterSale/origins'
 import { csvDecimal } from '../../parts/files/csv'
 import { isShippable, shippingFlagsOf } from '../outcomes'
 import type { ConsoleParcel } from '../useOrders'
@@ -72,6 +72,7 @@ export interface PickedOrder {
   number: string
   customerNote?: string | null
   items: readonly PickedItem[]
+  origin?: Origin
 }
 
 /** A bundle is picked as its components. Its metadata stays on the packing slip. */
@@ -80,16 +81,31 @@ function unbundled(item: PickedItem): PickedItem[] {
   return item.components.map(({ productId: id, name, sku, quantity }) => ({ ...item, name, sku, metadata: [], product: { id, sku }, unshippedQuantity: quantity * item.unshippedQuantity }))
 }
 
-/** The unshipped units, summed and sorted by SKU. Custom lines have none, and are summed by name. Other metadata makes another line. */
+/** An order's units to pack, split by location. The location is empty if it is unknown. */
+function located({ items, origin }: PickedOrder) {
+  const stock = origin?.stock.map((units) => ({ ...units })) ?? []
+  return items.filter(isToPack).flatMap(unbundled).flatMap((item) => {
+    let left = item.unshippedQuantity
+    const parts = stock.filter(({ productId }) => productId === item.product?.id).map((units) => {
+      const quantity = Math.min(left, units.quantity)
+      left -= quantity
+      units.quantity -= quantity
+      return { item, locationId: units.locationId, quantity }
+    })
+    return [...parts, { item, locationId: origin?.locationId ?? '', quantity: left }].filter(({ quantity }) => quantity > 0)
+  })
+}
+
+/** The units to pack, summed by location and SKU, and sorted by SKU. Custom lines have none, and are summed by name. Other metadata makes another line. */
 export function pickLines(orders: readonly PickedOrder[]) {
-  const lines = new Map<string, { sku: string; name: string; metadata: readonly MetadataItem[]; quantity: number; orders: Set<string> }>()
-  for (const { number, items } of orders) {
-    for (const item of items.filter(isToPack).flatMap(unbundled)) {
+  const lines = new Map<string, { locationId: string; sku: string; name: string; metadata: readonly MetadataItem[]; quantity: number; orders: Set<string> }>()
+  for (const order of orders) {
+    for (const { item, locationId, quantity } of located(order)) {
       const sku = item.sku ?? item.product?.sku ?? ''
-      const key = JSON.stringify([sku ? [sku, item.product?.id] : item.name, item.metadata.map((entry) => [entry.key, entry.value])])
-      const line = lines.get(key) ?? { sku, name: item.name, metadata: item.metadata, quantity: 0, orders: new Set<string>() }
-      line.quantity += item.unshippedQuantity
-      line.orders.add(number)
+      const key = JSON.stringify([locationId, sku ? [sku, item.product?.id] : item.name, item.metadata.map((entry) => [entry.key, entry.value])])
+      const line = lines.get(key) ?? { locationId, sku, name: item.name, metadata: item.metadata, quantity: 0, orders: new Set<string>() }
+      line.quantity += quantity
+      line.orders.add(order.number)
       lines.set(key, line)
     }
   }

@@ -26,7 +26,12 @@ const items = computed(() =>
 <template>
   <div v-if="items.length > 0" ref="root" class="flex">
     <UDropdownMenu :items="items" :content="{ align: 'end' }" :modal="false">
-      <SecondaryButton :icon="running > 0 ? 'i-lucide-loader-circle' : 'i-lucide-ellipsis'" :ui="{ leadingIcon: running > 0 ? 'animate-spin' : '' }" :size="size" class="max-sm:px-2">
+      <SecondaryButton
+        :icon="running > 0 ? 'i-lucide-loader-circle' : 'i-lucide-ellipsis'"
+        :ui="{ leadingIcon: running > 0 ? 'animate-spin' : '' }"
+        :size="size"
+        class="max-sm:px-2"
+      >
         <span class="max-sm:sr-only">{{ $t('console.moreActions') }}</span>
       </SecondaryButton>
     </UDropdownMenu>

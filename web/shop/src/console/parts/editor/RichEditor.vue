@@ -122,7 +122,8 @@ defineExpose({ element, isShown, showsSource })
       autoresize
       :readonly="readonly"
       :spellcheck="isPlain"
-      class="w-full p-1"
+      variant="none"
+      class="w-full rounded-b-md -outline-offset-1 outline-primary has-focus-visible:outline-2"
       :class="{ 'font-mono': !isPlain }"
       @focus="wantsSource = !isPlain"
     />
