@@ -99,6 +99,16 @@ const someVariant = withDialog(withVariants, async (page) => {
   await page.getByRole('dialog').getByRole('heading', { name: 'Price history' }).waitFor()
 })
 
+const moreVariants = {
+  ...withVariants,
+  prepare: async (page) => {
+    await withVariants.prepare(page)
+    await page.getByRole('button', { name: 'Add variants or edit options' }).click()
+    await page.getByLabel('Add option 1 values').fill('Extra,')
+    await page.getByRole('group', { name: /^Extra/ }).first().waitFor()
+  },
+}
+
 const newVariants = {
   path: '/console/products/new',
   prepare: async (page) => {
@@ -108,6 +118,7 @@ const newVariants = {
     await page.getByLabel('Option 1 values').fill('Small')
     await page.keyboard.press('Enter')
     await page.getByRole('group', { name: 'Small' }).waitFor()
+    for (const folded of await page.locator('form summary').all()) await folded.click()
   },
 }
 
@@ -177,16 +188,15 @@ export const consoleRoutes = [
   { name: 'console-product', ...someProduct },
   { name: 'console-products-selected', ...allSelected },
   { name: 'console-products-reprice', ...asks(allSelected, 'Change prices') },
-  { name: 'console-inventory', path: '/console/inventory?q=Sunday+Roast' },
+  { name: 'console-bulk-edit', path: '/console/products/bulk-edit?q=Sunday+Roast' },
   { name: 'console-stock', ...counted },
-  { name: 'console-stock-review', ...asks(counted, 'Review count') },
+  { name: 'console-stock-review', ...asks(counted, 'Review changes') },
   { name: 'console-stock-incoming', ...asks({ path: '/console/stock/incoming' }, 'Add expected delivery') },
   { name: 'console-stock-locations', path: '/console/stock/locations' },
   { name: 'console-product-new-variants', ...newVariants },
   { name: 'console-product-variants', ...withVariants },
-  { name: 'console-product-options', ...asks(withVariants, 'Edit options') },
   { name: 'console-variant', ...someVariant },
-  { name: 'console-variant-new', ...asks(withVariants, 'Add variant') },
+  { name: 'console-product-options', ...moreVariants },
   { name: 'console-conflict', prepare: editAtOnce },
   { name: 'console-import', path: '/console/products/import' },
   {

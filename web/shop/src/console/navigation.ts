@@ -26,7 +26,6 @@ export const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     text: 'console.products',
     icon: 'i-lucide-package',
     pages: [
-      { name: 'console-inventory', text: 'consoleProducts.grid.title' },
       { name: 'console-price-lists', text: 'consolePriceLists.title' },
       { name: 'console-categories', text: 'console.categories' },
       { name: 'console-gift-cards', text: 'consoleGiftCards.title' },

@@ -171,11 +171,12 @@ export const consoleRoutes: RouteRecordRaw[] = [
         meta: { title: 'consoleStock.locations.title', permission: 'CATALOGUE_READ', help: 'merchants/stock' },
       },
       {
-        path: 'inventory',
-        name: 'console-inventory',
-        component: () => import('./products/bulk/GridPage.vue'),
-        meta: { title: 'consoleProducts.grid.title', permission: 'CATALOGUE_WRITE', help: 'merchants/catalogue#editing-many-products' },
+        path: 'products/bulk-edit',
+        name: 'console-bulk-edit',
+        component: () => import('./products/bulk/BulkEditPage.vue'),
+        meta: { title: 'consoleStock.grid.title', permission: 'CATALOGUE_WRITE', help: 'merchants/catalogue#editing-many-products' },
       },
+      { path: 'inventory', redirect: { name: 'console-bulk-edit' } },
       {
         path: 'categories',
         name: 'console-categories',

@@ -2,13 +2,13 @@
 import { reactive, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import IconButton from '../parts/lists/IconButton.vue'
-import { useScan } from './useCount'
-import type { Count } from './useCount'
+import type { Edits } from './grid/useEdits'
+import { useScan } from './grid/useScan'
 
-/** Counts by barcode. A scanner types the code and presses Enter. */
-const props = defineProps<{ count: Count; locationId: string }>()
+/** Counts by barcode. A scanner types the code and presses Enter. `place` names the location, if there are several. */
+const props = defineProps<{ edits: Edits; locationId: string; place: string }>()
 const { t } = useI18n()
-const scan = useScan(props.count)
+const scan = useScan(props.edits)
 const text = ref('')
 const status = ref('')
 /** By code. They stay, because staff who scan do not watch the screen. */
@@ -20,37 +20,30 @@ async function submit() {
   if (!code) return
   const { outcome, ...values } = await scan(code, props.locationId)
   const message = t(`consoleStock.scan.${outcome}`, { code, ...values })
-  status.value = outcome === 'counted' ? message : ''
+  status.value = outcome === 'counted' ? [message, props.place].filter(Boolean).join(' · ') : ''
   if (outcome !== 'counted') problems.set(code, message)
 }
 </script>
 
 <template>
-  <form class="mb-4 rounded-md bg-muted p-3 text-sm" @submit.prevent="submit">
-    <div class="flex flex-wrap items-center gap-x-4 gap-y-2">
-      <UInput
-        v-model="text"
-        icon="i-lucide-scan-barcode"
-        class="w-full sm:w-80"
-        maxlength="255"
-        autocapitalize="off"
-        :spellcheck="false"
-        :aria-label="$t('consoleStock.scan.label')"
-        :placeholder="$t('consoleStock.scan.label')"
-      />
-      <p role="status" :class="status ? 'font-medium text-highlighted' : 'text-toned'">
-        {{ status || $t('consoleStock.scan.help') }}
-      </p>
-    </div>
-    <div role="alert">
-      <p v-for="[code, message] in problems" :key="code" class="flex items-center gap-2 wrap-anywhere text-error">
-        {{ message }}
-        <IconButton
-          icon="i-lucide-x"
-          :label="$t('console.list.remove', { name: code })"
-          @click="problems.delete(code)"
-        />
-      </p>
-    </div>
+  <form class="min-w-0 flex-1 sm:max-w-64" @submit.prevent="submit">
+    <UInput
+      v-model="text"
+      icon="i-lucide-scan-barcode"
+      class="w-full"
+      maxlength="255"
+      autocapitalize="off"
+      :spellcheck="false"
+      :aria-label="$t('consoleStock.scan.label')"
+      :placeholder="$t('consoleStock.scan.label')"
+      :title="$t('consoleStock.scan.help')"
+    />
   </form>
+  <p role="status" class="basis-full text-sm font-medium text-highlighted empty:sr-only">{{ status }}</p>
+  <div role="alert" class="basis-full text-sm empty:sr-only">
+    <p v-for="[code, message] in problems" :key="code" class="flex items-center gap-2 wrap-anywhere text-error">
+      {{ message }}
+      <IconButton icon="i-lucide-x" :label="$t('console.list.remove', { name: code })" @click="problems.delete(code)" />
+    </p>
+  </div>
 </template>

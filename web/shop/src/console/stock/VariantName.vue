@@ -10,7 +10,7 @@ const catalogLanguage = useCatalogLanguage()
 
 <template>
   <div class="flex min-w-0 flex-1 items-center gap-3 text-sm whitespace-normal wrap-anywhere">
-    <ProductImage :src="variant.imageUrl" class="size-10 shrink-0 rounded" />
+    <ProductImage :src="variant.imageUrl" class="size-10 shrink-0 rounded max-sm:hidden" />
     <div class="min-w-0">
       <p :lang="catalogLanguage" class="font-medium text-highlighted">
         <RouterLink v-if="linked" :to="`/console/products/${variant.id}`" class="hover:underline">
@@ -18,7 +18,10 @@ const catalogLanguage = useCatalogLanguage()
         </RouterLink>
         <template v-else>{{ variant.name }}</template>
       </p>
-      <p class="text-xs text-toned">{{ variant.sku }}</p>
+      <p class="flex flex-wrap gap-x-3 text-xs text-toned">
+        <span>{{ variant.sku }}</span>
+        <slot name="beside" />
+      </p>
       <slot />
     </div>
   </div>

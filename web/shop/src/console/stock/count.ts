@@ -1,4 +1,3 @@
-import type { UserError } from '@/graphql/errors'
 import type { ResultOf } from '@/graphql/tada'
 import { readInteger } from '../parts/forms/numbers'
 import type { StockRowFields } from './documents'
@@ -8,17 +7,6 @@ export type Variant = ResultOf<typeof StockRowFields>
 export const MAX_UNITS = 1_000_000_000
 export const DATE_FIELD = { name: 'expectedOn', type: 'date', required: true, min: '2000-01-01', max: '2100-12-31' }
 
-/** The unsaved count of a variant at one location. */
-export interface Entry {
-  variant: Variant
-  locationId: string
-  /** The units on hand that staff saw. The server refuses the entry if they have changed. */
-  seen: number
-  text: string
-  /** Why the last attempt to save it failed. */
-  error?: UserError
-}
-
 export const levelAt = ({ stock }: Pick<Variant, 'stock'>, locationId: string) =>
   stock?.levels.find((level) => level.locationId === locationId) ?? { onHand: 0, incoming: 0 }
 
@@ -26,34 +14,22 @@ export const levelAt = ({ stock }: Pick<Variant, 'stock'>, locationId: string) =
 export const whyUncounted = ({ components, stockPolicy }: Variant) =>
   components.length > 0 ? 'bundle' : stockPolicy === 'UNTRACKED' ? 'untracked' : null
 
-/** Null while the text is not a valid quantity. */
-export const countedOf = ({ text }: Entry) => readInteger(text, 0, MAX_UNITS)
-
 export const signed = (change: number) => (change > 0 ? `+${change}` : change < 0 ? `−${-change}` : '0')
 
 /** Scanners and spreadsheets add and remove the leading zeros of a barcode. */
 const withoutZeros = (code: string) => code.replace(/^0+(?=\d{6,14}$)/, '')
 
 /** The variants that have this SKU or barcode, each once. */
-export function withCode(variants: readonly Variant[], code: string): Variant[] {
+export function withCode<Found extends Variant>(variants: readonly Found[], code: string): Found[] {
   const matches = variants.filter(({ sku, barcode }) => sku === code || (barcode && withoutZeros(barcode) === withoutZeros(code)))
   return [...new Map(matches.map((variant) => [variant.id, variant])).values()]
 }
 
-/** Each counted variant's available stock after the count, by its id. Only the `online` locations add to it. */
-export function availableAfter(entries: readonly Entry[], online: readonly string[]): Map<string, number> {
-  const available = new Map<string, number>()
-  for (const entry of entries) {
-    const { variant, locationId } = entry
-    const { onHand } = levelAt(variant, locationId)
-    const change = online.includes(locationId) ? (countedOf(entry) ?? onHand) - onHand : 0
-    available.set(variant.id, (available.get(variant.id) ?? variant.stock?.available ?? 0) + change)
-  }
-  return available
-}
-
 /** A variant in a transfer or an expected delivery, with its typed quantity. */
-export type Line = Pick<Entry, 'variant' | 'text'>
+export interface Line {
+  variant: Variant
+  text: string
+}
 
 export const unitsOf = ({ text }: Line) => readInteger(text, 1, MAX_UNITS)
 

@@ -8,11 +8,10 @@ export const LocationsQuery = graphql(`
   }
 `, [AddressFields])
 
-/** Without `$locationId`, it has all locations. */
 const StockFields = graphql(`
   fragment StockFields on Stock @_unmask {
     onHand committed available incoming complete
-    levels(locationId: $locationId) { locationId onHand incoming }
+    levels { locationId onHand incoming }
   }
 `)
 
@@ -25,19 +24,44 @@ export const StockRowFields = graphql(`
 `, [StockFields])
 
 export const StockListQuery = graphql(`
-  query StockList($first: Int!, $after: String, $filter: ProductFilter, $sort: ProductSort, $locationId: ID) {
-    products(first: $first, after: $after, filter: $filter, sort: $sort) {
+  query StockList($first: Int!, $filter: ProductFilter) {
+    products(first: $first, filter: $filter) {
       edges { node { ...StockRowFields } }
       pageInfo { ...PageInfoFields }
     }
   }
 `, [StockRowFields])
 
-export const StockBySkuQuery = graphql(`
-  query StockBySku($skus: [String!]!, $locationId: ID) {
-    productsBySku(skus: $skus) { ...StockRowFields }
+export const GridRowFields = graphql(`
+  fragment GridRowFields on Product @_unmask {
+    ...StockRowFields
+    version weightGrams tariffCode originCountry
+    price: basePrice { ...MoneyFields }
+    compareAtPrice: baseCompareAtPrice { ...MoneyFields }
+    cost { ...MoneyFields }
   }
 `, [StockRowFields])
+
+export const GridQuery = graphql(`
+  query Grid($after: String, $filter: ProductFilter, $sort: ProductSort) {
+    products(first: 50, after: $after, filter: $filter, sort: $sort) {
+      edges { node { ...GridRowFields } }
+      pageInfo { ...PageInfoFields }
+    }
+  }
+`, [GridRowFields])
+
+export const GridOfGroupQuery = graphql(`
+  query GridOfGroup($id: ID!) {
+    productGroup(id: $id) { id variants { ...GridRowFields } }
+  }
+`, [GridRowFields])
+
+export const GridBySkuQuery = graphql(`
+  query GridBySku($skus: [String!]!) {
+    productsBySku(skus: $skus) { ...GridRowFields }
+  }
+`, [GridRowFields])
 
 export const ShortOrderFields = graphql(`
   fragment ShortOrderFields on ShortOrder @_unmask { orderId quantity order { id number } }
@@ -45,7 +69,7 @@ export const ShortOrderFields = graphql(`
 
 /** It reads every stock field that other parts of the product's page show, so that they follow a count. */
 export const VariantStockQuery = graphql(`
-  query VariantStock($id: ID!, $locationId: ID) {
+  query VariantStock($id: ID!) {
     product(id: $id) {
       ...StockRowFields
       backorderedQuantity expectedOn
@@ -86,7 +110,7 @@ export const StockExportQuery = graphql(`
 `)
 
 export const CountStockMutation = graphql(`
-  mutation CountStock($input: CountStockInput!, $locationId: ID) {
+  mutation CountStock($input: CountStockInput!) {
     countStock(input: $input) {
       results {
         stock { ...StockFields shortOrders { ...ShortOrderFields } }

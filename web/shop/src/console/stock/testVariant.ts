@@ -1,4 +1,4 @@
-import type { Variant } from './count'
+import type { Row } from './grid/cells'
 
 /** For tests: the stock at the location `main`, of which four units are sold. */
 export const stockOf = (onHand: number) => ({
@@ -11,7 +11,7 @@ export const stockOf = (onHand: number) => ({
 })
 
 /** For tests: a tracked variant with 13 units on hand. */
-export const variant = (id: string, fields: Partial<Variant> = {}): Variant => ({
+export const variant = (id: string, fields: Partial<Row> = {}): Row => ({
   id,
   name: id,
   sku: id.toUpperCase(),
@@ -23,6 +23,13 @@ export const variant = (id: string, fields: Partial<Variant> = {}): Variant => (
   inStock: true,
   lowStockThreshold: null,
   components: [],
+  version: 1,
+  price: { amount: '10.00', currencyCode: 'EUR' },
+  compareAtPrice: null,
+  cost: null,
+  weightGrams: null,
+  tariffCode: null,
+  originCountry: null,
   stock: stockOf(13),
   ...fields,
 })

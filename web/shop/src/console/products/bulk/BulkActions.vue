@@ -50,8 +50,8 @@ function finish() {
       <p class="text-sm font-medium text-highlighted" aria-hidden="true">{{ summary }}</p>
       <UCheckbox v-if="total" v-model="isAll" :label="$t('consoleProducts.bulk.selectMatching', { n: total })" />
     </div>
-    <SecondaryButton :to="{ name: 'console-inventory', query: gridQuery }" size="sm">
-      {{ $t('consoleProducts.grid.action') }}
+    <SecondaryButton :to="{ name: 'console-bulk-edit', query: gridQuery }" size="sm">
+      {{ $t('consoleStock.grid.title') }}
     </SecondaryButton>
     <SecondaryButton
       v-for="action in ['price', ...BULK_ACTIONS] as const"

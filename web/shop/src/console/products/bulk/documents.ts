@@ -65,17 +65,6 @@ export const GroupVariantsQuery = graphql(
   [BulkVariantFields],
 )
 
-export const VariantsBySkuQuery = graphql(
-  `
-    query VariantsBySku($skus: [String!]!) {
-      productsBySku(skus: $skus) {
-        ...BulkVariantFields
-      }
-    }
-  `,
-  [BulkVariantFields],
-)
-
 export const UpdateBySkuMutation = graphql(`
   mutation UpdateBySku($input: UpdateProductsBySkuInput!) {
     updateProductsBySku(input: $input) {

@@ -63,5 +63,5 @@ export function useSelection() {
     return [...byGroup.values()].flat()
   }
 
-  return { targetsOf, variantsOf, variantPage, variantsOfGroup, readCount }
+  return { targetsOf, variantsOf, readCount }
 }
