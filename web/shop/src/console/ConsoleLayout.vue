@@ -30,7 +30,7 @@ useHealth()
         <p class="text-sm text-muted">{{ $t('console.title') }}</p>
       </div>
       <!-- On a phone, it shares one row with the menu's button. -->
-      <FindBox class="top-2 right-34 left-4 max-lg:absolute lg:px-3 lg:pt-5" />
+      <FindBox class="top-2.5 right-34 left-4 max-lg:absolute lg:px-3 lg:pt-5" />
       <ConsoleNav class="lg:flex-1"><ConsoleTools /></ConsoleNav>
     </header>
     <main id="content" tabindex="-1" class="min-w-0 p-4 sm:px-8 sm:py-6 lg:py-8 print:p-0">

@@ -47,63 +47,63 @@ function closeMenu() {
 
 <template>
   <div class="flex min-h-0 flex-col" @keydown.esc="closeMenu">
-  <nav :aria-label="$t('console.pages')" class="flex flex-col px-3 py-1.5 lg:flex-1 lg:overflow-y-auto lg:py-4">
-    <button
-      ref="toggle"
-      type="button"
-      :class="LINK"
-      class="self-end font-medium lg:hidden"
-      :aria-expanded="isMenuOpen"
-      aria-controls="console-menu"
-      @click="isMenuOpen = !isMenuOpen"
-    >
-      <UIcon :name="isMenuOpen ? 'i-lucide-x' : 'i-lucide-menu'" class="size-4" />
-      {{ $t('console.menu') }}
-      <AttentionCount v-if="total > 0" :count="total" />
-    </button>
-    <ul
-      id="console-menu"
-      class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pt-2"
-      :class="{ 'max-lg:hidden': !isMenuOpen }"
-    >
-      <li v-for="section in sections" :key="section.text" class="break-inside-avoid">
-        <RouterLink
-          :to="keepingRange(route, section.name)"
-          :aria-current="section.isCurrent ? 'page' : undefined"
-          :class="LINK"
-          class="font-medium"
-          @click="closeMenu"
-        >
-          <UIcon
-            :name="section.icon"
-            class="size-4 shrink-0"
-            :class="section.isOpen ? 'text-primary' : 'text-dimmed'"
-          />
-          {{ $t(section.text) }}
-          <AttentionCount v-if="countOf([section]) > 0" :count="countOf([section])" class="ml-auto" />
-          <AttentionCount
-            v-if="!section.isOpen && countOf(section.pages) > 0"
-            :count="countOf(section.pages)"
-            class="ml-auto max-lg:hidden"
-          />
-        </RouterLink>
-        <ul v-if="section.pages.length > 0" :class="{ 'lg:hidden': !section.isOpen }">
-          <li v-for="page in section.pages" :key="page.name">
-            <RouterLink
-              :to="keepingRange(route, page.name)"
-              :aria-current="page.isCurrent ? 'page' : undefined"
-              :class="LINK"
-              class="pl-9"
-              @click="closeMenu"
-            >
-              {{ $t(page.text) }}
-              <AttentionCount v-if="countOf([page]) > 0" :count="countOf([page])" class="ml-auto" />
-            </RouterLink>
-          </li>
-        </ul>
-      </li>
-    </ul>
-  </nav>
-  <div class="px-3 pb-3" :class="{ 'max-lg:hidden': !isMenuOpen }"><slot /></div>
+    <nav :aria-label="$t('console.pages')" class="flex flex-col px-3 py-1.5 lg:flex-1 lg:overflow-y-auto lg:py-4">
+      <button
+        ref="toggle"
+        type="button"
+        :class="LINK"
+        class="self-end font-medium lg:hidden"
+        :aria-expanded="isMenuOpen"
+        aria-controls="console-menu"
+        @click="isMenuOpen = !isMenuOpen"
+      >
+        <UIcon :name="isMenuOpen ? 'i-lucide-x' : 'i-lucide-menu'" class="size-4" />
+        {{ $t('console.menu') }}
+        <AttentionCount v-if="total > 0" :count="total" />
+      </button>
+      <ul
+        id="console-menu"
+        class="space-y-0.5 max-lg:columns-2 max-lg:gap-2 max-lg:pt-2"
+        :class="{ 'max-lg:hidden': !isMenuOpen }"
+      >
+        <li v-for="section in sections" :key="section.text" class="break-inside-avoid">
+          <RouterLink
+            :to="keepingRange(route, section.name)"
+            :aria-current="section.isCurrent ? 'page' : undefined"
+            :class="LINK"
+            class="font-medium"
+            @click="closeMenu"
+          >
+            <UIcon
+              :name="section.icon"
+              class="size-4 shrink-0"
+              :class="section.isOpen ? 'text-primary' : 'text-dimmed'"
+            />
+            {{ $t(section.text) }}
+            <AttentionCount v-if="countOf([section]) > 0" :count="countOf([section])" class="ml-auto" />
+            <AttentionCount
+              v-if="!section.isOpen && countOf(section.pages) > 0"
+              :count="countOf(section.pages)"
+              class="ml-auto max-lg:hidden"
+            />
+          </RouterLink>
+          <ul v-if="section.pages.length > 0" :class="{ 'lg:hidden': !section.isOpen }">
+            <li v-for="page in section.pages" :key="page.name">
+              <RouterLink
+                :to="keepingRange(route, page.name)"
+                :aria-current="page.isCurrent ? 'page' : undefined"
+                :class="LINK"
+                class="pl-9"
+                @click="closeMenu"
+              >
+                {{ $t(page.text) }}
+                <AttentionCount v-if="countOf([page]) > 0" :count="countOf([page])" class="ml-auto" />
+              </RouterLink>
+            </li>
+          </ul>
+        </li>
+      </ul>
+    </nav>
+    <div class="px-3 pb-3" :class="{ 'max-lg:hidden': !isMenuOpen }"><slot /></div>
   </div>
 </template>

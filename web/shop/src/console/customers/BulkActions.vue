@@ -31,7 +31,9 @@ const matching = (after: string | null) => pageOf(read, props.filter, after)
     <SecondaryButton v-if="can('CUSTOMERS_WRITE')" size="sm" @click="isTagging = true">
       {{ $t('consoleOrders.tags.edit') }}
     </SecondaryButton>
-    <SecondaryButton size="sm" @click="exportSelected(chosen)">{{ $t('consoleCustomers.bulk.export') }}</SecondaryButton>
+    <SecondaryButton size="sm" @click="exportSelected(chosen)">
+      {{ $t('consoleCustomers.bulk.export') }}
+    </SecondaryButton>
     <TagsDialog
       v-if="isTagging"
       :ids="chosen"

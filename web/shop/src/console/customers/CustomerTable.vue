@@ -33,7 +33,10 @@ const columns = computed(() => [
 <template>
   <DataTable
     v-model:selected="chosen"
-    :selection="{ all: $t('consoleCustomers.bulk.selectAll'), one: (row) => $t('consoleCustomers.bulk.selectOne', { name: nameOf(row) }) }"
+    :selection="{
+      all: $t('consoleCustomers.bulk.selectAll'),
+      one: (row) => $t('consoleCustomers.bulk.selectOne', { name: nameOf(row) }),
+    }"
     :rows="customers"
     :columns="columns"
     :label="$t('console.customers')"

@@ -44,7 +44,12 @@ const showsFilters = ref(filterCount.value > 0)
 const chosen = useSelection('prost.selectedCustomers', () => filter.value)
 const { job, exportAll } = useCustomerExport()
 const more = computed(() => [
-  { label: t('console.export.action'), icon: 'i-lucide-download', disabled: list.rows.length === 0, onSelect: () => exportAll(filter.value) },
+  {
+    label: t('console.export.action'),
+    icon: 'i-lucide-download',
+    disabled: list.rows.length === 0,
+    onSelect: () => exportAll(filter.value),
+  },
 ])
 const isCreating = ref(false)
 </script>
@@ -60,7 +65,12 @@ const isCreating = ref(false)
       <ExportStatus :job />
       <div class="mb-4 flex flex-wrap gap-2">
         <SearchBox v-model="typed.q" :label="$t('consoleCustomers.search')" class="flex-1 md:basis-56" />
-        <SecondaryButton icon="i-lucide-list-filter" class="md:hidden" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">
+        <SecondaryButton
+          icon="i-lucide-list-filter"
+          class="md:hidden"
+          :aria-expanded="showsFilters"
+          @click="showsFilters = !showsFilters"
+        >
           {{ $t('consoleOrders.filters.action', filterCount) }}
         </SecondaryButton>
         <div class="w-full grid-cols-2 gap-2 md:contents" :class="showsFilters ? 'grid' : 'hidden'">
@@ -85,7 +95,13 @@ const isCreating = ref(false)
       />
     </template>
   </ListPage>
-  <BulkActions :key="JSON.stringify(filter)" v-model="chosen" :filter :has-pages="Boolean(paging.after || list.next)" @tagged="list.refresh" />
+  <BulkActions
+    :key="JSON.stringify(filter)"
+    v-model="chosen"
+    :filter
+    :has-pages="Boolean(paging.after || list.next)"
+    @tagged="list.refresh"
+  />
   <CustomerDialog
     v-if="isCreating"
     @saved="router.push({ name: 'console-customer', params: { id: $event } })"

@@ -18,7 +18,9 @@ import { useFind } from './useFind'
 import { usePlaces } from './usePlaces'
 
 const { filters } = useFilters('q')
-const { found, imported, products, productsError, discounts, discountsError, total, error, fetching, retry } = useFind(() => filters.value.q)
+const { found, imported, products, productsError, discounts, discountsError, total, error, fetching, retry } = useFind(
+  () => filters.value.q,
+)
 const { titleOf, offerOf } = useDiscountTexts()
 const places = usePlaces()
 const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
@@ -45,7 +47,12 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
   </div>
   <p
     v-else-if="
-      found && total + pages.length === 0 && !imported.error.value && !productsError && !discountsError && found.unreachable.length === 0
+      found &&
+      total + pages.length === 0 &&
+      !imported.error.value &&
+      !productsError &&
+      !discountsError &&
+      found.unreachable.length === 0
     "
     class="max-w-prose border-t border-default py-10 text-muted"
   >
@@ -85,14 +92,20 @@ const pages = computed(() => search(places.value, filters.value.q).slice(0, 9))
     </section>
     <section v-if="discounts.length > 0 || discountsError">
       <SectionHead :title="$t('consoleDiscounts.title')">
-        <RouterLink :to="{ name: 'console-discounts', query: { q: filters.q } }" class="text-sm text-primary hover:underline">
+        <RouterLink
+          :to="{ name: 'console-discounts', query: { q: filters.q } }"
+          class="text-sm text-primary hover:underline"
+        >
           {{ $t('consoleProducts.preview.more') }}
         </RouterLink>
       </SectionHead>
       <FaultNotice v-if="discountsError" :fault="discountsError" @retry="retry" />
       <ul v-else class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
         <li v-for="discount in discounts" :key="discount.id" class="flex flex-wrap gap-x-4 py-2.5">
-          <RouterLink :to="{ name: 'console-discount', params: { id: discount.id } }" class="font-medium wrap-anywhere text-highlighted hover:underline">
+          <RouterLink
+            :to="{ name: 'console-discount', params: { id: discount.id } }"
+            class="font-medium wrap-anywhere text-highlighted hover:underline"
+          >
             {{ titleOf(discount) }}
           </RouterLink>
           <span class="text-muted">{{ offerOf(discount) }}</span>

@@ -2,12 +2,11 @@
 import { computed, reactive } from 'vue'
 import type { MetadataItem } from '@/ui/metadata'
 import { useFormat } from '@/ui/useFormat'
-import FieldValueControl from '../fields/FieldValueControl.vue'
 import type { FieldDefinition } from '../fields/useFieldDefinitions'
 import FormDialog from '../parts/dialogs/FormDialog.vue'
-import { LIMITS, LISTS, changesOf, formOf, problemOf, rowsOf } from './metadataForm'
+import MetadataFields from './MetadataFields.vue'
+import { LIMITS, LISTS, changesIn, formOf, problemOf } from './metadataForm'
 import type { ListName } from './metadataForm'
-import MetadataRows from './MetadataRows.vue'
 import { useMetadataUpdate } from './useMetadata'
 import type { Owner } from './useMetadata'
 
@@ -23,10 +22,7 @@ const action = useMetadataUpdate(props.owner)
 // Compared with the lists as they were on opening: a key that arrives later must not count as removed.
 const saved = props.lists
 const form = reactive(formOf(saved, props.definitions))
-const changes = computed(() => ({
-  metadata: changesOf(saved.metadata, rowsOf(form, 'metadata')),
-  privateMetadata: changesOf(saved.privateMetadata, rowsOf(form, 'privateMetadata')),
-}))
+const changes = computed(() => changesIn(form, saved))
 const canSave = computed(
   () => LISTS.every((list) => !problemOf(form[list])) && LISTS.some((list) => changes.value[list].length > 0),
 )
@@ -43,24 +39,6 @@ const limits = computed(() => Object.fromEntries(Object.entries(LIMITS).map(([na
     :action="action"
     :submit="() => action.save(id, changes)"
   >
-    <div v-for="row in form.fields" :key="row.field.key" class="space-y-2">
-      <FieldValueControl v-model="row.value" :field="row.field" />
-      <UCheckbox
-        v-if="row.value && !row.isInBoth"
-        v-model="row.isPrivate"
-        :label="$t('consoleFields.private')"
-        size="sm"
-      />
-    </div>
-    <MetadataRows
-      v-model="form.metadata"
-      :title="$t('consoleMetadata.lists.metadata')"
-      :help="$t(`consoleMetadata.publicHelp.${owner}`)"
-    />
-    <MetadataRows
-      v-model="form.privateMetadata"
-      :title="$t('consoleMetadata.lists.privateMetadata')"
-      :help="$t('consoleMetadata.privateHelp')"
-    />
+    <MetadataFields :model-value="form" :owner="owner" />
   </FormDialog>
 </template>

@@ -55,7 +55,7 @@ function remove(index: number) {
         />
       </li>
     </ul>
-    <p role="status" class="mt-2 text-sm text-error [overflow-wrap:anywhere]">
+    <p role="status" :data-slot="problem && 'error'" class="mt-2 text-sm text-error [overflow-wrap:anywhere]">
       {{
         problem
           ? $t(`consoleMetadata.problems.${problem.name}`, { key: problem.key ?? '', max: number(problem.max ?? 0) })

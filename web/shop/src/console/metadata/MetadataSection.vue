@@ -15,17 +15,16 @@ import { LISTS } from './metadataForm'
 import { useMetadata } from './useMetadata'
 import type { Owner } from './useMetadata'
 
-/** The public and private metadata of a variant, order or customer. `readonly` withholds the editor despite the permission. */
-const props = defineProps<{ id: string; owner: Owner; readonly?: boolean }>()
+/** The public and private metadata of an order or customer. `readonly` withholds the editor despite the permission. */
+const props = defineProps<{ id: string; owner: Exclude<Owner, 'product'>; readonly?: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 
 const WRITE_PERMISSIONS = {
-  product: 'CATALOGUE_WRITE',
   order: 'ORDERS_WRITE',
   customer: 'CUSTOMERS_WRITE',
   record: 'CUSTOMERS_WRITE',
 } as const
-const FIELD_OWNERS = { product: 'PRODUCT', order: 'ORDER', customer: 'CUSTOMER', record: 'CUSTOMER' } as const
+const FIELD_OWNERS = { order: 'ORDER', customer: 'CUSTOMER', record: 'CUSTOMER' } as const
 
 const { t } = useI18n()
 const { definitions } = useFieldDefinitions(FIELD_OWNERS[props.owner])

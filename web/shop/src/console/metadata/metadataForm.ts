@@ -32,10 +32,12 @@ export function formOf(saved: Record<ListName, readonly MetadataItem[]>, definit
   return { fields, metadata: others('metadata'), privateMetadata: others('privateMetadata') }
 }
 
+export type MetadataForm = ReturnType<typeof formOf>
+
 const listOf = ({ isPrivate }: { isPrivate: boolean }): ListName => (isPrivate ? 'privateMetadata' : 'metadata')
 
 /** One list of a form, including its custom fields. */
-export function rowsOf(form: ReturnType<typeof formOf>, list: ListName): MetadataItem[] {
+export function rowsOf(form: MetadataForm, list: ListName): MetadataItem[] {
   return [
     ...form[list],
     ...form.fields
@@ -52,6 +54,11 @@ export function changesOf(saved: readonly MetadataItem[], rows: readonly Metadat
   const set = [...after].filter(([key, value]) => before.get(key) !== value).map(([key, value]) => ({ key, value }))
   return [...removed, ...set]
 }
+
+export const changesIn = (form: MetadataForm, saved: Record<ListName, readonly MetadataItem[]>) => ({
+  metadata: changesOf(saved.metadata, rowsOf(form, 'metadata')),
+  privateMetadata: changesOf(saved.privateMetadata, rowsOf(form, 'privateMetadata')),
+})
 
 /** The first rule that a list breaks. `name` is a text below `consoleMetadata.problems`. Empty rows are ignored. */
 export function problemOf(rows: readonly MetadataItem[]): { name: string; key?: string; max?: number } | null {

@@ -12,7 +12,10 @@ const props = defineProps<BarSeries & { title: string; unit: 'day' | 'hour' }>()
 const { isDark } = useTheme()
 const { shop } = useShop()
 /** Bars that only the earlier period has get its dates, in brackets. */
-const allLabels = computed(() => [...props.labels, ...(props.earlier?.labels.slice(props.labels.length).map((label) => `(${label})`) ?? [])])
+const allLabels = computed(() => [
+  ...props.labels,
+  ...(props.earlier?.labels.slice(props.labels.length).map((label) => `(${label})`) ?? []),
+])
 const textOf = (value?: number) => (value === undefined ? '–' : props.format(value))
 const box = useTemplateRef('box')
 const chart = shallowRef<Chart>()

@@ -13,7 +13,7 @@ const { number, percent } = useFormat()
       <span class="text-toned">{{ $t(`consoleOverview.funnel.${step.step}`) }}</span>
       <span class="flex items-center gap-2">
         <span class="h-5 min-w-0.5 rounded-sm bg-primary/75" :style="{ width: `${step.share * 75}%` }" />
-        <span v-if="step.step !== 'confirmed'" class="figures font-medium text-highlighted">{{ number(step.count) }}</span>
+        <span class="figures font-medium text-highlighted">{{ number(step.count) }}</span>
       </span>
       <span v-if="step.kept !== null" class="figures text-right text-muted" :title="$t('consoleOverview.kept')">
         {{ percent(step.kept) }}

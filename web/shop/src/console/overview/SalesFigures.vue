@@ -21,7 +21,10 @@ type Sales = ResultOf<typeof SalesFiguresQuery>
 const { shop } = useShop()
 const { money, number, percent } = useFormat()
 const more = { unit: timeUnitOf(props.dates.period) }
-const { current, earlier, error, retry } = useCompared(SalesFiguresQuery, props.dates, () => ({ current: more, earlier: more }))
+const { current, earlier, error, retry } = useCompared(SalesFiguresQuery, props.dates, () => ({
+  current: more,
+  earlier: more,
+}))
 
 const currencies = computed(() => {
   const sold = current.value?.salesSummary.map(({ netSales }) => netSales.currencyCode) ?? []

@@ -58,10 +58,19 @@ onBeforeRouteLeave(() => !isDirty.value || window.confirm(t('consolePages.leave'
     <PageHead
       :title="$t(slug ? 'consolePages.edit' : 'consolePages.new')"
       :up="{ to: { name: 'console-pages' }, text: $t('consolePages.title') }"
-      :more="slug && state === 'ready' ? [
-        { label: $t('consoleProducts.inShop'), icon: 'i-lucide-store', to: `/pages/${slug}` },
-        can('SETTINGS_WRITE') && { label: $t('consolePages.delete'), icon: 'i-lucide-trash-2', color: 'error', onSelect: () => (isDeleting = true) },
-      ] : undefined"
+      :more="
+        slug && state === 'ready'
+          ? [
+              { label: $t('consoleProducts.inShop'), icon: 'i-lucide-store', to: `/pages/${slug}` },
+              can('SETTINGS_WRITE') && {
+                label: $t('consolePages.delete'),
+                icon: 'i-lucide-trash-2',
+                color: 'error',
+                onSelect: () => (isDeleting = true),
+              },
+            ]
+          : undefined
+      "
     >
       <template v-if="slug && state === 'ready'" #default>
         <SecondaryButton :to="{ name: 'console-storefront', query: { page: slug } }" icon="i-lucide-panel-top">

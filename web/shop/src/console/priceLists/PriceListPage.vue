@@ -60,10 +60,28 @@ const more = computed((): RareActions => {
   if (!shown) return []
   const mayWrite = can('CATALOGUE_WRITE')
   return [
-    { label: t('consolePriceLists.export'), icon: 'i-lucide-download', disabled: isExporting.value, onSelect: () => download(shown) },
-    mayWrite && { label: t('consolePriceLists.import.title'), icon: 'i-lucide-upload', onSelect: () => (dialog.value = 'import') },
-    mayWrite && { label: t('consolePriceLists.duplicate'), icon: 'i-lucide-copy', to: { name: 'console-price-list-new', query: { from: shown.id } } },
-    mayWrite && { label: t('consolePriceLists.delete.action'), icon: 'i-lucide-trash-2', color: 'error', onSelect: () => (dialog.value = 'delete') },
+    {
+      label: t('consolePriceLists.export'),
+      icon: 'i-lucide-download',
+      disabled: isExporting.value,
+      onSelect: () => download(shown),
+    },
+    mayWrite && {
+      label: t('consolePriceLists.import.title'),
+      icon: 'i-lucide-upload',
+      onSelect: () => (dialog.value = 'import'),
+    },
+    mayWrite && {
+      label: t('consolePriceLists.duplicate'),
+      icon: 'i-lucide-copy',
+      to: { name: 'console-price-list-new', query: { from: shown.id } },
+    },
+    mayWrite && {
+      label: t('consolePriceLists.delete.action'),
+      icon: 'i-lucide-trash-2',
+      color: 'error',
+      onSelect: () => (dialog.value = 'delete'),
+    },
   ]
 })
 </script>

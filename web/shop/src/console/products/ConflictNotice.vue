@@ -1,17 +1,16 @@
 <script setup lang="ts">
 import { computed, onMounted, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { conflictOf, formOf, mergeOnto } from './productForm'
 import type { Field, Product, ProductForm, Scope } from './productForm'
+import { useFieldTexts } from './useFieldTexts'
 import { useCategoryTree, useProduct } from './useProducts'
-import { titleOf } from './variants'
 
 /** Shows what someone else saved first, and offers to keep or discard this form's changes. */
 const props = defineProps<{ id: string; scope: Scope; form: ProductForm; original: ProductForm }>()
 const emit = defineEmits<{ adopt: [newer: Product, form: ProductForm] }>()
-const { t } = useI18n()
+const { textsOf } = useFieldTexts()
 const { pathOf } = useCategoryTree()
 const { product, isOld, error, refresh } = useProduct(() => props.id)
 
@@ -26,30 +25,7 @@ onMounted(() => notice.value?.scrollIntoView({ block: 'center' }))
 const MAX_SHOWN_LENGTH = 200
 
 function shown(form: ProductForm, field: Field): string {
-  const { amount, unit } = form.netContent
-  const texts: Record<Field, string> = {
-    ...form,
-    status: t(`consoleProducts.statuses.${form.status}`),
-    description:
-      form.description.format === 'html' ? form.description.text.replace(/<[^>]*>/g, ' ') : form.description.text,
-    images: t('consoleProducts.images.count', form.images.length),
-    imageUrl: t('consoleProducts.images.count', form.imageUrl ? 1 : 0),
-    imageAlts: form.imageAlts.map(({ alt }) => alt).join(', '),
-    unlisted: form.unlisted ? t('consoleProducts.statuses.unlisted') : '',
-    finalSale: form.finalSale ? t('consoleProducts.fields.finalSale') : '',
-    quantityRule: Object.values(form.quantityRule)
-      .map((limit) => limit || '–')
-      .join(' / '),
-    related: form.related.map(({ name }) => name).join(', '),
-    swatches: form.swatches.map(({ value, color }) => `${value} ${color}`).join(', '),
-    tags: form.tags.join(', '),
-    categoryIds: form.categoryIds.map(pathOf).join(', '),
-    options: titleOf(form.options),
-    stockPolicy: t(`consoleProducts.policies.${form.stockPolicy}`),
-    requiresShipping: t(`consoleProducts.shipping.${form.requiresShipping ? 'required' : 'none'}`),
-    netContent: amount && `${amount} ${t(`consoleProducts.units.${unit}`)}`,
-  }
-  const text = texts[field] || '–'
+  const text = (field === 'categoryIds' ? form.categoryIds.map(pathOf).join(', ') : textsOf(form)[field]) || '–'
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text
 }
 

@@ -7,7 +7,7 @@ import FieldValueControl from '../fields/FieldValueControl.vue'
 import { useFieldDefinitions } from '../fields/useFieldDefinitions'
 import { useFreshQuery } from '../parts/data/useFreshQuery'
 import { UpdateProductGroupMutation, VariantMetadataQuery } from './documents'
-import FormSection from './FormSection.vue'
+import FoldedSection from './FoldedSection.vue'
 import { useFormPart } from './useFormParts'
 
 /** Sets custom fields for all variants. It saves only the changed ones, so that variants keep their own values of the others. */
@@ -29,6 +29,7 @@ function saved(key: string) {
 }
 const edits = reactive(new Map<string, string>())
 const changes = computed(() => [...edits].filter(([key, value]) => value !== saved(key)))
+const filled = computed(() => definitions.value.filter(({ key }) => (edits.get(key) ?? saved(key)) !== ''))
 
 useFormPart({
   title: 'consoleProducts.customFields.title',
@@ -45,7 +46,11 @@ useFormPart({
 </script>
 
 <template>
-  <FormSection v-if="definitions.length > 0" :title="$t('consoleProducts.customFields.title')">
+  <FoldedSection
+    v-if="definitions.length > 0"
+    :title="$t('consoleProducts.customFields.title')"
+    :summary="filled.map(({ label }) => label).join(', ')"
+  >
     <template v-if="!groupId || data?.productGroup || edits.size > 0">
       <FieldValueControl
         v-for="field in definitions"
@@ -58,5 +63,5 @@ useFormPart({
       <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
     </template>
     <FaultNotice v-else-if="error" :fault="error" @retry="refresh" />
-  </FormSection>
+  </FoldedSection>
 </template>

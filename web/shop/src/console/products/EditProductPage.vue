@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { usePageTitle } from '@/app/usePageTitle'
 import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
@@ -7,8 +8,7 @@ import { useShop } from '@/shop/useShop'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import AppPanels from '../apps/AppPanels.vue'
-import QuietButton from '../parts/buttons/QuietButton.vue'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+import type { RareActions } from '../parts/buttons/rareActions'
 import LoadingLines from '../parts/layout/LoadingLines.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPriceNote from '../priceLists/ListPriceNote.vue'
@@ -24,6 +24,7 @@ import VariantsSection from './VariantsSection.vue'
 
 /** The editor of a product. `id` is any of its variants, since orders and reports link by variant. */
 const props = defineProps<{ id: string }>()
+const { t } = useI18n()
 const { can } = useSession()
 const { shop } = useShop()
 const router = useRouter()
@@ -34,13 +35,38 @@ const isLooking = useFirstVariant(
 )
 const catalogLanguage = useCatalogLanguage()
 
-const scope = computed(() => (product.value?.group.options.length ? 'group' : 'simple'))
-const name = computed(() => (scope.value === 'group' ? product.value?.group.name : product.value?.name))
+const name = computed(() => (product.value?.group.options.length ? product.value?.group.name : product.value?.name))
 usePageTitle(() => name.value)
 
 const isDeleting = ref(false)
 const isDuplicating = ref(false)
 const isDirty = ref(false)
+const scope = ref<'simple' | 'group'>('simple')
+// A new scope replaces the form, so it waits until a save that adds the first option is complete.
+watchEffect(() => {
+  if (!isDirty.value) scope.value = product.value?.group.options.length ? 'group' : 'simple'
+})
+
+const actions = computed((): RareActions => [
+  { label: t('consoleProducts.inShop'), icon: 'i-lucide-store', to: `/products/${props.id}` },
+  shop.value.languages.length > 1 && {
+    label: t('consoleProducts.translate'),
+    icon: 'i-lucide-languages',
+    to: { name: 'console-translations', query: { q: product.value?.group.id } },
+  },
+  can('CATALOGUE_WRITE') && {
+    label: t('consoleProducts.duplicate.action'),
+    icon: 'i-lucide-copy',
+    disabled: isDirty.value,
+    onSelect: () => (isDuplicating.value = true),
+  },
+  can('CATALOGUE_WRITE') && {
+    label: t('consoleProducts.delete.action'),
+    icon: 'i-lucide-trash-2',
+    color: 'error',
+    onSelect: () => (isDeleting.value = true),
+  },
+])
 </script>
 
 <template>
@@ -48,31 +74,10 @@ const isDirty = ref(false)
     :title="name ?? $t('consoleProducts.product')"
     :lang="product ? catalogLanguage : undefined"
     :up="{ to: { name: 'console-products' }, text: $t('console.products') }"
+    :more="product ? actions : undefined"
   >
     <template #beside>
       <StatusTag v-if="product" :status="statusOf(product.group)" :unlisted="product.unlisted" class="text-sm" />
-    </template>
-    <template v-if="product" #default>
-      <QuietButton :to="`/products/${product.id}`" icon="i-lucide-store">
-        {{ $t('consoleProducts.inShop') }}
-      </QuietButton>
-      <QuietButton
-        v-if="shop.languages.length > 1"
-        :to="{ name: 'console-translations', query: { q: product.group.id } }"
-      >
-        {{ $t('consoleProducts.translate') }}
-      </QuietButton>
-      <SecondaryButton
-        v-if="can('CATALOGUE_WRITE')"
-        icon="i-lucide-copy"
-        :disabled="isDirty"
-        @click="isDuplicating = true"
-      >
-        {{ $t('consoleProducts.duplicate.action') }}
-      </SecondaryButton>
-      <SecondaryButton v-if="can('CATALOGUE_WRITE')" icon="i-lucide-trash-2" @click="isDeleting = true">
-        {{ $t('consoleProducts.delete.action') }}
-      </SecondaryButton>
     </template>
   </PageHead>
   <FaultNotice v-if="error && !product" :fault="error" @retry="reload" />
@@ -86,23 +91,19 @@ const isDirty = ref(false)
       :language="language"
     />
     <ListPriceNote :key="`${product.id} ${product.version}`" :product-id="product.id" />
-    <ProductEditor
-      :key="scope"
-      v-slot="{ cells, refresh }"
-      :product="product"
-      :scope="scope"
-      @dirty="isDirty = $event"
-      @changed="reload"
-    >
-      <VariantsSection
-        :product="product"
-        :cells="cells"
-        :has-unsaved-changes="isDirty"
-        class="border-t border-default pt-5"
-        @changed="refresh"
-        @replace="router.replace({ name: 'console-product', params: { id: $event } })"
-      />
-      <AppPanels place="PRODUCT" :object-id="product.group.id" @ran="refresh" />
+    <ProductEditor :key="scope" :product="product" :scope="scope" @dirty="isDirty = $event" @changed="reload">
+      <template #variants="{ cells, form, refresh }">
+        <VariantsSection
+          :product="product"
+          :cells="cells"
+          :form="form"
+          @changed="refresh"
+          @replace="router.replace({ name: 'console-product', params: { id: $event } })"
+        />
+      </template>
+      <template #default="{ refresh }">
+        <AppPanels place="PRODUCT" :object-id="product.group.id" @ran="refresh" />
+      </template>
     </ProductEditor>
     <DuplicateDialog v-if="isDuplicating" :group="product.group" @close="isDuplicating = false" />
     <DeleteDialog

@@ -1,23 +1,27 @@
 <script setup lang="ts">
-import type { ProductForm } from './productForm'
-import type { NewVariant } from './useNewProduct'
+import { useLocations } from '../stock/useLocations'
+import type { NewVariant } from './useNewVariants'
 import { titleOf } from './variants'
 
-/** One row per combination of a new product's options. The placeholders show the defaults. */
-const props = defineProps<{ variants: readonly NewVariant[]; form: ProductForm }>()
+/** One row per variant that Save will create. The placeholders show the defaults, and `errors` are by field name. */
+defineProps<{ variants: readonly NewVariant[]; errors?: Record<string, string> }>()
+const { locations, hasSeveral } = useLocations()
 
-const cellsOf = (defaultSku: string) =>
+const cellsOf = ({ sku, price, stockPolicy }: Omit<NewVariant, 'key' | 'options' | 'entry'>) =>
   [
-    { name: 'sku', label: 'sku', placeholder: defaultSku, spellcheck: false } as const,
-    { name: 'price', label: 'fields.price', placeholder: props.form.price, inputmode: 'decimal' } as const,
+    { name: 'sku', label: 'sku', placeholder: sku, spellcheck: false } as const,
+    { name: 'price', label: 'fields.price', placeholder: price, inputmode: 'decimal' } as const,
     { name: 'quantity', label: 'stock.quantity', placeholder: '0', inputmode: 'numeric' } as const,
-  ].slice(0, props.form.stockPolicy === 'UNTRACKED' ? 2 : 3)
+  ].slice(0, stockPolicy === 'UNTRACKED' ? 2 : 3)
 </script>
 
 <template>
-  <UFormField name="variants">
+  <UFormField
+    name="variants"
+    :help="hasSeveral ? $t('consoleProducts.variants.stockedAt', { name: locations[0]?.name }) : undefined"
+  >
     <ul class="divide-y divide-(--ui-border-muted) border-y border-default">
-      <li v-for="{ key, options, defaultSku, entry } in variants" :key="key" class="py-2.5">
+      <li v-for="{ key, options, entry, ...defaults } in variants" :key="key" class="py-2.5">
         <fieldset
           :disabled="entry.isCreated"
           :aria-label="titleOf(options)"
@@ -31,10 +35,11 @@ const cellsOf = (defaultSku: string) =>
             <span v-if="entry.isCreated" class="font-normal text-success">{{ $t('consoleProducts.saved') }}</span>
           </label>
           <UFormField
-            v-for="{ name, label, ...input } in entry.isIncluded ? cellsOf(defaultSku) : []"
+            v-for="{ name, label, ...input } in entry.isIncluded ? cellsOf(defaults) : []"
             :key="name"
             :name="`${name}-${key}`"
             :label="$t(`consoleProducts.${label}`)"
+            :error="errors?.[`${name}-${key}`]"
             size="xs"
           >
             <UInput v-model="entry[name]" v-bind="input" size="md" class="w-full" autocomplete="off" />

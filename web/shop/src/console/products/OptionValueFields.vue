@@ -1,11 +1,15 @@
 <script setup lang="ts">
 import { useId } from 'vue'
 import type { Group, ProductForm } from './productForm'
+import { splitValues } from './variants'
 
 /** A variant's value for each option. The values of the other variants are suggested. */
-defineProps<{ group: Group }>()
+const props = defineProps<{ group: Group }>()
 const options = defineModel<ProductForm['options']>({ required: true })
 const id = useId()
+const savedValues = (option: string) => props.group.options.find(({ name }) => name === option)?.values
+const isList = ({ name, value }: ProductForm['options'][number]) =>
+  splitValues(value).length > 1 && !savedValues(name)?.includes(value)
 </script>
 
 <template>
@@ -23,12 +27,11 @@ const id = useId()
           class="h-8 w-full rounded-md border border-accented bg-default px-2.5 text-base text-highlighted aria-invalid:border-error md:text-sm"
         />
         <datalist :id="`${id}-${index}-values`">
-          <option
-            v-for="value in group.options.find(({ name }) => name === option.name)?.values"
-            :key="value"
-            :value="value"
-          />
+          <option v-for="value in savedValues(option.name)" :key="value" :value="value" />
         </datalist>
+        <p v-if="isList(option)" role="status" class="mt-1 text-sm text-warning">
+          {{ $t('consoleProducts.options.oneValue') }}
+        </p>
       </div>
     </div>
   </UFormField>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import MoneyText from '@/ui/MoneyText.vue'
 import { useFormat } from '@/ui/useFormat'
-import SectionHead from '../parts/layout/SectionHead.vue'
+import FoldedSection from './FoldedSection.vue'
 import type { Product } from './productForm'
 
 defineProps<{ product: Product }>()
@@ -9,9 +9,12 @@ const { dateTime, money } = useFormat()
 </script>
 
 <template>
-  <section class="text-sm">
-    <SectionHead :title="$t('consoleProducts.history.title')" class="text-base" />
-    <p v-if="product.lowestPriorPrice" class="mb-3 text-toned">
+  <FoldedSection
+    :title="$t('consoleProducts.history.title')"
+    :summary="product.priceHistory?.map(({ price }) => money(price)).join(', ')"
+    class="text-sm"
+  >
+    <p v-if="product.lowestPriorPrice" class="text-toned">
       {{ $t('consoleProducts.history.lowest', { price: money(product.lowestPriorPrice) }) }}
     </p>
     <ol class="divide-y divide-(--ui-border-muted) border-y border-default">
@@ -24,5 +27,5 @@ const { dateTime, money } = useFormat()
         <span class="text-muted">{{ $t('consoleProducts.history.until', { date: dateTime(past.endedAt) }) }}</span>
       </li>
     </ol>
-  </section>
+  </FoldedSection>
 </template>

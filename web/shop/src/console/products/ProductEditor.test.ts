@@ -41,6 +41,7 @@ it('keeps the inputs of a new product if they are refused, and sends only them a
   await page.findAll('button').find((button) => button.text() === 'Add input')?.trigger('click')
   await page.get('form').trigger('submit')
   await until(() => page.text().includes('Enter a value.'))
+  expect(page.findAll('details[open] h2').map((heading) => heading.text())).toEqual(['Personalisation'])
   await page.get('[role=group][aria-label="Add input"] input').setValue('Engraving')
   await page.get('form').trigger('submit')
   await until(() => page.text().includes('Not saved: Product details, Personalisation.'))

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, h, nextTick, ref, useTemplateRef, watchEffect } from 'vue'
+import { computed, h, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import type { Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -9,9 +9,8 @@ import NamedText from '@/catalog/NamedText.vue'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import FieldForm from '@/ui/FieldForm.vue'
-import MetadataSection from '../metadata/MetadataSection.vue'
 import ReadOnlyUnless from '../parts/access/ReadOnlyUnless.vue'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+import QuietButton from '../parts/buttons/QuietButton.vue'
 import SaveBar from '../parts/forms/SaveBar.vue'
 import { useLeaveWarning } from '../parts/forms/useLeaveWarning'
 import BundleSection from './bundle/BundleSection.vue'
@@ -21,19 +20,20 @@ import FilesSection from './files/FilesSection.vue'
 import FormSection from './FormSection.vue'
 import InputsSection from './inputs/InputsSection.vue'
 import LocationSelect from './LocationSelect.vue'
-import OptionFields from './OptionFields.vue'
+import MetadataPart from './MetadataPart.vue'
 import NewVariants from './NewVariants.vue'
+import OptionFields from './OptionFields.vue'
 import OptionValueFields from './OptionValueFields.vue'
+import PriceFields from './PriceFields.vue'
 import PriceHistory from './PriceHistory.vue'
 import ProductFields from './ProductFields.vue'
 import { GIFT_CARD_TAX_CLASS, isBundle, problemsOf } from './productForm'
 import type { Product, Scope } from './productForm'
 import QuantityField from './QuantityField.vue'
-import SearchListing from './SearchListing.vue'
 import StatusSelect from './StatusSelect.vue'
+import StockFields from './StockFields.vue'
 import StockPanel from './StockPanel.vue'
 import SwatchFields from './SwatchFields.vue'
-import ThresholdField from './ThresholdField.vue'
 import { useFormParts } from './useFormParts'
 import { useNewProduct } from './useNewProduct'
 import { useProductEditor } from './useProductEditor'
@@ -41,7 +41,6 @@ import { stateOf, useProductRules } from './useProductRules'
 import { useProductReload } from './useProducts'
 import { useVariantCells } from './useVariantCells'
 import VariantCell from './VariantCell.vue'
-import StockFields from './StockFields.vue'
 import VariantImageField from './VariantImageField.vue'
 
 /** The form of a new product, a saved product or one variant. Give it a new key when the scope changes. */
@@ -70,7 +69,14 @@ const parts = useFormParts(cells.part)
 const changeCount = computed(() =>
   parts.changed.value.reduce((sum, part) => sum + part.changeCount(), fieldCount.value),
 )
-const bundle = computed(() => Boolean(props.product && isBundle(props.product)))
+const hasContents = ref(false)
+const bundle = computed(() => hasContents.value || Boolean(props.product && isBundle(props.product)))
+const isGiftCard = computed(
+  () => (props.scope === 'group' ? props.product : form.value)?.taxClass === GIFT_CARD_TAX_CLASS,
+)
+const isReadOnly = computed(() => !can('CATALOGUE_WRITE'))
+/** A retry does not send the variants of a new product again. */
+const isLocked = computed(() => !props.product && (pending.value || created.value !== null))
 const layout: Component | string = props.scope === 'variant' ? 'div' : ProductFields
 const pending = ref(false)
 const hasFailed = ref(false)
@@ -92,7 +98,7 @@ async function save() {
   const product = props.product
   if (!existing || !product) return fresh.save(parts.changed.value.length > 0 ? parts.save : undefined)
   const saveParts = () => parts.save({ groupId: product.group.id, ids: [product.id] })
-  return existing.save(parts.changed.value.length > 0 ? saveParts : undefined)
+  return existing.save(parts.changed.value.length > 0 ? () => saveParts().finally(cells.reload) : undefined)
 }
 
 async function submit() {
@@ -121,11 +127,14 @@ function refresh() {
   emit('changed')
 }
 
-// A variant can become a bundle while its policy has an unsaved change, which could then be neither seen nor saved.
-watchEffect(() => {
-  if (existing && bundle.value) form.value.stockPolicy = existing.original.value.stockPolicy
+// A bundle has no stock of its own, so changes to it could be neither seen nor saved.
+watch(bundle, () => {
+  if (!bundle.value || props.scope === 'group') return
+  form.value.stockPolicy = existing?.original.value.stockPolicy ?? 'TRACKED'
+  quantity.value = 0
+  cells.part.discard()
 })
-watchEffect(() => emit('dirty', changeCount.value > 0))
+watchEffect(() => emit('dirty', changeCount.value > 0 || pending.value))
 useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.value || pending.value))
 </script>
 
@@ -138,105 +147,92 @@ useLeaveWarning(() => changeCount.value > 0 && (!created.value || hasFailed.valu
       :rules="rules"
       @submit="submit"
     >
-      <ReadOnlyUnless permission="CATALOGUE_WRITE">
-        <component
-          :is="layout"
-          v-bind="scope === 'variant' ? { class: 'space-y-5' } : { form, saved: existing?.original.value }"
-        >
-          <template v-if="product && scope === 'variant'">
+      <component
+        :is="layout"
+        v-bind="
+          scope === 'variant'
+            ? { class: 'space-y-5' }
+            : { form, saved: existing?.original.value, plainText: product?.description }
+        "
+      >
+        <ReadOnlyUnless v-if="product && scope === 'variant'" permission="CATALOGUE_WRITE">
+          <div class="space-y-5">
             <OptionValueFields v-model="form.options" :group="product.group" />
             <StatusSelect v-model="form.status" />
             <VariantImageField v-model="form.imageUrl" :gallery="product.group.images" />
-          </template>
-          <fieldset
-            v-if="scope !== 'group'"
-            :disabled="!product && (pending || created !== null)"
-            class="min-w-0 space-y-5"
-          >
-            <StockFields
-              v-model:form="form"
-              :bundle="bundle"
-              :for-several="options.length > 0"
-              :unstocked="!product && fresh.isUnstocked.value"
-              :proposed-sku="product ? undefined : fresh.proposal.value"
-            >
-              <template v-if="form.stockPolicy !== 'UNTRACKED' && !bundle" #quantity>
-                <template v-if="product">
-                  <LocationSelect :cells="cells" />
-                  <VariantCell
-                    :id="product.id"
-                    :cells="cells"
-                    column="stock"
-                    :label="$t('consoleProducts.stock.quantity')"
-                  />
-                </template>
-                <QuantityField v-else-if="options.length === 0" v-model="quantity" />
-                <ThresholdField :threshold="product?.lowStockThreshold" />
-              </template>
-            </StockFields>
-          </fieldset>
-          <SwatchFields
-            v-if="scope !== 'variant'"
-            v-model="form.swatches"
-            :options="product?.group.options ?? options"
-          />
-        </component>
-      </ReadOnlyUnless>
-      <div class="space-y-5" :class="{ 'xl:mr-92': scope !== 'variant' }">
-        <FaultNotice v-if="cells.error.value" :fault="cells.error.value" @retry="cells.reload" />
-        <UModal
-          v-if="product && scope !== 'group' && product.stockPolicy !== 'UNTRACKED' && !bundle"
-          :title="$t('consoleProducts.form.stock')"
-          :description="product.name"
-          @after:leave="cells.reload"
-        >
-          <SecondaryButton icon="i-lucide-history">
-            {{ $t('consoleProducts.form.stock') }}
-          </SecondaryButton>
-          <template #body><StockPanel :id="product.id" /></template>
-        </UModal>
-        <slot :cells="cells" :refresh="refresh" />
-        <FormSection v-if="!product" :title="$t('consoleProducts.variants.title')">
-          <fieldset :disabled="pending || created !== null" class="min-w-0 space-y-4">
-            <OptionFields v-model="options" />
-          </fieldset>
-          <NewVariants v-if="variants.length > 0" :variants="variants" :form="form" />
-        </FormSection>
-        <FilesSection
-          v-if="scope !== 'group'"
-          :id="product?.id ?? created?.id"
-          :for-several="options.length > 0"
-          :shipped="form.requiresShipping"
-          :sold-out="product && !product.inStock && !bundle && form.stockPolicy === 'TRACKED'"
-          @untrack="form.stockPolicy = 'UNTRACKED'"
-        />
-        <fieldset v-if="scope !== 'variant'" :disabled="!can('CATALOGUE_WRITE')" class="min-w-0 space-y-5">
-          <InputsSection
-            :id="product?.id"
-            v-model:final-sale="form.finalSale"
-            :currency="form.currencyCode || (product?.price.currencyCode ?? '')"
-            :gift-card="(scope === 'group' ? product : form)?.taxClass === GIFT_CARD_TAX_CLASS"
-          />
-          <CustomFieldsSection :group-id="product?.group.id ?? created?.groupId" />
-          <FormSection :title="$t('consoleProducts.safety.title')">
-            <UFormField
-              v-for="(most, name) in { manufacturer: 2_000, safetyInformation: 10_000 }"
-              :key="name"
-              :name="name"
-              :label="$t(`consoleProducts.fields.${name}`)"
-              :help="$t(`consoleProducts.safety.${name}`)"
-            >
-              <UTextarea v-model="form[name]" :rows="2" :maxrows="12" :maxlength="most" autoresize class="w-full" />
-            </UFormField>
-          </FormSection>
-          <SearchListing v-model:form="form" :description="product?.description ?? null" />
+          </div>
+        </ReadOnlyUnless>
+        <fieldset v-if="scope !== 'group'" :disabled="isReadOnly || isLocked" class="min-w-0">
+          <PriceFields v-model:form="form" :bundle="bundle" />
         </fieldset>
-        <template v-if="product && scope !== 'group'">
-          <BundleSection :product="product" class="border-t border-default pt-5" @changed="refresh" />
-          <PriceHistory :product="product" class="border-t border-default pt-5" />
-          <MetadataSection :id="product.id" owner="product" class="border-t border-default pt-5" @saved="refresh" />
-        </template>
-      </div>
+        <FaultNotice v-if="cells.error.value" :fault="cells.error.value" @retry="cells.reload" />
+        <slot name="variants" :cells="cells" :form="form" :refresh="refresh" />
+        <FormSection v-if="!product && !bundle" :title="$t('consoleProducts.variants.title')">
+          <fieldset :disabled="isLocked" class="min-w-0"><OptionFields v-model="options" /></fieldset>
+          <NewVariants v-if="variants.length > 0" :variants="variants" />
+        </FormSection>
+        <fieldset
+          v-if="scope !== 'group' && options.length === 0 && !isGiftCard && (bundle || !isReadOnly)"
+          :disabled="isReadOnly"
+          class="min-w-0"
+        >
+          <BundleSection :id="product?.id" :form="form" @filled="hasContents = $event" />
+        </fieldset>
+        <StockFields
+          v-if="scope !== 'group'"
+          v-model:form="form"
+          :disabled="isReadOnly || isLocked"
+          :bundle="bundle"
+          :for-several="options.length > 0"
+          :unstocked="!product && !bundle && fresh.isUnstocked.value"
+          :proposed-sku="product ? undefined : fresh.proposal.value"
+          :threshold="product?.lowStockThreshold"
+        >
+          <template #quantity>
+            <template v-if="product">
+              <LocationSelect :cells="cells" />
+              <VariantCell
+                :id="product.id"
+                :cells="cells"
+                column="stock"
+                :label="$t('consoleProducts.stock.quantity')"
+              />
+            </template>
+            <QuantityField v-else-if="options.length === 0" v-model="quantity" />
+          </template>
+          <template v-if="product && product.stockPolicy !== 'UNTRACKED' && !bundle" #history>
+            <UModal :title="$t('consoleProducts.form.stock')" :description="product.name" @after:leave="cells.reload">
+              <QuietButton size="sm" icon="i-lucide-history">{{ $t('consoleProducts.form.stock') }}</QuietButton>
+              <template #body><StockPanel :id="product.id" /></template>
+            </UModal>
+          </template>
+        </StockFields>
+        <div>
+          <FilesSection
+            v-if="scope !== 'group'"
+            :id="product?.id ?? created?.id"
+            :for-several="options.length > 0"
+            :shipped="form.requiresShipping"
+            :sold-out="product && !product.inStock && !bundle && form.stockPolicy === 'TRACKED'"
+            @untrack="form.stockPolicy = 'UNTRACKED'"
+          />
+          <fieldset :disabled="isReadOnly" class="min-w-0">
+            <template v-if="scope !== 'variant'">
+              <SwatchFields v-model="form.swatches" :options="product?.group.options ?? options" />
+              <InputsSection
+                :id="product?.id"
+                v-model:final-sale="form.finalSale"
+                :currency="form.currencyCode || (product?.price.currencyCode ?? '')"
+                :gift-card="isGiftCard"
+              />
+            </template>
+            <MetadataPart v-if="product && scope !== 'group'" :id="product.id" />
+            <CustomFieldsSection v-else :group-id="product?.group.id ?? created?.groupId" />
+          </fieldset>
+          <PriceHistory v-if="product && scope !== 'group'" :product="product" />
+        </div>
+        <slot :refresh="refresh" />
+      </component>
       <ConflictNotice
         v-if="product && existing?.isConflict.value"
         :id="product.id"

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/ui/useFormat'
 import { useSession } from '@/account/useSession'
-import QuietButton from '../parts/buttons/QuietButton.vue'
+import type { RareActions } from '../parts/buttons/rareActions'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import ListPage from '../parts/lists/ListPage.vue'
@@ -16,6 +17,7 @@ import { useProductTable } from './useProducts'
 const PER_PAGE = 50
 const SORTS = ['NEWEST', 'NAME', 'PRICE_ASC', 'PRICE_DESC'] as const
 
+const { t } = useI18n()
 const { can } = useSession()
 const { number } = useFormat()
 const { filters, paging, change } = useFilters('q', 'status', 'category', 'stock', 'sort')
@@ -41,6 +43,20 @@ const matching = computed(() =>
     : undefined,
 )
 
+const more = computed((): RareActions => [
+  can('CATALOGUE_WRITE') && {
+    label: t('consoleStock.grid.title'),
+    icon: 'i-lucide-table',
+    to: { name: 'console-bulk-edit' },
+  },
+  can('CATALOGUE_WRITE') && {
+    label: t('consoleProducts.importAction'),
+    icon: 'i-lucide-upload',
+    to: { name: 'console-import' },
+  },
+  { label: t('consoleProducts.export'), icon: 'i-lucide-download', to: { name: 'console-import', hash: '#export' } },
+])
+
 function finish() {
   selected.value = []
   return refresh()
@@ -55,14 +71,9 @@ function finish() {
         ? undefined
         : $t(isTotalExact ? 'consoleProducts.count' : 'consoleProducts.countMore', { n: number(total) }, total)
     "
+    :more="isShopEmpty ? undefined : more"
   >
     <template v-if="!isShopEmpty" #default>
-      <QuietButton :to="{ name: 'console-import', hash: '#export' }" icon="i-lucide-download">
-        {{ $t('consoleProducts.export') }}
-      </QuietButton>
-      <QuietButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-import' }" icon="i-lucide-upload">
-        {{ $t('consoleProducts.importAction') }}
-      </QuietButton>
       <UButton v-if="can('CATALOGUE_WRITE')" :to="{ name: 'console-product-new' }" icon="i-lucide-plus">
         {{ $t('consoleProducts.new') }}
       </UButton>

@@ -1,15 +1,20 @@
 <script setup lang="ts">
-import FormSection from './FormSection.vue'
+import FoldedSection from './FoldedSection.vue'
 import type { ProductForm } from './productForm'
+import { useFieldTexts } from './useFieldTexts'
 
 /** A product's title and description for search engines, with a sample result. `description` is its saved plain text. */
-defineProps<{ description: string | null }>()
+defineProps<{ description: string | null; saved: boolean }>()
 const form = defineModel<ProductForm>('form', { required: true })
+const { summaryOf } = useFieldTexts()
 const { host } = location
 </script>
 
 <template>
-  <FormSection :title="$t('consoleProducts.sections.seo')">
+  <FoldedSection
+    :title="$t('consoleProducts.sections.seo')"
+    :summary="summaryOf(form, 'seoTitle', 'seoDescription', 'slug')"
+  >
     <div class="rounded-md bg-muted p-3 text-sm" aria-hidden="true">
       <p class="truncate text-xs text-muted">{{ [host, 'products', form.slug].join(' › ') }}</p>
       <p class="truncate text-lg text-primary">{{ form.seoTitle.trim() || form.name }}</p>
@@ -31,5 +36,12 @@ const { host } = location
     >
       <UTextarea v-model="form.seoDescription" :rows="3" maxlength="1000" class="w-full" />
     </UFormField>
-  </FormSection>
+    <UFormField
+      name="slug"
+      :label="$t('consoleProducts.fields.slug')"
+      :help="$t(saved ? 'consoleProducts.help.slug' : 'consoleProducts.help.newSlug')"
+    >
+      <UInput v-model="form.slug" class="w-full" autocomplete="off" autocapitalize="off" spellcheck="false" />
+    </UFormField>
+  </FoldedSection>
 </template>

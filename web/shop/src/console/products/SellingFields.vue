@@ -2,13 +2,16 @@
 import { computed } from 'vue'
 import { useShop } from '@/shop/useShop'
 import { EU_VAT_RATES } from '../destinations/vatRates'
-import FormSection from './FormSection.vue'
+import FoldedSection from './FoldedSection.vue'
 import type { ProductForm } from './productForm'
 import ProductSearch from './ProductSearch.vue'
+import { useFieldTexts } from './useFieldTexts'
 
-/** A product's quantity rule and related products. */
+/** A product's visibility, quantity rule, returns and related products. */
 const form = defineModel<ProductForm>('form', { required: true })
 const { shop } = useShop()
+const { textsOf } = useFieldTexts()
+const texts = computed(() => textsOf(form.value))
 const isInEu = computed(() => (shop.value.seller.countryCode ?? '') in EU_VAT_RATES)
 
 const LIMITS = ['min', 'max', 'step'] as const
@@ -16,7 +19,14 @@ const MAX_RELATED = 24
 </script>
 
 <template>
-  <FormSection :title="$t('consoleProducts.fields.quantityRule')">
+  <FoldedSection :title="$t('consoleProducts.sections.visibility')" :summary="texts.unlisted">
+    <UCheckbox
+      v-model="form.unlisted"
+      :label="$t('consoleProducts.fields.unlisted')"
+      :description="$t('consoleProducts.help.unlisted')"
+    />
+  </FoldedSection>
+  <FoldedSection :title="$t('consoleProducts.fields.quantityRule')" :summary="texts.quantityRule">
     <UFormField name="quantityRule" :help="$t('consoleProducts.help.quantityRule')">
       <div class="grid grid-cols-3 gap-2">
         <UFormField v-for="limit in LIMITS" :key="limit" :label="$t(`consoleProducts.selling.${limit}`)">
@@ -24,18 +34,20 @@ const MAX_RELATED = 24
         </UFormField>
       </div>
     </UFormField>
-  </FormSection>
-  <FormSection :title="$t('consoleReturns.title')">
+  </FoldedSection>
+  <FoldedSection :title="$t('consoleReturns.title')" :summary="texts.finalSale">
     <UCheckbox
       v-model="form.finalSale"
       :label="$t('consoleProducts.fields.finalSale')"
       :description="$t('consoleProducts.help.finalSale')"
     />
-    <p v-if="form.finalSale && isInEu" role="status" class="border-l-2 border-warning pl-3 text-sm">
-      {{ $t('consoleProducts.help.finalSaleInEu') }}
-    </p>
-  </FormSection>
-  <FormSection :title="$t('consoleProducts.fields.related')">
+    <template #warnings>
+      <p v-if="form.finalSale && isInEu" role="status" class="border-l-2 border-warning pl-3 text-sm">
+        {{ $t('consoleProducts.help.finalSaleInEu') }}
+      </p>
+    </template>
+  </FoldedSection>
+  <FoldedSection :title="$t('consoleProducts.fields.related')" :summary="texts.related">
     <ProductSearch
       class="text-sm"
       :label="$t('consoleProducts.selling.picked')"
@@ -46,5 +58,5 @@ const MAX_RELATED = 24
       @remove="form.related = form.related.filter(({ id }) => id !== $event)"
     />
     <p class="text-sm text-muted">{{ $t('consoleProducts.help.related') }}</p>
-  </FormSection>
+  </FoldedSection>
 </template>

@@ -5,13 +5,12 @@ import { createI18n } from 'vue-i18n'
 import { emptyForm } from './productForm'
 import StockFields from './StockFields.vue'
 
-vi.mock('./useProducts', () => ({ useCurrencies: () => ({ currencies: { value: [] }, ownCurrency: { value: 'EUR' } }), useTaxClasses: () => [] }))
 vi.mock('./useVariantWarnings', () => ({ useVariantWarnings: () => ({}) }))
 
 function show(unstocked: boolean) {
   const form = reactive(emptyForm('EUR'))
   const i18n = createI18n({ legacy: false, locale: 'en', missingWarn: false, fallbackWarn: false })
-  const page = mount(StockFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { CheckboxIndicator: true } } })
+  const page = mount(StockFields, { props: { form, unstocked }, global: { plugins: [i18n], stubs: { CheckboxIndicator: true, FoldedSection: { render: () => null } } } })
   const toggleShipping = () => page.findAll('[role=checkbox]').at(-1)?.trigger('click')
   return { form, toggleShipping, choose: (policy: string) => page.findAll('select').at(-1)?.setValue(policy) }
 }

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { colourOf, isColourOption } from '@/catalog/swatches'
 import IconButton from '../parts/lists/IconButton.vue'
-import FormSection from './FormSection.vue'
+import FoldedSection from './FoldedSection.vue'
 import type { Group, ProductForm } from './productForm'
 
 /** The colour of each value of a product's colour option, as the storefront shows it. */
@@ -23,7 +23,11 @@ const set = (value: string, event: Event) =>
 </script>
 
 <template>
-  <FormSection v-if="values.length > 0" :title="$t('consoleProducts.fields.swatches')">
+  <FoldedSection
+    v-if="values.length > 0"
+    :title="$t('consoleProducts.fields.swatches')"
+    :summary="values.filter((value) => colourOf(value, swatches)).join(', ')"
+  >
     <p class="text-sm text-muted">{{ $t('consoleProducts.help.swatches') }}</p>
     <ul class="flex flex-wrap gap-2 text-sm">
       <li v-for="value in values" :key="value" class="flex items-center rounded-md border border-accented">
@@ -52,5 +56,5 @@ const set = (value: string, event: Event) =>
         />
       </li>
     </ul>
-  </FormSection>
+  </FoldedSection>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { useAction } from '@/graphql/useAction'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
@@ -9,12 +10,14 @@ import { useFormPart } from './useFormParts'
 
 /** A variant's own low stock level, which `createProduct` does not take. */
 const props = defineProps<{ threshold?: number | null }>()
+const { t } = useI18n()
 const { shop } = useShop()
 const { run, userErrors, fault } = useAction(UpdateProductMutation)
 const [saved, typed] = [ref(''), ref('')]
 watchEffect(() => (typed.value = saved.value = String(props.threshold ?? '')))
 const level = computed(() => readInteger(typed.value, 0, 1_000_000))
 const isInvalid = () => typed.value.trim() !== '' && level.value === null
+defineExpose({ summary: computed(() => typed.value && `${t('consoleStock.threshold.label')}: ${typed.value}`) })
 
 useFormPart({
   title: 'consoleStock.threshold.label',

@@ -75,7 +75,6 @@ const choicesOf = ({ name, values }: Group['options'][number]) => [
 const columns = computed(() => [
   { id: 'image', header: t('consoleProducts.fields.imageUrl'), hideHeader: true, class: 'w-0 max-sm:hidden' },
   { id: 'variant', header: t('consoleProducts.variants.variant'), class: 'w-full' },
-  { id: 'status', header: t('consoleProducts.fields.status'), class: 'max-sm:hidden' },
   {
     id: 'stock',
     header: t(can('CATALOGUE_WRITE') ? 'consoleProducts.grid.stock' : 'consoleProducts.sections.inventory'),
@@ -97,9 +96,10 @@ const columns = computed(() => [
 </script>
 
 <template>
-  <LocationSelect v-if="can('CATALOGUE_WRITE')" :cells="cells" class="mb-3 sm:w-64" />
-  <div v-if="hasFilters" class="mb-3 flex flex-wrap gap-3">
+  <div class="flex flex-wrap items-end gap-3 not-empty:mb-3">
+    <LocationSelect v-if="can('CATALOGUE_WRITE')" :cells="cells" />
     <UInput
+      v-if="hasFilters"
       v-model="search"
       type="search"
       icon="i-lucide-search"
@@ -109,7 +109,7 @@ const columns = computed(() => [
       @keydown.enter.prevent
     />
     <SelectField
-      v-for="option in options"
+      v-for="option in hasFilters ? options : []"
       :key="option.name"
       label-hidden
       class="max-w-56"
@@ -137,9 +137,8 @@ const columns = computed(() => [
         {{ titleOf(row.options) || row.sku }}
       </button>
       <p class="mt-0.5 text-xs whitespace-normal text-muted [overflow-wrap:anywhere]">{{ row.sku }}</p>
-      <StatusTag v-if="row.draft" status="draft" class="text-xs sm:hidden" />
+      <StatusTag v-if="row.draft" status="draft" class="text-xs" />
     </template>
-    <template #status="{ row }"><StatusTag :status="row.draft ? 'draft' : 'active'" /></template>
     <template #stock="{ row }">
       <VariantCell
         :id="row.id"

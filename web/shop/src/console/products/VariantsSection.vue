@@ -1,17 +1,14 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { useCatalogLanguage } from '@/catalog/useCatalogLanguage'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useSession } from '@/account/useSession'
 import QuietButton from '../parts/buttons/QuietButton.vue'
-import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import SectionHead from '../parts/layout/SectionHead.vue'
-import AddVariantDialog from './AddVariantDialog.vue'
 import PriceJobDialog from './bulk/PriceJobDialog.vue'
 import DeleteDialog from './DeleteDialog.vue'
 import EditVariantDialog from './EditVariantDialog.vue'
-import OptionsDialog from './OptionsDialog.vue'
-import type { Product } from './productForm'
+import type { Product, ProductForm } from './productForm'
+import SavedOptions from './SavedOptions.vue'
 import { useVariants } from './useProducts'
 import type { VariantRow } from './useProducts'
 import type { Cells } from './useVariantCells'
@@ -20,17 +17,16 @@ import { titleOf } from './variants'
 import VariantTable from './VariantTable.vue'
 
 /** A product's options and variants. `replace` names another variant for the page's URL when `product` is deleted. */
-const props = defineProps<{ product: Product; cells: Cells; hasUnsavedChanges: boolean }>()
+const props = defineProps<{ product: Product; cells: Cells; form: ProductForm }>()
 const emit = defineEmits<{ changed: []; replace: [id: string] }>()
 const { can } = useSession()
-const catalogLanguage = useCatalogLanguage()
 
 const group = computed(() => props.product.group)
 const hasOptions = computed(() => group.value.options.length > 0)
 const { variants, error, fetching, refresh } = useVariants(() => group.value.id)
 const taxClasses = computed(() => [...new Set(variants.value.map(({ taxClass }) => taxClass ?? 'standard'))])
 
-const dialog = ref<'options' | 'add' | 'price' | 'images' | null>(null)
+const dialog = ref<'price' | null>(null)
 const editing = shallowRef<VariantRow | null>(null)
 const deleting = shallowRef<VariantRow | null>(null)
 
@@ -46,49 +42,19 @@ function finish() {
 </script>
 
 <template>
-  <section v-if="hasOptions || can('CATALOGUE_WRITE')">
+  <section v-if="hasOptions || can('CATALOGUE_WRITE')" class="space-y-3 border-t border-default pt-5">
     <SectionHead :title="$t('consoleProducts.variants.title')" :count="hasOptions ? group.variantCount : undefined">
-      <div v-if="hasOptions && can('CATALOGUE_WRITE')" class="flex flex-wrap gap-2">
-        <QuietButton size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'images'">
-          {{ $t('consoleProducts.variants.assignImages') }}
-        </QuietButton>
-        <QuietButton size="sm" @click="dialog = 'price'">
-          {{ $t('consoleProducts.bulk.price.action') }}
-        </QuietButton>
-        <QuietButton size="sm" :disabled="hasUnsavedChanges" @click="dialog = 'options'">
-          {{ $t('consoleProducts.options.edit') }}
-        </QuietButton>
-        <SecondaryButton size="sm" icon="i-lucide-plus" @click="dialog = 'add'">
-          {{ $t('consoleProducts.variants.add') }}
-        </SecondaryButton>
-      </div>
+      <QuietButton v-if="hasOptions && can('CATALOGUE_WRITE')" size="sm" @click="dialog = 'price'">
+        {{ $t('consoleProducts.bulk.price.action') }}
+      </QuietButton>
     </SectionHead>
-    <p v-if="taxClasses.length > 1" class="mb-4 border-l-2 border-warning py-1 pl-4 text-sm">
+    <p v-if="taxClasses.length > 1" class="border-l-2 border-warning py-1 pl-4 text-sm">
       {{ $t('consoleProducts.warnings.mixedTaxClasses', { names: taxClasses.join(', ') }) }}
     </p>
-    <SecondaryButton
-      v-if="!hasOptions"
-      icon="i-lucide-plus"
-      :disabled="hasUnsavedChanges"
-      class="mb-3"
-      @click="dialog = 'options'"
-    >
-      {{ $t('consoleProducts.options.addFirst') }}
-    </SecondaryButton>
-    <p v-if="hasUnsavedChanges" class="mb-3 text-sm text-muted">{{ $t('consoleProducts.options.saveFirst') }}</p>
-    <template v-if="hasOptions">
-      <dl
-        :lang="catalogLanguage"
-        class="mb-4 grid grid-cols-[fit-content(40%)_minmax(0,1fr)] gap-x-4 gap-y-1.5 text-sm"
-      >
-        <template v-for="option in group.options" :key="option.name">
-          <dt class="font-medium text-highlighted [overflow-wrap:anywhere]">{{ option.name }}</dt>
-          <dd class="line-clamp-2 text-toned">{{ option.values.join(' · ') }}</dd>
-        </template>
-      </dl>
-      <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+    <FaultNotice v-if="error" :fault="error" @retry="refresh" />
+    <SavedOptions v-if="variants.length > 0" :product="product" :saved="variants" :form="form" />
+    <div v-if="hasOptions">
       <VariantTable
-        v-else
         :variants="variants"
         :cells="cells"
         :options="group.options"
@@ -96,18 +62,15 @@ function finish() {
         @edit="editing = $event"
         @delete="deleting = $event"
       />
-    </template>
-
-    <OptionsDialog
-      v-if="dialog === 'options'"
+    </div>
+    <VariantImages
+      v-if="hasOptions && can('CATALOGUE_WRITE')"
       :group="group"
       :variants="variants"
-      @done="finish"
-      @outdated="emit('changed')"
-      @close="close"
+      :gallery="form.images"
+      :reload="refresh"
     />
-    <AddVariantDialog v-if="dialog === 'add'" :product="product" @done="finish" @close="close" />
-    <VariantImages v-if="dialog === 'images'" :group="group" :variants="variants" @close="finish" />
+
     <PriceJobDialog :selection="dialog === 'price' ? { targets: [group] } : null" @done="finish" @close="close" />
     <EditVariantDialog
       v-if="editing"

@@ -41,7 +41,7 @@ export interface ProductForm {
   imageAlts: { url: string; alt: string }[]
   swatches: { value: string; color: string }[]
   unlisted: boolean
-finalSale: boolean
+  finalSale: boolean
   quantityRule: { min: string; max: string; step: string }
   related: { id: string; name: string }[]
   options: { name: string; value: string }[]
@@ -171,7 +171,7 @@ export function formOf(product: Product, scope: Scope): ProductForm {
     originCountry: product.originCountry ?? '',
     netContent: { amount: product.netContent?.amount ?? '', unit: product.netContent?.unit ?? 'G' },
   }
-  if (scope === 'simple') return { ...variant, ...shared, name: product.name, images: [...product.images] }
+  if (scope === 'simple') return { ...variant, ...shared, name: group.options.length > 0 ? group.name : product.name, images: [...product.images] }
   return { ...variant, imageUrl: product.imageUrl ?? '', options: product.options.map(({ name, value }) => ({ name, value })) }
 }
 

@@ -1,11 +1,15 @@
 import { expect, it, vi } from 'vitest'
+import { shallowRef } from 'vue'
 import { createI18n } from 'vue-i18n'
 import { onTestPage } from '@/graphql/onTestPage'
 import type { MockRequest } from '@/graphql/onTestPage'
 import { variant } from './bulk/testVariant'
+import { emptyForm } from './productForm'
 import type { Product } from './productForm'
 import { useNewProduct } from './useNewProduct'
 import { useProductEditor } from './useProductEditor'
+import type { VariantRow } from './useProducts'
+import { useSavedOptions } from './useSavedOptions'
 import { useVariantCells } from './useVariantCells'
 
 type Input = MockRequest['variables']
@@ -65,6 +69,32 @@ it('publishes a saved draft only after its other parts', async () => {
   expect([await used.save(async () => false), sent.length]).toEqual([false, 0])
   expect(await used.save(async () => Boolean(product.group.version++))).toBe(true)
   expect(sent).toMatchObject([{ draft: false, expectedVersion: 2 }])
+})
+
+it('adds an option and its variants once, although both responses are lost', async () => {
+  const group = { id: 'g', name: 'Mug', version: 1, options: [] as object[], imageAlts: [], swatches: [], relatedGroups: [] }
+  const product = { ...variant('mug'), id: 'p', options: [] as object[], tags: [], categories: [], group }
+  const variants = [product]
+  const saved = shallowRef(structuredClone(variants) as unknown as VariantRow[])
+  const sent: Input[] = []
+  const { used } = onTestPage(
+    () => useSavedOptions(() => structuredClone(product) as unknown as Product, () => saved.value, () => ({ ...emptyForm(''), name: 'Mug' })),
+    ({ operationName, variables: { input } }) => {
+      if (operationName === 'ProductForm') return { product }
+      if (operationName === 'VariantTable') return { productGroup: { id: 'g', variants: (saved.value = structuredClone(variants) as unknown as VariantRow[]) } }
+      sent.push(input)
+      if (operationName === 'CreateProduct') variants.push({ ...product, options: input.options })
+      else group.options = product.options = input.options
+      if (sent.length < 3) throw new Error('lost')
+      return { createProduct: { product: { id: 'q', groupId: 'g' }, userErrors: [] } }
+    },
+  )
+  used.options.value.push({ name: 'Colour', values: ['White', 'Orange', 'Navy'] })
+  for (const isLeft of [true, true, false]) {
+    await used.part.save({ groupId: 'g', ids: ['p'] })
+    expect(used.part.changeCount() > 0).toBe(isLeft)
+  }
+  expect(sent).toMatchObject([{ options: [{ name: 'Colour', value: 'White' }] }, { sku: 'MUG-ORANGE' }, { sku: 'MUG-NAVY' }])
 })
 
 async function table(code?: string) {

@@ -11,6 +11,8 @@ export interface Target {
 export interface FormPart {
   /** The key of its name. */
   title: string
+  /** It is saved after the others, because it builds on them. */
+  isLast?: boolean
   changeCount: () => number
   isInvalid?: () => boolean
   save: (target: Target) => Promise<unknown>
@@ -35,7 +37,7 @@ export function useFormParts(...own: FormPart[]) {
 
   /** Returns whether all parts were saved. One that fails does not stop the others. */
   async function save(target: Target) {
-    for (const part of changed.value) await part.save(target)
+    for (const part of changed.value.toSorted((a, b) => Number(a.isLast ?? 0) - Number(b.isLast ?? 0))) await part.save(target)
     return changed.value.length === 0
   }
 

@@ -1,48 +1,20 @@
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { UpdateProductGroupMutation } from './documents'
-import { changedFields, emptyForm, priceProblem, problemsOf, skuProblem, toCreateInput, toGroupInput, toVariantInput, withoutGroupChanges } from './productForm'
+import { changedFields, emptyForm, problemsOf, toCreateInput, toGroupInput, toVariantInput, withoutGroupChanges } from './productForm'
 import type { Problem, ProductForm } from './productForm'
 import { useCreateVariant } from './useCreateVariant'
 import type { Target } from './useFormParts'
+import { useNewVariants } from './useNewVariants'
+import type { NewVariant } from './useNewVariants'
 import { placeErrors } from './useProductRules'
-import { combinationsOf, newOptionProblems, proposedSku } from './variants'
-import type { NewOption } from './variants'
-
-/** What was entered in a row of the new variants. An empty SKU or price stands for the default. */
-interface Entry {
-  sku: string
-  price: string
-  quantity: string
-  isIncluded: boolean
-  isCreated: boolean
-}
-
-export interface NewVariant {
-  key: string
-  options: ProductForm['options']
-  defaultSku: string
-  entry: Entry
-}
+import { combinationsOf, optionProblems, proposedSku } from './variants'
+import type { EditedOption } from './variants'
 
 const variantForm = (form: ProductForm, { options, entry }: NewVariant): ProductForm => ({ ...form, options, barcode: '', price: entry.price.trim() || form.price })
 
-function variantProblems(form: ProductForm, variants: readonly NewVariant[]): Problem[] {
-  const skus = new Set<string>()
-  return variants.flatMap(({ key, entry }) => {
-    const sku = entry.sku.trim()
-    const isRepeated = skus.has(sku)
-    skus.add(sku)
-    return [
-      sku !== '' && (isRepeated ? { name: `sku-${key}`, problem: 'skuRepeated' } : skuProblem(`sku-${key}`, sku)),
-      entry.price.trim() !== '' && priceProblem(`price-${key}`, entry.price, form.currencyCode),
-      !/^\d{0,7}$/.test(entry.quantity.trim()) && { name: `quantity-${key}`, problem: 'wholeNumber' },
-    ].filter((problem) => problem !== false)
-  })
-}
-
 /** The fields of the options and variants, for `stateOf`. */
-const rowStateOf = (options: readonly NewOption[], variants: readonly NewVariant[]): object =>
+const rowStateOf = (options: readonly EditedOption[], variants: readonly NewVariant[]): object =>
   Object.fromEntries([
     ...options.flatMap(({ name }, index) => [[`optionName${index}`, name], [`optionValues${index}`, options]]),
     ...variants.flatMap(({ key, entry }) => (['sku', 'price', 'quantity'] as const).map((name) => [`${name}-${key}`, entry[name]])),
@@ -54,7 +26,7 @@ export function useNewProduct() {
   const groupUpdate = useAction(UpdateProductGroupMutation)
   const form = ref(emptyForm(''))
   const quantity = ref(0)
-  const options = ref<NewOption[]>([])
+  const options = ref<EditedOption[]>([])
   /** The first variant, once it exists. */
   const created = ref<{ id: string; groupId: string } | null>(null)
   const failedKey = ref<string | null>(null)
@@ -62,21 +34,15 @@ export function useNewProduct() {
   const stored = ref<ProductForm>()
   const ids: string[] = []
 
-  const entries = new Map<string, Entry>()
-  const variants = computed(() =>
-    combinationsOf(options.value).map((combination): NewVariant => {
-      const key = encodeURIComponent(JSON.stringify(combination.map(({ value }) => value)))
-      const entry = entries.get(key) ?? reactive({ sku: '', price: '', quantity: '', isIncluded: true, isCreated: false })
-      entries.set(key, entry)
-      return { key, options: combination, defaultSku: proposedSku(form.value, combination), entry }
-    }),
-  )
-  const included = computed(() => variants.value.filter(({ entry }) => entry.isIncluded))
+  const { variants, included, problems: variantProblems } = useNewVariants(() => {
+    const { price, currencyCode, stockPolicy } = form.value
+    return combinationsOf(options.value).map((options) => ({ options, price, currencyCode, stockPolicy, sku: proposedSku(form.value, options) }))
+  })
 
   const problems = (): Problem[] => [
     ...problemsOf(form.value),
-    ...newOptionProblems(options.value),
-    ...variantProblems(form.value, included.value),
+    ...optionProblems(options.value),
+    ...variantProblems(),
     ...(variants.value.length > 0 && included.value.length === 0 ? [{ name: 'variants', problem: 'variantRequired' }] : []),
   ]
 
@@ -92,7 +58,7 @@ export function useNewProduct() {
       failedKey.value = variant?.key ?? null
       const [own, stock] = variant ? [variantForm(fields, variant), Number(variant.entry.quantity)] : [fields, quantity.value]
       const input = created.value ? toVariantInput(created.value.groupId, own, stock) : toCreateInput(own, stock)
-      const product = await create(input, variant?.entry ?? form.value, variant?.defaultSku ?? proposedSku(fields))
+      const product = await create(input, variant?.entry ?? form.value, variant?.sku ?? proposedSku(fields))
       if (!product) return false
       ids.push(product.id)
       created.value ??= product

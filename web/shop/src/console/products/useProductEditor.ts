@@ -52,8 +52,8 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
   }
 
   /** Returns whether the changes in `sent` were saved. A product without options can need both mutations. */
-  async function send(sent: ProductForm) {
-    const ofVariant = scope === 'group' ? original.value : withoutGroupChanges(sent, original.value)
+  async function send(sent: ProductForm, target: Scope) {
+    const ofVariant = target === 'group' ? original.value : withoutGroupChanges(sent, original.value)
     let groupVersion = scope === 'group' ? version.value : product().group.version
     if (changedFields(ofVariant, original.value).length > 0) {
       if (!(await variantUpdate.run(toUpdateInput(product().id, ofVariant, original.value, version.value)))) return false
@@ -81,12 +81,13 @@ export function useProductEditor(product: () => Product, scope: Scope, reload: (
       follow((await reload()) ?? product())
       if (!isSaved) return false
     }
-    return !publishesLast || sendAlone({ ...original.value, status: 'active' })
+    // The parts may have added variants.
+    return !publishesLast || sendAlone({ ...original.value, status: 'active' }, scope === 'variant' ? scope : 'group')
   }
 
-  function sendAlone(sent: ProductForm) {
+  function sendAlone(sent: ProductForm, target = scope) {
     pending.value = true
-    return send(sent).finally(() => (pending.value = false))
+    return send(sent, target).finally(() => (pending.value = false))
   }
 
   return {

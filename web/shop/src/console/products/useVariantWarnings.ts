@@ -4,6 +4,7 @@ import type { Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { graphql } from '@/graphql/tada'
 import type { ProductForm } from './productForm'
+import { useTaxClasses } from './useProducts'
 
 const ShippingTermsQuery = graphql(`
   query ProductShippingTerms {
@@ -21,8 +22,9 @@ const ShippingTermsQuery = graphql(`
 const keyOf = (name: string) => name.trim().toLowerCase().replace(/\s+/g, '-')
 
 /** By field, the warning about a value that the shop accepts, but that would give a wrong tax or shipping price. */
-export function useVariantWarnings(form: Readonly<Ref<ProductForm>>, taxClasses: Readonly<Ref<readonly string[]>>, isBundle: () => boolean) {
+export function useVariantWarnings(form: Readonly<Ref<ProductForm>>, isBundle: () => boolean) {
   const { t } = useI18n()
+  const taxClasses = useTaxClasses()
   const { data } = useQuery({ query: ShippingTermsQuery, variables: {}, requestPolicy: 'cache-and-network' })
   return computed(() => {
     const { taxClass, shippingClass, weightGrams, requiresShipping } = form.value

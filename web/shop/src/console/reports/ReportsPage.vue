@@ -11,7 +11,16 @@ import DateRangePicker from './DateRangePicker.vue'
 import SalesTable from './SalesTable.vue'
 import { RANGE_FILTERS, keyOf, useDateRange } from './useDateRange'
 
-const DIMENSIONS = ['PRODUCT', 'VARIANT', 'TIME', 'CATEGORY', 'COUNTRY', 'DISCOUNT', 'PAYMENT_METHOD', 'CUSTOMER_TYPE'] as const
+const DIMENSIONS = [
+  'PRODUCT',
+  'VARIANT',
+  'TIME',
+  'CATEGORY',
+  'COUNTRY',
+  'DISCOUNT',
+  'PAYMENT_METHOD',
+  'CUSTOMER_TYPE',
+] as const
 const slugOf = (dimension: string) => dimension.toLowerCase().replace('_', '-')
 
 const { t } = useI18n()

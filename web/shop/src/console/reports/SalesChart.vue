@@ -27,10 +27,14 @@ function seriesOf(rows: Rows, period: Period) {
       at: (isByHour.value ? name?.slice(11, 16) : key) ?? '',
       value: Number(toMinor(netSales.amount, digits.value)),
     }))
-  return { labels: bars.map((bar) => (isByHour.value ? bar.from : labelOf(bar, calendarDay))), values: sumsIn(bars, values) }
+  return {
+    labels: bars.map((bar) => (isByHour.value ? bar.from : labelOf(bar, calendarDay))),
+    values: sumsIn(bars, values),
+  }
 }
 
-const asMoney = (minor: number) => money({ amount: fromMinor(BigInt(minor), digits.value), currencyCode: props.currency })
+const asMoney = (minor: number) =>
+  money({ amount: fromMinor(BigInt(minor), digits.value), currencyCode: props.currency })
 </script>
 
 <template>

@@ -111,7 +111,9 @@ function tableOf({ rows, rowCount, others, unassigned, total }: Breakdown) {
     })),
     { id: 'netSales', header: t('consoleBooks.summary.lines.netSales'), numeric: true },
     { id: 'share', header: t('consoleReports.share'), numeric: true, class: 'max-sm:hidden' },
-    ...(props.dates.earlier && !isOverTime ? [{ id: 'change', header: t('consoleReports.change'), numeric: true }] : []),
+    ...(props.dates.earlier && !isOverTime
+      ? [{ id: 'change', header: t('consoleReports.change'), numeric: true }]
+      : []),
   ]
   const earlierTimes = earlier.value && (before?.rows ?? [])
   return { currency, rows, earlierTimes, lines, counts, columns, total: netOf(total), hasMore: others !== null }

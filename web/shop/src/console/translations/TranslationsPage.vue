@@ -108,7 +108,11 @@ async function exportAll() {
     :empty="empty"
     :more="[
       { label: $t('consoleTranslations.export'), icon: 'i-lucide-download', onSelect: exportAll },
-      mayWrite && { label: $t('consoleTranslations.import.open'), icon: 'i-lucide-upload', onSelect: () => (importing = mayLeave()) },
+      mayWrite && {
+        label: $t('consoleTranslations.import.open'),
+        icon: 'i-lucide-upload',
+        onSelect: () => (importing = mayLeave()),
+      },
     ]"
     clear-on-load
   >

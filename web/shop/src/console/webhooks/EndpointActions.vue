@@ -46,10 +46,12 @@ async function confirm() {
   <SecondaryButton v-for="(name, index) in steps" :key="index" @click="step = name">
     {{ $t(`${texts}.${name}.action`) }}
   </SecondaryButton>
-  <MoreActions :actions="[
-    { label: $t(`${texts}.rotate.action`), onSelect: () => (step = 'rotate') },
-    { label: $t(`${texts}.delete.action`), color: 'error', onSelect: () => (step = 'delete') },
-  ]" />
+  <MoreActions
+    :actions="[
+      { label: $t(`${texts}.rotate.action`), onSelect: () => (step = 'rotate') },
+      { label: $t(`${texts}.delete.action`), color: 'error', onSelect: () => (step = 'delete') },
+    ]"
+  />
   <slot v-if="step === 'edit'" name="edit" :close="close" />
   <FormDialog
     v-else-if="step"

@@ -261,7 +261,7 @@ describe('the example apps', () => {
   test('pass the check of labels against the simulation of Sendcloud', async () => {
     const output = await start('apps/sendcloud/double.ts', { PORT: 0, SIMULATION_PORT: 0, APP_SECRET: bike.secret })
     const [, url] = output().match(/listening on (\S+)/)
-    assert.match((await shop.prost('apps', 'check', url, '--secret', bike.secret)).stdout, /^10 passed, 0 failed, 0 not checked$/m)
+    assert.match((await shop.prost('apps', 'check', url, '--secret', bike.secret)).stdout, /^11 passed, 0 failed, 0 not checked$/m)
   })
 
   test("tell a bank transfer from an unfinished page in Mollie's statuses", async () => {

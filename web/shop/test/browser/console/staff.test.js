@@ -86,7 +86,7 @@ test('Fulfilment sees only its pages, without an error', async () => {
   await load(page, '/console')
   const names = await pageNames()
   for (const name of ['Orders', 'Returns', 'Products', 'Settings']) assert.ok(names.includes(name), `${name} in ${names}`)
-  for (const name of ['Customers', 'Discounts', 'Prices and stock']) assert.ok(!names.includes(name), name)
+  for (const name of ['Customers', 'Discounts']) assert.ok(!names.includes(name), name)
   await visitEveryPage()
   const topic = (name) => page.getByRole('main').getByRole('link', { name, exact: true })
   await topic('Your security').waitFor()

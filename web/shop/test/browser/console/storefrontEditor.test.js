@@ -107,6 +107,7 @@ test('a category is ordered by hand, and a product gets a search listing togethe
 
   await follow('View products')
   await follow(firstProduct)
+  await page.getByRole('heading', { name: 'Search engine listing' }).click()
   await field('Page title').fill('Our best beans')
   await field('Price').fill('1.23')
   await save()

@@ -60,10 +60,7 @@ test('creates a draft with variants, and continues after a SKU that is taken', (
     await page.getByRole('checkbox', { name: 'Textiles › Kitchen' }).check()
     await button(page, 'Add options like size or colour').click()
     await field(page, 'Option 1 name').fill('Size')
-    for (const size of ['Small', 'Large']) {
-      await field(page, 'Option 1 values').fill(size)
-      await page.keyboard.press('Enter')
-    }
+    await field(page, 'Option 1 values').pressSequentially('Small, Large,')
     await field(page.getByRole('group', { name: 'Small' }), 'Quantity').fill('2')
     const large = page.getByRole('group', { name: 'Large' })
     await field(large, 'Quantity').fill('30')
@@ -116,22 +113,19 @@ test('edits options and variants, and keeps the formatted description', async ()
   const { variants, descriptionHtml } = await apron()
   await visitConsole(shop, `/console/products/${variants[0].id}`, async (page) => {
     const dialog = page.getByRole('dialog')
-    await button(page, 'Edit options').click()
-    await button(dialog, 'Add another option').click()
-    await field(dialog, 'Option 2 name').fill('Color')
-    await field(dialog, 'Value for the 2 existing variants').fill('Blue')
-    await confirm(page, 'Save')
+    await button(page, 'Add variants or edit options').click()
+    await button(page, 'Add another option').click()
+    await field(page, 'Option 2 name').fill('Color')
+    await field(page, 'Option 2 values').fill('Blue, Red')
+    await page.keyboard.press('Enter')
+    await page.getByRole('checkbox', { name: 'Small / Red' }).uncheck()
+    await field(page.getByRole('group', { name: 'Large / Red' }), 'SKU').fill('APRON L/RED')
+    await save(page)
 
     await button(page, 'Large / Blue').click()
     await field(dialog, 'Price').fill('24')
     await confirm(page, 'Save')
     await page.waitForFunction((cell) => cell.value === '24.00', await field(page, 'Price: Large / Blue').elementHandle())
-
-    await button(page, 'Add variant').click()
-    await field(dialog, 'Size').fill('Large')
-    await field(dialog, 'Color').fill('Red')
-    await field(dialog, 'SKU').fill('APRON L/RED')
-    await confirm(page, 'Add variant')
 
     // The page's URL names this variant.
     await button(page, 'Delete “Small / Blue”').click()
@@ -213,23 +207,30 @@ test('importing the export changes nothing', () =>
     assert.equal(await page.getByText('Refused rows are left out').count(), 0)
   }))
 
-test('duplicates a product, and the grid refuses stock that has changed meanwhile', () =>
+test('duplicates a product, and the grid saves a pasted block but not stock that has changed meanwhile', () =>
   visitConsole(shop, '/console/products?q=Sunday+Roast', async (page) => {
     await page.getByRole('table').getByRole('link').first().click()
-    await button(page, 'Duplicate').click()
+    await button(page, 'More actions').click()
+    await page.getByRole('menuitem', { name: 'Duplicate' }).click()
     await field(page.getByRole('dialog'), 'Title').fill('Zephyr')
     await confirm(page, 'Duplicate')
     await page.getByRole('heading', { name: 'Zephyr' }).waitFor()
     const [{ id, name }] = (await admin('{ productGroup(slug: "zephyr") { variants { id name } } }')).productGroup.variants
 
     await page.goto('/console/inventory?q=Zephyr')
-    await field(page, `On hand: ${name}`).fill('9')
+    await field(page, `Cost per item: ${name}`).focus()
+    await page.keyboard.press('ArrowRight')
+    await page.evaluate(() => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', '321\t9\r\n')
+      document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    })
     await admin(`mutation { adjustStock(input: { productId: "${id}", change: 3, reason: "Received" }) { userErrors { code } } }`)
-    await button(page, 'Save').click()
-    await page.getByText('The stock changed while you were editing').waitFor()
-    assert.equal(await field(page, `On hand: ${name}`).inputValue(), '3')
-    await field(page, `On hand: ${name}`).fill('9')
-    await button(page, 'Save').click()
-    await page.getByText('All changes saved').waitFor()
-    assert.equal((await admin(`{ product(id: "${id}") { stockQuantity } }`)).product.stockQuantity, 9)
+    await button(page, 'Review changes').click()
+    const review = page.getByRole('dialog')
+    await button(review, 'Save').click()
+    await review.getByText('On hand changed to 3 while you were counting').waitFor()
+    await field(review, `On hand: ${name}`).fill('9')
+    await confirm(page, 'Save')
+    assert.deepEqual((await admin(`{ product(id: "${id}") { stockQuantity weightGrams } }`)).product, { stockQuantity: 9, weightGrams: 321 })
   }))

@@ -94,6 +94,7 @@ test('a product shows its safety information and what its price includes', async
   const { page, complaints, leave } = await visitor(shop)
   const { id } = await anyProduct(page)
   await visitConsole(shop, `/console/products/${id}`, async (editor) => {
+    await editor.getByRole('heading', { name: 'Product safety' }).click()
     await editor.getByLabel('Safety information').fill('Keep away from <children>')
     await editor.getByRole('button', { name: 'Save', exact: true }).click()
     await editor.getByText('All changes saved').waitFor()

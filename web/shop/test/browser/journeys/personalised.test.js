@@ -34,6 +34,7 @@ test('a guest buys engraved mugs and an e-book, downloads it, and exchanges a mu
   const confirm = (name) => press(dialog, name).then(() => dialog.waitFor({ state: 'detached' }))
 
   await logInAsOperator(staff, `/console/products/${mug}`)
+  await staff.getByRole('heading', { name: 'Personalisation' }).click()
   await press(staff, 'Add input')
   const input = staff.getByRole('group', { name: /^(Add input|Engraving)$/ })
   await input.getByLabel('Label').fill('Engraving')
@@ -42,6 +43,7 @@ test('a guest buys engraved mugs and an e-book, downloads it, and exchanges a mu
   await press(staff, 'Save')
   await staff.getByText('All changes saved').waitFor()
   await staff.goto(`/console/products/${book}`)
+  await staff.getByRole('heading', { name: 'Files' }).click()
   await staff.getByLabel('Add file').setInputFiles(BOOK)
   await press(staff, 'Save')
   await staff.getByRole('button', { name: `Download ${BOOK.name}` }).waitFor()

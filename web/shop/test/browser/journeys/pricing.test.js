@@ -100,6 +100,7 @@ test('the merchant adds a zone with pickup, a reduced rate and two products', as
   await page.getByRole('link', { name: 'Add product' }).first().click()
   await page.getByLabel('Title', { exact: true }).fill(BOOK.name)
   await page.getByLabel('Price', { exact: true }).fill(BOOK.price)
+  await page.getByText('Cost, tax class').click()
   await page.getByLabel('Tax class').fill(BOOK.taxClass)
   await page.getByRole('spinbutton', { name: 'Quantity' }).fill('10')
   await page.keyboard.press('Tab')

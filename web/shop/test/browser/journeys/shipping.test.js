@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import { json } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { ADDRESS, beginCheckout, becomeCustomer, enterAndQuote, enterDetails, fillCart } from '../../shopper.js'
+import { chooseRare } from '../support/consoleJourneys.js'
 import { assertAccessible } from '../support/accessible.js'
 import { focusIsOn } from '../support/keys.js'
 import { caller, placeOwnOrder, visitConsole } from '../support/operator.js'
@@ -258,7 +259,8 @@ test('an app that is added in the console gives an order its rate, tax, rule and
 
     await admin.getByRole('row', { name: /tax\.rates.+lines is required/ }).first().waitFor()
     await assertAccessible(admin)
-    for (const scope of [admin.getByRole('main'), dialog]) await scope.getByRole('button', { name: 'Delete' }).click()
+    await chooseRare(admin, 'Delete')
+    await dialog.getByRole('button', { name: 'Delete' }).click()
     await admin.getByText('No apps').waitFor()
   })
   await remove('DE')

@@ -6,15 +6,15 @@ import { useList } from '../../parts/lists/useList'
 import { isBundle } from '../productForm'
 import { BundleQuery, ComponentSearchQuery } from './documents'
 
-export function useBundle(id: () => string) {
-  const { data, error, executeQuery } = useQuery({ query: BundleQuery, variables: computed(() => ({ id: id() })), requestPolicy: 'network-only' })
+export function useBundle(id: () => string | undefined) {
+  const { data, error, executeQuery } = useQuery({ query: BundleQuery, variables: computed(() => ({ id: id() ?? '' })), pause: !id(), requestPolicy: 'network-only' })
   const stock = computed(() => data.value?.product?.stock)
   return {
     components: computed(() => data.value?.product?.components.flatMap(({ product, quantity }) => (product ? [{ product, quantity }] : []))),
     /** The unsold units at all locations, which a variant loses when it becomes a bundle. */
     ownUnits: computed(() => stock.value?.levels.reduce((sum, { onHand }) => sum + onHand, -stock.value.committed) ?? 0),
     error,
-    reload: () => void executeQuery({ requestPolicy: 'network-only' }),
+    reload: () => void (id() && executeQuery({ requestPolicy: 'network-only' })),
   }
 }
 

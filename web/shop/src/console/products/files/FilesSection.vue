@@ -10,8 +10,8 @@ import { useFormat } from '@/ui/useFormat'
 import QuietButton from '../../parts/buttons/QuietButton.vue'
 import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import { useFreshQuery } from '../../parts/data/useFreshQuery'
-import SectionHead from '../../parts/layout/SectionHead.vue'
 import IconButton from '../../parts/lists/IconButton.vue'
+import FoldedSection from '../FoldedSection.vue'
 import { useFormPart } from '../useFormParts'
 import { DeleteProductFileMutation, ProductFilesQuery } from './documents'
 import { useFileUpload } from './useFileUpload'
@@ -34,6 +34,7 @@ const replacedId = ref<string>()
 const additions = useTemplateRef('additions')
 const replacement = useTemplateRef('replacement')
 const files = computed(() => data.value?.productFiles ?? [])
+const names = computed(() => [...files.value, ...[...chosen].map(({ file }) => file)].map(({ name }) => name))
 const isReplaced = (id: string) => [...chosen].some(({ replacesId }) => replacesId === id)
 
 function chooseReplacement(id: string) {
@@ -69,12 +70,7 @@ useFormPart({
 </script>
 
 <template>
-  <section class="min-w-0 space-y-3 border-t border-default pt-5 text-sm">
-    <SectionHead :title="$t('consoleProducts.files.title')" class="text-base">
-      <SecondaryButton v-if="can('CATALOGUE_WRITE')" size="sm" @click="progress ? stop() : additions?.click()">
-        {{ $t(progress ? 'consoleProducts.files.stop' : 'consoleProducts.files.add') }}
-      </SecondaryButton>
-    </SectionHead>
+  <FoldedSection :title="$t('consoleProducts.files.title')" :summary="names.join(', ')" class="text-sm">
     <input
       ref="additions"
       type="file"
@@ -88,7 +84,7 @@ useFormPart({
       {{ $t('consoleProducts.files.help') }} {{ forSeveral ? $t('consoleProducts.files.each') : '' }}
     </p>
     <FaultNotice v-if="error" :fault="error" @retry="refresh" />
-    <template v-if="files.length + chosen.size > 0">
+    <template v-if="names.length > 0">
       <ul
         class="divide-y divide-(--ui-border-muted) border-y border-default *:flex *:flex-wrap *:items-center *:gap-1 *:py-2"
       >
@@ -142,20 +138,30 @@ useFormPart({
         </li>
       </ul>
       <p class="text-muted">{{ $t('consoleProducts.files.kept') }}</p>
-      <p v-if="shipped" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
-      <div v-else-if="soldOut" role="alert" class="space-y-2 rounded-md border border-warning p-3">
-        <p>{{ $t('consoleProducts.files.soldOut') }}</p>
-        <UButton v-if="can('CATALOGUE_WRITE')" size="sm" @click="emit('untrack')">
-          {{ $t('consoleProducts.files.stopTracking') }}
-        </UButton>
-      </div>
     </template>
-    <UProgress v-if="progress" :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" status />
+    <SecondaryButton v-if="can('CATALOGUE_WRITE') && !progress" icon="i-lucide-plus" @click="additions?.click()">
+      {{ $t('consoleProducts.files.add') }}
+    </SecondaryButton>
     <p v-if="downloadFailure" role="alert" class="text-error">{{ $t('consoleProducts.files.downloadFailed') }}</p>
     <ActionErrors
       domain="consoleProducts.files"
       :errors="[...userErrors, ...removal.userErrors.value]"
       :fault="fault ?? removal.fault.value"
     />
-  </section>
+    <template #warnings>
+      <p v-if="names.length > 0 && shipped" class="font-medium text-toned">{{ $t('consoleProducts.files.shipped') }}</p>
+      <div v-else-if="names.length > 0 && soldOut" role="alert" class="space-y-2 rounded-md border border-warning p-3">
+        <p>{{ $t('consoleProducts.files.soldOut') }}</p>
+        <UButton v-if="can('CATALOGUE_WRITE')" size="sm" @click="emit('untrack')">
+          {{ $t('consoleProducts.files.stopTracking') }}
+        </UButton>
+      </div>
+      <div v-if="progress" class="flex items-end gap-3">
+        <UProgress :model-value="progress.sent" :max="progress.size" :aria-label="progress.name" status />
+        <SecondaryButton size="sm" class="shrink-0" @click="stop">
+          {{ $t('consoleProducts.files.stop') }}
+        </SecondaryButton>
+      </div>
+    </template>
+  </FoldedSection>
 </template>

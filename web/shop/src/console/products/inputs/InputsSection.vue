@@ -8,7 +8,7 @@ import FaultNotice from '@/ui/FaultNotice.vue'
 import SelectField from '@/ui/SelectField.vue'
 import SecondaryButton from '../../parts/buttons/SecondaryButton.vue'
 import IconButton from '../../parts/lists/IconButton.vue'
-import FormSection from '../FormSection.vue'
+import FoldedSection from '../FoldedSection.vue'
 import { useFormPart } from '../useFormParts'
 import { InputsQuery, SetInputsMutation } from './documents'
 import { inputOf, rowOf } from './inputForm'
@@ -80,7 +80,7 @@ const giftRows = computed(() =>
 </script>
 
 <template>
-  <FormSection :title="text('title')">
+  <FoldedSection :title="text('title')" :summary="rows.map(({ label }) => label).join(', ')">
     <FaultNotice v-if="error" :fault="error" @retry="executeQuery()" />
     <template v-if="!id || inputs">
       <p class="text-sm text-muted">{{ text(rows.length > 0 ? 'help' : 'none') }}</p>
@@ -144,5 +144,5 @@ const giftRows = computed(() =>
       </SecondaryButton>
     </template>
     <ActionErrors domain="console" :errors="userErrors" :fault="fault" />
-  </FormSection>
+  </FoldedSection>
 </template>
