@@ -54,6 +54,9 @@ const columns = computed(() => [
     hidden: !props.orders.some(({ tags }) => tags?.length),
   },
 ])
+
+/** These flags stand beside the fulfilment, and the others beside the payment. */
+const OF_GOODS = ['WITHDRAWN', 'SHORT_OF_STOCK']
 </script>
 
 <template>
@@ -114,14 +117,22 @@ const columns = computed(() => [
       <p v-if="hasBalance(row)" class="text-xs text-muted">
         {{ $t('consoleOrders.balance.short', { amount: money(row.balanceDue) }) }}
       </p>
-      <p v-for="flag in flagsOf({ payments: row.payments })" :key="flag" class="text-xs font-medium text-error">
+      <p
+        v-for="flag in flagsOf(row).filter((it) => !OF_GOODS.includes(it))"
+        :key="flag"
+        class="text-xs font-medium text-error"
+      >
         {{ $t(`consoleOrders.flags.${flag}.name`) }}
       </p>
     </template>
     <template #fulfillment="{ row }">
       <OrderStatusTag :status="shownStatus(row)" :pickup="row.shippingMethod?.pickup" />
       <p v-if="row.failureCode" class="text-xs whitespace-normal text-muted">{{ nameOf(row.failureCode) }}</p>
-      <p v-for="flag in flagsOf({ ...row, payments: null })" :key="flag" class="text-xs font-medium text-error">
+      <p
+        v-for="flag in flagsOf(row).filter((it) => OF_GOODS.includes(it))"
+        :key="flag"
+        class="text-xs font-medium text-error"
+      >
         {{ $t(`consoleOrders.flags.${flag}.name`) }}
       </p>
     </template>

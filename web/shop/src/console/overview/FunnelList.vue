@@ -2,7 +2,7 @@
 import { useFormat } from '@/ui/useFormat'
 import type { Step } from './figures'
 
-/** The conversion funnel: a bar per step, with its share of the previous step. The sales figures count the orders. */
+/** The conversion funnel: a bar per step, with its share of the previous step. */
 defineProps<{ steps: readonly Step[] }>()
 const { number, percent } = useFormat()
 </script>

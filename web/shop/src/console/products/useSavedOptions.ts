@@ -21,6 +21,13 @@ function proposalOf({ options, source }: ReturnType<typeof addedCombinations<Var
   return { options, price, currencyCode, stockPolicy, sku: proposedSku({ name: form.name, sku: '' }, options), sourceId: source.id }
 }
 
+/** A new variant is for sale if its product is, whatever the status of the variant that it copies. */
+function copyOf(source: Product, options: ProductForm['options'], price: string): ProductForm {
+  const status = statusOf(source.group) === 'draft' ? 'draft' : 'active'
+  const copy = { ...formOf(source, 'variant'), name: source.group.name, options, barcode: '', imageUrl: '' }
+  return { ...copy, status, ...(price.trim() && { price, compareAtPrice: '' }) }
+}
+
 const isInRow = ({ field }: { field: readonly string[] | null }) => ['sku', 'price'].includes(field?.[0] ?? '')
 
 /** Edits the options of a saved product, and creates the variants that their new values make. Each starts as a copy of a saved one. */
@@ -73,9 +80,7 @@ export function useSavedOptions(product: () => Product, saved: () => readonly Va
     for (const { key, options, sku, entry, sourceId } of included.value) {
       const source = await readProduct(sourceId)
       if (!source?.group) return void (update.userErrors.value = [CHANGED_ELSEWHERE])
-      const copy = { ...formOf({ ...source, group: source.group }, 'variant'), name: source.group.name, options, barcode: '', imageUrl: '' }
-      copy.status = statusOf(source.group) === 'draft' ? 'draft' : 'active'
-      const fields = entry.price.trim() ? { ...copy, price: entry.price, compareAtPrice: '' } : copy
+      const fields = copyOf({ ...source, group: source.group }, options, entry.price)
       if (!(await creation.create(toVariantInput(source.group.id, fields, Number(entry.quantity)), entry, sku))) return void (failedKey.value = key)
     }
   }

@@ -100,7 +100,7 @@ test('the figures match the orders', () =>
     assert.deepEqual(steps.map((step) => step.split('\n').slice(0, 2)), [
       ['Added to cart', '3'],
       ['Checkouts', '3'],
-      ['Ordered', '67%'],
+      ['Ordered', '2'],
     ])
 
     const endings = await section(page, 'Failed and cancelled orders').locator('tbody tr').evaluateAll((rows) =>

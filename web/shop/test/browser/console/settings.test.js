@@ -56,7 +56,7 @@ test('the storefront follows the settings, with a readable accent colour in both
   const featured = await anyProduct(page)
   const upload = 'mutation ($input: UploadPictureInput!) { uploadPicture(input: $input) { url } }'
   const { uploadPicture } = await operator(upload, { input: { contentBase64: PIXEL.toString('base64'), contentType: 'image/png' } })
-  await update({ logoUrl: uploadPicture.url, accentColor: '#ffee00' })
+  await update({ logoUrl: uploadPicture.url, accentColor: '#ffee00', theme: { colors: null, darkColors: null } })
   await update({ home: { headline: 'Gear for the trail', featuredProductIds: [featured.id] } })
   await load(page, '/')
   await page.getByRole('heading', { level: 1, name: 'Gear for the trail' }).waitFor()

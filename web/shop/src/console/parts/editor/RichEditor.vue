@@ -123,7 +123,10 @@ defineExpose({ element, isShown, showsSource })
       :readonly="readonly"
       :spellcheck="isPlain"
       variant="none"
-      class="w-full rounded-b-md -outline-offset-1 outline-primary has-focus-visible:outline-2"
+      class="w-full"
+      :ui="{
+        base: 'rounded-t-none -outline-offset-1 outline-primary focus-visible:outline-2 focus-visible:outline-solid',
+      }"
       :class="{ 'font-mono': !isPlain }"
       @focus="wantsSource = !isPlain"
     />
