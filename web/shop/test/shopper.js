@@ -98,6 +98,13 @@ export async function enterDetails(page, method = 'Visa ending in 4242') {
   await page.getByRole('radio', { name: method }).click()
 }
 
+/** Types a discount or gift card code. The checkout shows its field on request. */
+export async function typeCode(page, code) {
+  const [field, fold] = ['textbox', 'button'].map((role) => page.getByRole('main').getByRole(role, { name: /^Discount code/ }))
+  await field.or(fold).click()
+  await field.fill(code)
+}
+
 /** Enters the details, and waits for the quote that follows the typing. */
 export async function enterAndQuote(page) {
   const isQuote = (request) => request.postDataJSON()?.variables?.address?.city === ADDRESS.city

@@ -138,6 +138,7 @@ const preventSubmit = (event: KeyboardEvent) =>
           :country-help="countryHelp"
           :country-error="form.isDigital && charges === null ? $t('checkout.address.notSold') : undefined"
           :billed="form.isDigital"
+          folded
         />
         <UCheckbox v-if="canSave" v-model="entered.saveAddress" :label="$t('checkout.address.save')" />
         <UCheckbox v-if="!form.isDigital" v-model="form.hasBilling" :label="$t('checkout.address.otherBilling')" />

@@ -7,7 +7,6 @@ import CartEmpty from '@/cart/CartEmpty.vue'
 import CartReplaced from '@/cart/CartReplaced.vue'
 import CartUnmerged from '@/cart/CartUnmerged.vue'
 import { isOver, useCart } from '@/cart/useCart'
-import { isWide } from '@/catalog/screen'
 import { track } from '@/tracking/track'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -70,9 +69,9 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
 </script>
 
 <template>
-  <div class="page min-h-dvh pt-8 md:pt-12">
+  <div class="checkout page pt-6 md:pt-10">
     <div class="mx-auto max-w-xl lg:max-w-5xl">
-      <h1 class="mb-6 text-title font-semibold text-highlighted lg:mb-8">{{ $t('checkout.title') }}</h1>
+      <h1 class="mb-4 text-heading font-semibold text-highlighted lg:mb-8">{{ $t('checkout.title') }}</h1>
       <CartReplaced v-if="errors.some(isOver)" />
       <FaultNotice v-else-if="error && !cart" :fault="error" @retry="refresh" />
       <FaultNotice v-else-if="quoteFault && !isReachKnown && !isUnderWay" :fault="quoteFault" @retry="refreshQuote" />
@@ -94,16 +93,15 @@ watch(useSession().user, (now, before) => void (before && before.id !== now?.id 
           <SummaryToggle v-if="summary" :total="charges && charges.total" class="mb-8 lg:hidden">
             <CheckoutSummary v-bind="summary" :split="split" class="pb-4" />
           </SummaryToggle>
-          <DiscountCodes v-if="summary && !isWide" :cart-id="summary.cart.id" v-bind="codeField" class="mb-8" />
           <CheckoutForm :id="formId" :checkout="checkout" />
         </div>
         <!-- The law requires the whole summary directly before the order button, on every screen size. -->
-        <section :aria-label="$t('checkout.summary')" class="min-w-0 lg:sticky lg:top-24">
+        <section :aria-label="$t('checkout.summary')" class="min-w-0 lg:sticky lg:top-8">
           <template v-if="summary">
             <h2 class="mb-4 text-xl font-semibold text-highlighted">{{ $t('checkout.summary') }}</h2>
             <CheckoutSummary v-bind="summary" :split="split">
               <DiscountCodes
-                v-if="isWide"
+                folded
                 :cart-id="summary.cart.id"
                 v-bind="codeField"
                 class="mt-5 border-t border-default pt-4"

@@ -61,6 +61,7 @@ async function pay(paymentMethod: string) {
         <UButton
           v-for="(method, index) in methods"
           :key="method"
+          class="pay-button"
           size="lg"
           :color="index === 0 ? 'primary' : 'neutral'"
           :variant="index === 0 ? 'solid' : 'outline'"

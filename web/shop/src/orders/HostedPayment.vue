@@ -22,7 +22,7 @@ watch(isRedirecting, (now) => emit('redirecting', now), { immediate: true })
       {{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}
     </p>
     <div class="flex flex-wrap gap-3">
-      <UButton v-if="url || isLoading" size="lg" :loading="isLoading" @click="open">
+      <UButton v-if="url || isLoading" size="lg" class="pay-button" :loading="isLoading" @click="open">
         {{ $t('orders.hosted.resume', { total: money(order.balanceDue) }) }}
       </UButton>
       <UButton color="neutral" variant="outline" size="lg" @click="$emit('cancel')">

@@ -93,7 +93,7 @@ function pay(url: string) {
       <p v-if="order.paymentDueAt" class="text-muted">
         {{ $t('orders.hosted.due', { at: deadline(order.paymentDueAt) }) }}
       </p>
-      <UButton v-if="order.paymentUrl" size="xl" @click="pay(order.paymentUrl)">
+      <UButton v-if="order.paymentUrl" size="xl" class="pay-button" @click="pay(order.paymentUrl)">
         {{ $t('orders.link.pay', { total: money(order.balanceDue) }) }}
       </UButton>
     </div>

@@ -2,6 +2,7 @@
 import { useQuery } from '@urql/vue'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { optionLabel } from '@/catalog/variants'
 import FaultNotice from '@/ui/FaultNotice.vue'
 import ProductImage from '@/ui/ProductImage.vue'
 import QuantityStepper from '@/ui/QuantityStepper.vue'
@@ -23,11 +24,18 @@ const { data, error, executeQuery } = useQuery({
   pause: computed(() => quantity.value === 0 || !id || !props.item.requiresShipping),
   requestPolicy: 'network-only',
 })
-const exchanges = computed(() =>
-  (data.value?.product?.group?.variants ?? [])
+const exchanges = computed(() => {
+  const { variants = [], options = [] } = data.value?.product?.group ?? {}
+  // A phone's list has no room for the product's name.
+  const titleOf = (it: (typeof variants)[number]) =>
+    it.options.map(({ name, value }) => optionLabel(options, name, value)).join(' / ') || it.name
+  return variants
     .filter(({ draft, inStock }) => inStock && !draft)
-    .map((it) => ({ value: it.id, text: t(`orders.returns.${it.id === id ? 'same' : 'other'}`, { name: it.name }) })),
-)
+    .map((it) => ({
+      value: it.id,
+      text: t(`orders.returns.${it.id === id ? 'same' : 'other'}`, { name: titleOf(it) }),
+    }))
+})
 </script>
 
 <template>

@@ -14,7 +14,8 @@ export const ExchangeVariantsQuery = graphql(`
       id
       group {
         id
-        variants { id name draft inStock }
+        options { name label values valueLabels }
+        variants { id name draft inStock options { name value } }
       }
     }
   }

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import TextField from '@/ui/TextField.vue'
 import CountrySelect from './CountrySelect.vue'
+import RareField from './RareField.vue'
 import RegionSelect from './RegionSelect.vue'
 import { NOT_SERVED } from './address'
 import { localFields } from './countryRules'
@@ -17,6 +18,8 @@ const props = defineProps<{
   countryHelp?: string
   countryError?: string
   billed?: boolean
+  /** Folds the company and the apartment. */
+  folded?: boolean
 }>()
 
 const TOKENS = { city: 'address-level2', regionCode: 'address-level1', postalCode: 'postal-code' }
@@ -47,11 +50,11 @@ const token = (name: string) => `${props.address.section} ${name}`
     :label="$t('checkout.fields.fullName')"
     :autocomplete="token('name')"
   />
-  <TextField
+  <RareField
     v-model="form.company"
     :name="address.nameOf('company')"
     :label="$t('checkout.fields.company')"
-    optional
+    :folded
     :autocomplete="token('organization')"
   />
   <TextField
@@ -61,11 +64,11 @@ const token = (name: string) => `${props.address.section} ${name}`
     :autocomplete="token('address-line1')"
   />
   <TypoHint v-if="lacksHouseNumber(form)" :typed="form.line1">{{ $t('checkout.hints.houseNumber') }}</TypoHint>
-  <TextField
+  <RareField
     v-model="form.line2"
     :name="address.nameOf('line2')"
     :label="$t('checkout.fields.line2')"
-    optional
+    :folded
     :autocomplete="token('address-line2')"
   />
   <div v-if="fields.length > 0" class="grid gap-x-4 gap-y-5 sm:auto-cols-fr sm:grid-flow-col">

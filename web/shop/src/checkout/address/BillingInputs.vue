@@ -12,6 +12,6 @@ const everywhere = reachOf([], '')
   <fieldset class="min-w-0 space-y-5">
     <legend class="font-semibold text-highlighted">{{ $t('checkout.address.billing') }}</legend>
     <slot />
-    <AddressInputs :address="address" :reach="everywhere" />
+    <AddressInputs :address="address" :reach="everywhere" folded />
   </fieldset>
 </template>

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import { useErrorText, useFaultText } from '@/ui/useErrorText'
 import { useFormat } from '@/ui/useFormat'
+import FoldButton from '../FoldButton.vue'
 import { giftCardCode } from './giftCards'
 import { limitOf, waitText } from '../ordering/limits'
 import UnpaidOrderLink from '../payment/UnpaidOrderLink.vue'
@@ -19,6 +20,8 @@ const props = defineProps<{
   giftCards: GiftCards
   label?: string
   disabled?: boolean
+  /** An empty field sends shoppers off to look for a code, so the checkout shows it on request. */
+  folded?: boolean
 }>()
 
 const MAX_CODE_CHARS = 64
@@ -33,6 +36,8 @@ const isBusy = computed(() => applying.pending.value || adding.pending.value)
 const id = useId()
 const list = useTemplateRef('list')
 const typed = useSessionStorage('prost.checkout.code', '', { writeDefaults: false, listenToStorageChanges: false })
+const isOpen = ref(!props.folded || typed.value !== '')
+const wasPressed = ref(false)
 const refusal = ref('')
 const announcement = ref('')
 const heldBy = computed(() => applying.payload.value?.refusal?.unpaidOrderId)
@@ -91,7 +96,10 @@ function toneOf({ applied, blocksCheckout }: CartCode) {
 
 <template>
   <div>
-    <form novalidate @submit.prevent="submit">
+    <FoldButton v-if="!isOpen" @click="isOpen = wasPressed = true">
+      {{ label ?? $t('checkout.codes.label') }}
+    </FoldButton>
+    <form v-else novalidate @submit.prevent="submit">
       <label :for="id" class="text-sm font-medium">{{ label ?? $t('checkout.codes.label') }}</label>
       <div class="mt-1 flex gap-2">
         <UInput
@@ -101,6 +109,7 @@ function toneOf({ applied, blocksCheckout }: CartCode) {
           size="lg"
           class="min-w-0 flex-1"
           :maxlength="MAX_CODE_CHARS"
+          :autofocus="wasPressed"
           autocomplete="off"
           autocapitalize="characters"
           spellcheck="false"

@@ -79,7 +79,7 @@ test('without JavaScript, a published page shows its content, and a draft does n
 
   const get = (path) => fetch(shop.origin + path)
   const html = await (await get('/pages/about')).text()
-  for (const part of ['<h1>Tea &amp; &lt;Co&gt;</h1>', '<strong>1990</strong>', `rel="canonical" href="${shop.origin}/pages/about"`]) {
+  for (const part of ['>Tea &amp; &lt;Co&gt;</h1>', '<strong>1990</strong>', `rel="canonical" href="${shop.origin}/pages/about"`]) {
     assert.ok(html.includes(part), part)
   }
   for (const path of ['/pages/plans', '/products/next-season', `/products/${createProduct.product.id}`]) {

@@ -1,7 +1,7 @@
 // One order with a gift card and two PayPal payments, from checkout through an edit and an exchange to its return.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { beginCheckout, enterDetails } from '../../shopper.js'
+import { beginCheckout, enterDetails, typeCode } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { openMailbox } from '../support/mailbox.js'
 import { caller, logInAsOperator, until, untilOffered } from '../support/operator.js'
@@ -74,10 +74,10 @@ test('after a swap, an exchange and a full return, the gift card and both PayPal
 
   await beginCheckout(page, { product: medium })
   await enterDetails(page, 'PayPal')
-  await page.getByLabel('Discount code or gift card').fill('SPRING')
+  await typeCode(page, 'SPRING')
   await press(page, 'Apply')
   await page.getByRole('button', { name: 'Pay now · €34.90' }).waitFor()
-  await page.getByLabel('Discount code or gift card').fill(code.toLowerCase())
+  await typeCode(page, code.toLowerCase())
   await press(page, 'Apply')
   await page.getByText('Left to pay').waitFor()
   await assertAccessible(page)

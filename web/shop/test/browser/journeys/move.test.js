@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { typeCode } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { openMailbox } from '../support/mailbox.js'
 import { logIn, until } from '../support/operator.js'
@@ -64,7 +65,7 @@ async function buyAgain(page, oldLink, total) {
   await page.goto(oldLink)
   await press(page, 'Add to cart')
   await follow(page, 'Check out')
-  await page.getByRole('textbox', { name: 'Discount code' }).fill('welcome10')
+  await typeCode(page, 'welcome10')
   await press(page, 'Apply')
   await press(page, `Pay now · ${total}`)
   await press(page, /^Pay$/)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, before, test } from 'node:test'
-import { ADDRESS, fillCart, recordOperations } from '../../shopper.js'
+import { ADDRESS, fillCart, recordOperations, typeCode } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { caller } from '../support/operator.js'
 import { settled } from '../support/settled.js'
@@ -130,10 +130,10 @@ test('a guest enters a wrong code, then the right one, and pays 43.12', async ()
   await addProducts(page)
 
   await page.goto('/cart')
-  await main.getByLabel('Discount code').fill('SAVE20')
+  await typeCode(page, 'SAVE20')
   await main.getByRole('button', { name: 'Apply' }).click()
   await main.getByText('This code is not valid. Check the spelling.').waitFor()
-  await main.getByLabel('Discount code').fill('save10')
+  await typeCode(page, 'save10')
   await main.getByRole('button', { name: 'Apply' }).click()
   await shows(main, 'SAVE10', '€4.25')
   await assertAccessible(page)
@@ -215,7 +215,7 @@ test('a code that makes the total 0.00 replaces the chosen card with no payment'
   await page.getByRole('radio', { name: 'Berlin store' }).click()
   await page.getByRole('radio', { name: 'Visa ending in 4242' }).click()
   await page.getByRole('button', { name: 'Pay now · €29.97' }).waitFor()
-  await page.getByRole('textbox', { name: 'Discount code' }).fill('GIFT')
+  await typeCode(page, 'GIFT')
   await page.getByRole('button', { name: 'Apply' }).click()
   await page.getByRole('button', { name: 'Place order · €0.00' }).click()
   await heading(page, 'Order confirmed')
