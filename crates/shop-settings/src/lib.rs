@@ -33,8 +33,8 @@ pub use reminders::{ReminderChanges, ReminderSettings};
 pub use reviews::{ReviewChanges, ReviewInvitees, ReviewSettings};
 pub use shop::{BankTransfer, CashOnDelivery, Home, InvoiceSettings, InvoiceTiming, ReturnSettings, Seller, Shop};
 pub use storefront::{
-    ButtonStyle, CardStyle, CornerStyle, FontPair, HeaderStyle, PasswordPage, PasswordPageChanges, Theme, ThemeChanges,
-    ThemeSpacing,
+    ButtonStyle, CardStyle, CornerStyle, FontPair, HeaderStyle, HeroWidth, ListLayout, PasswordPage,
+    PasswordPageChanges, ProductLayout, Theme, ThemeChanges, ThemeSpacing,
 };
 pub use tracking::{TrackingChanges, TrackingSettings};
 pub use vat_id::VatId;

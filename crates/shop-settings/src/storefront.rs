@@ -102,6 +102,51 @@ pub enum CardStyle {
     Arched,
 }
 
+/// The width of a hero.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum HeroWidth {
+    /// Within the page's margins.
+    #[default]
+    Inset,
+    /// From edge to edge.
+    Full,
+}
+
+/// The layout of category pages and search results.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum ListLayout {
+    /// Filters beside the products.
+    #[default]
+    Sidebar,
+    /// A centred title above large images, with the filters behind a button.
+    Gallery,
+    /// The title and the filters on tinted panels.
+    Banner,
+    /// More products in a row, with the filters after them.
+    Dense,
+    /// The title on a band in the accent colour, with the filters behind a button.
+    Cover,
+}
+
+/// The layout of product pages.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]
+#[serde(rename_all = "snake_case")]
+pub enum ProductLayout {
+    /// A square image beside the text.
+    #[default]
+    Standard,
+    /// A tall image beside a narrow, centred column.
+    Portrait,
+    /// The price and the buttons on a panel.
+    Panel,
+    /// An image that reaches the screen's edge.
+    Wide,
+    /// The text first, and an arched image on a tinted band.
+    Arched,
+}
+
 /// The storefront's appearance.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
 #[serde(default)]
@@ -138,6 +183,15 @@ pub struct Theme {
     /// The look of products in lists.
     #[serde(skip_serializing_if = "is_default")]
     pub cards: CardStyle,
+    /// The width of heroes.
+    #[serde(skip_serializing_if = "is_default")]
+    pub hero: HeroWidth,
+    /// The layout of category pages and search results.
+    #[serde(skip_serializing_if = "is_default")]
+    pub list_layout: ListLayout,
+    /// The layout of product pages.
+    #[serde(skip_serializing_if = "is_default")]
+    pub product_layout: ProductLayout,
     /// The path of an uploaded font for headings.
     #[serde(skip_serializing_if = "is_default")]
     pub heading_font_url: Option<String>,
@@ -164,6 +218,9 @@ impl Default for Theme {
             header: HeaderStyle::default(),
             buttons: ButtonStyle::default(),
             cards: CardStyle::default(),
+            hero: HeroWidth::default(),
+            list_layout: ListLayout::default(),
+            product_layout: ProductLayout::default(),
             heading_font_url: None,
             text_font_url: None,
             bold_font_url: None,
@@ -232,6 +289,18 @@ pub struct ThemeChanges {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub cards: Option<CardStyle>,
+    /// The width of heroes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub hero: Option<HeroWidth>,
+    /// The layout of category pages and search results.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub list_layout: Option<ListLayout>,
+    /// The layout of product pages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub product_layout: Option<ProductLayout>,
     /// The font of headings: the path of an uploaded font.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(length(chars, max = 100), custom(rules::font_url)))]

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use database::Database;
 pub use pages::check_terms;
 use products_client::ProductsApi;
-pub use settings::{ShopSettings, StoredSettings, stored_settings};
+pub use settings::{ShopSettings, StoredSettings, seed_theme, stored_settings};
 use shop_settings::CurrentShop;
 pub use translations::PricingTexts;
 pub use translations::shipping::MethodTexts;

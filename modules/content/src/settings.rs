@@ -49,6 +49,22 @@ pub async fn stored_settings(database: &Database) -> Result<StoredSettings, Erro
     repository::read(&database.read().await?).await
 }
 
+/// Gives the demo its theme, the console's Grove, unless a setting has ever been changed.
+pub async fn seed_theme(database: &Database) -> Result<(), Error> {
+    let changes: ShopChanges = json::from_slice(include_bytes!("settings/demo_theme.json")).map_err(Error::internal)?;
+    database
+        .write(move |tx| {
+            Box::pin(async move {
+                let stored = repository::lock(tx).await?;
+                if stored.revision > 0 {
+                    return Ok(());
+                }
+                repository::save(tx, &stored.changed(changes, &Shop::default())?).await
+            })
+        })
+        .await
+}
+
 /// Applies a change of the translations to this process's settings, unless they lack another change too.
 pub(crate) async fn refresh_translations(database: &Database, current: &CurrentShop) -> Result<(), Error> {
     let (stored, known) = (stored_settings(database).await?, current.get());

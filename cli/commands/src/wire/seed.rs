@@ -8,17 +8,20 @@ use super::operators::open_catalogue;
 use super::settings::Settings;
 use crate::service_name::ServiceName;
 
-/// Loads the demo catalogue into an empty shop. In a demo shop it also creates and returns the demo logins, whose
-/// passwords are public. Existing data is left unchanged. Does nothing and returns `None` if [`is_past_demo`].
+/// Loads the demo catalogue into an empty shop. In a demo shop it also sets a theme, and creates and returns the demo
+/// logins, whose passwords are public. Existing data is left unchanged. Does nothing and returns `None` if [`is_past_demo`].
 pub async fn seed(settings: &Settings) -> Result<Option<Vec<users::DemoLogin>>, Error> {
     // A deployment may give this command only the database login of products.
     if settings.database_url(ServiceName::Users).is_ok() && is_past_demo(settings).await? {
         return Ok(None);
     }
     let products = open_catalogue(settings).await?;
-    products::seed(&products).await?;
+    let added = products::seed(&products).await?;
     if !settings.is_demo()? {
         return Ok(Some(Vec::new()));
+    }
+    if added.products > 0 && settings.database_url(ServiceName::Cart).is_ok() {
+        content::seed_theme(&open_database(settings, ServiceName::Cart).await?).await?;
     }
     open_users(settings).await?.seed().await?;
     shown_logins(settings).map(Some)

@@ -2,6 +2,7 @@
 import { useElementVisibility } from '@vueuse/core'
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useCart } from '@/cart/useCart'
+import { prefetchCheckout } from '@/checkout/prefetch'
 import { market } from '@/shop/market'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import MoneyText from '@/ui/MoneyText.vue'
@@ -47,6 +48,7 @@ async function add() {
   added.value = 0
   const metadata = await personal.value?.validate()
   if (props.inputs.length > 0 && !metadata) return
+  prefetchCheckout()
   const left = await addAll([{ productId: id, quantity: quantity.value, metadata }])
   if (left.length === 0 && id === props.variant.id) added.value = quantity.value
 }
@@ -61,6 +63,7 @@ async function add() {
         type="submit"
         size="xl"
         class="grow"
+        data-tap="add"
         :loading="isAdding"
         :disabled="!isForSale"
         icon="i-lucide-shopping-basket"
@@ -81,7 +84,7 @@ async function add() {
 
     <div
       v-if="!isInView && isForSale"
-      class="fixed inset-x-0 bottom-0 z-20 flex items-center gap-4 border-t border-default bg-default px-5 py-3 md:hidden"
+      class="buy-bar fixed inset-x-0 bottom-0 z-20 flex items-center gap-4 border-t border-default bg-default px-5 py-3 md:hidden"
     >
       <p class="min-w-0 grow">
         <span :lang="catalogLanguage" class="block truncate text-sm text-muted">

@@ -11,7 +11,11 @@ const isTranslated = computed(() => props.text && departmentText(props.text) !==
 </script>
 
 <template>
-  <div v-if="text || html" :lang="departmentLang(text)" class="mt-3 max-w-[56ch] wrap-anywhere text-muted md:text-lg">
+  <div
+    v-if="text || html"
+    :lang="departmentLang(text)"
+    class="list-text mt-3 max-w-[56ch] wrap-anywhere text-muted md:text-lg"
+  >
     <RichText v-if="html && !isTranslated" :html="html" />
     <p v-else class="whitespace-pre-line">{{ departmentText(text) }}</p>
   </div>

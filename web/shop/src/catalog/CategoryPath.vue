@@ -10,7 +10,7 @@ const { departmentText, departmentLang } = useDepartmentText()
 </script>
 
 <template>
-  <nav :aria-label="$t('catalog.product.path')" class="text-sm text-muted [overflow-wrap:anywhere]">
+  <nav :aria-label="$t('catalog.product.path')" class="category-path text-sm text-muted [overflow-wrap:anywhere]">
     <ol class="flex flex-wrap">
       <li>
         <RouterLink

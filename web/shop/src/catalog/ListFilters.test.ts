@@ -1,10 +1,10 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { createI18n } from 'vue-i18n'
-import CategoryTree from './CategoryTree.vue'
 import texts from './i18n/en.json'
 import ListFilters from './ListFilters.vue'
 import { readListState } from './listState'
+import SubcategoryLinks from './SubcategoryLinks.vue'
 import type { Facets } from './useCatalog'
 
 const i18n = createI18n({ legacy: false, locale: 'en', messages: { en: texts } as never })
@@ -28,30 +28,19 @@ function shown(isExact: boolean) {
   const props = { state: readListState({}), facets }
   const global = { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } }
   const page = mount(ListFilters, { props, global })
-  const tree = mount(CategoryTree, { props: { ...props, categories: [tea, coffee], awaiting: false }, global })
+  const tree = mount(SubcategoryLinks, { props: { ...props, categories: [tea, coffee, { ...tea, id: 'c3', parentId: tea.id }] }, global })
   const departments = tree.findAll('nav li').map((department) => department.text())
   return { departments, stock: page.get('label:has([type=checkbox])').text(), price: page.get('legend').text() }
 }
 
-it('shows the number of results for each filter value', () => {
+it('shows the number of results for each filter value, and no category without any', () => {
   expect(shown(true)).toEqual({
-    departments: ['All categories', 'Tea7', 'Coffee0'],
+    departments: ['Tea'],
     stock: 'In stock only (5)',
     price: 'Price in CHF',
   })
 })
 
-it('on a phone, cuts a long top level to the menu’s categories and links to the rest', () => {
-  const categories = Array.from({ length: 20 }, (_, n) => ({ id: `c${n}`, name: `C${n}`, slug: `c${n}`, parentId: null }))
-  const onPhone = (menu: string[]) =>
-    mount(CategoryTree, { props: { state: readListState({}), categories, awaiting: false, menu }, global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
-      .findAll('li')
-      .filter((row) => !row.classes('max-lg:hidden'))
-      .map((row) => row.text())
-  expect(onPhone(['/collections/c3', '/collections/c17'])).toEqual(['All categories', 'C3', 'C17', 'Show more'])
-  expect(onPhone([])).toHaveLength(12)
-})
-
 it('shows no numbers if there are too many results to count', () => {
-  expect(shown(false)).toMatchObject({ departments: ['All categories', 'Tea', 'Coffee'], stock: 'In stock only' })
+  expect(shown(false)).toMatchObject({ departments: ['Tea', 'Coffee'], stock: 'In stock only' })
 })

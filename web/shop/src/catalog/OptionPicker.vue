@@ -92,7 +92,7 @@ function choose(name: string, value: string) {
               class="font-normal text-muted"
             >: {{ label(option.name, option.chosen ?? '') }}</span>
           </legend>
-          <div class="flex flex-wrap gap-2">
+          <div class="option-values flex flex-wrap gap-2">
             <label
               v-for="{ value, availability } in option.values"
               :key="value"
@@ -115,6 +115,7 @@ function choose(name: string, value: string) {
               <input
                 type="radio"
                 :name="`${id}-${index}`"
+                :data-tap="`${index} ${value}`"
                 :checked="value === option.chosen"
                 class="absolute inset-0 z-1 size-full cursor-pointer opacity-0"
                 @change="choose(option.name, value)"

@@ -3,7 +3,6 @@ import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import PlainButton from '@/ui/PlainButton.vue'
 import ProductImage from '@/ui/ProductImage.vue'
-import { useTurn } from '@/ui/turns'
 
 /** A product's images: large in a strip to swipe, and as thumbnails. Arrow keys turn the page, and a click zooms. */
 const props = defineProps<{
@@ -17,8 +16,6 @@ const props = defineProps<{
 const ImageZoom = defineAsyncComponent(() => import('./ImageZoom.vue'))
 
 const { t } = useI18n()
-/** The buttons and the other images wait for the first image. */
-const isDue = useTurn()
 const isZoomed = ref(false)
 
 const all = computed(() =>
@@ -44,10 +41,10 @@ function turn(by: number) {
 // The row is one stop of the Tab key, however long it is: the focus and the scroll position follow the current image.
 const row = useTemplateRef('row')
 watch(
-  [at, isDue, row],
+  [at, row],
   () => {
     const current = row.value?.querySelector<HTMLElement>('[aria-current=true]')
-    if (!row.value || !current || !isDue.value) return
+    if (!row.value || !current) return
     if (row.value.contains(document.activeElement)) current.focus({ preventScroll: true })
     row.value.scrollLeft = current.offsetLeft - (row.value.clientWidth - current.offsetWidth) / 2
   },
@@ -74,18 +71,25 @@ function scrolled() {
 
 <template>
   <section
+    class="product-gallery"
     :aria-label="$t('catalog.product.pictures')"
     @keydown.left.exact.prevent="turn(-1)"
     @keydown.right.exact.prevent="turn(1)"
   >
-    <ProductImage v-if="all.length === 0" :alt="$t('catalog.product.noPicture')" class="w-full rounded-md" />
-    <div v-else class="relative">
+    <div v-if="all.length === 0" class="gallery-main">
+      <div class="gallery-strip flex overflow-x-auto rounded-md">
+        <div class="aspect-square w-full shrink-0">
+          <ProductImage :alt="$t('catalog.product.noPicture')" class="w-full rounded-md" />
+        </div>
+      </div>
+    </div>
+    <div v-else class="gallery-main relative">
       <div
         ref="strip"
         tabindex="0"
         role="group"
         :aria-label="name"
-        class="flex cursor-zoom-in snap-x snap-mandatory overflow-x-auto overscroll-x-contain rounded-md [scrollbar-width:none]"
+        class="gallery-strip flex cursor-zoom-in snap-x snap-mandatory overflow-x-auto overscroll-x-contain rounded-md [scrollbar-width:none]"
         @scroll.passive="scrolled"
         @click="isZoomed = true"
       >
@@ -96,7 +100,7 @@ function scrolled() {
           :aria-hidden="index !== at"
         >
           <ProductImage
-            v-if="Math.abs(index - at) <= (isDue ? 1 : 0)"
+            v-if="Math.abs(index - at) <= 1"
             :src="image"
             :alt="altOf(index)"
             :eager="index === at"
@@ -105,38 +109,36 @@ function scrolled() {
           />
         </div>
       </div>
-      <template v-if="isDue">
+      <PlainButton
+        variant="soft"
+        size="lg"
+        icon="i-lucide-zoom-in"
+        class="absolute top-3 right-3"
+        :aria-label="$t('catalog.product.zoom')"
+        @click="isZoomed = true"
+      />
+      <div v-if="hasSeveral" class="absolute right-3 bottom-3 flex items-center rounded-md bg-elevated">
         <PlainButton
           variant="soft"
           size="lg"
-          icon="i-lucide-zoom-in"
-          class="absolute top-3 right-3"
-          :aria-label="$t('catalog.product.zoom')"
-          @click="isZoomed = true"
+          icon="i-lucide-arrow-left"
+          :aria-label="$t('catalog.product.previous')"
+          @click="turn(-1)"
         />
-        <div v-if="hasSeveral" class="absolute right-3 bottom-3 flex items-center rounded-md bg-elevated">
-          <PlainButton
-            variant="soft"
-            size="lg"
-            icon="i-lucide-arrow-left"
-            :aria-label="$t('catalog.product.previous')"
-            @click="turn(-1)"
-          />
-          <span aria-hidden="true" class="figures px-1 text-sm text-toned">{{ at + 1 }} / {{ all.length }}</span>
-          <PlainButton
-            variant="soft"
-            size="lg"
-            icon="i-lucide-arrow-right"
-            :aria-label="$t('catalog.product.next')"
-            @click="turn(1)"
-          />
-        </div>
-      </template>
+        <span aria-hidden="true" class="figures px-1 text-sm text-toned">{{ at + 1 }} / {{ all.length }}</span>
+        <PlainButton
+          variant="soft"
+          size="lg"
+          icon="i-lucide-arrow-right"
+          :aria-label="$t('catalog.product.next')"
+          @click="turn(1)"
+        />
+      </div>
     </div>
     <ul
       v-if="hasSeveral"
       ref="row"
-      class="relative -mx-1.5 mt-1.5 flex gap-2 overflow-x-auto p-1.5 [scrollbar-width:thin]"
+      class="gallery-thumbs relative -mx-1.5 mt-1.5 flex gap-2 overflow-x-auto p-1.5 [scrollbar-width:thin]"
     >
       <li v-for="(image, index) in all" :key="index" class="shrink-0">
         <button
@@ -148,7 +150,7 @@ function scrolled() {
           :aria-current="index === at"
           @click="at = index"
         >
-          <ProductImage v-if="isDue" :src="image" class="size-full" />
+          <ProductImage :src="image" class="size-full" />
         </button>
       </li>
     </ul>

@@ -11,13 +11,11 @@ import { stockLevel } from './stockLevel'
 import UnitPrice from './UnitPrice.vue'
 import type { ProductSummary } from './useCatalog'
 import { useCatalogLanguage } from './useCatalogLanguage'
-import { useDepartmentText } from './useDepartmentText'
 
 /** A product with all its variants, in a list. The whole card is one link. */
 const props = defineProps<{ product: ProductSummary; eager?: boolean }>()
 const { money } = useFormat()
 const catalogLanguage = useCatalogLanguage()
-const { departmentText, departmentLang } = useDepartmentText()
 
 const isSoldOut = computed(() => !(props.product.group ?? props.product).inStock)
 /** The stock and the unit price of one variant say nothing about the others. */
@@ -40,9 +38,6 @@ const isSingle = computed(() => (props.product.group?.variantCount ?? 1) === 1)
         {{ product.group?.name }}
       </RouterLink>
     </h3>
-    <p :lang="departmentLang(product.category?.name)" class="truncate text-sm text-muted">
-      {{ departmentText(product.category?.name) }}
-    </p>
     <p v-if="product.group?.rating?.average" class="pointer-events-none min-h-6">
       <StarRating :value="product.group.rating.average" :count="product.group.rating.count" />
     </p>

@@ -17,7 +17,6 @@ import CategoryDescription from './CategoryDescription.vue'
 import { categoryLink } from './categoryLink'
 import CategoryPath from './CategoryPath.vue'
 import { pathTo } from './categoryTree'
-import CategoryTree from './CategoryTree.vue'
 import ListFilters from './ListFilters.vue'
 import { sortsOf } from './listState'
 import type { Sort } from './listState'
@@ -25,7 +24,8 @@ import { useNamedDepartments } from './namedDepartments'
 import PriceNote from './PriceNote.vue'
 import ProductGrid from './ProductGrid.vue'
 import { FIRST_ROW, isWide } from './screen'
-import { useCategories, useCategory, useMenuUrls, useProducts } from './useCatalog'
+import SubcategoryLinks from './SubcategoryLinks.vue'
+import { useCategories, useCategory, useProducts } from './useCatalog'
 import { useDepartmentText } from './useDepartmentText'
 import { useListState } from './useListState'
 
@@ -42,7 +42,6 @@ const { state, change, pageAt, isRedirecting, variables } = useListState(() => p
 })
 const details = useCategory(() => state.value.category)
 const { products, next, facets, total, isTotalExact, error, fetching, retry } = useProducts(variables, isRedirecting)
-const menu = useMenuUrls()
 const { above, below, isUnsettled } = useSectionsAround('category', () => props.slug)
 const { number } = useFormat()
 const { departmentText, departmentLang } = useDepartmentText()
@@ -74,15 +73,15 @@ usePageTitle(() => title.value)
 </script>
 
 <template>
-  <SectionList v-if="details !== null" :sections="above" place="above" titled />
+  <SectionList v-if="details !== null" :sections="above" titled />
   <NotFoundPage v-if="details === null" />
   <div
     v-else
-    class="page"
+    class="list-page page"
     :class="[state.category ? 'pt-4 md:pt-8' : 'pt-8 md:pt-14', { 'opacity-0': isUnsettled }]"
     data-section
   >
-    <div class="flex gap-x-12 gap-y-5 max-md:flex-col md:items-center">
+    <div class="list-head flex gap-x-12 gap-y-5 max-md:flex-col md:items-center">
       <div class="min-w-0 grow">
         <CategoryPath v-if="state.category" :path="isDepartment ? path.slice(0, -1) : path" class="mb-1" />
         <h1
@@ -117,16 +116,10 @@ usePageTitle(() => title.value)
         {{ found.label }}
       </RouterLink>
     </p>
+    <SubcategoryLinks v-if="facets" :state="state" :categories="categories" :facets="facets" />
 
-    <div class="mt-6 grid grid-cols-1 gap-4 lg:mt-10 lg:grid-cols-[14rem_minmax(0,1fr)] lg:gap-12">
-      <div class="lg:space-y-7">
-        <CategoryTree
-          :state="state"
-          :categories="categories"
-          :menu="menu"
-          :awaiting="awaitingCategories"
-          :facets="facets"
-        />
+    <div class="list-body mt-5 grid grid-cols-1 gap-x-12 lg:mt-8 lg:grid-cols-[14rem_minmax(0,1fr)]">
+      <div class="list-filters max-lg:hidden">
         <ListFilters
           v-if="isWide && !isFiltering"
           :state="state"
@@ -139,23 +132,24 @@ usePageTitle(() => title.value)
       <div>
         <p class="sr-only" role="status">{{ fetching ? $t('catalog.list.loading') : '' }}</p>
         <!-- Always rendered, so that the content below does not shift when the count loads. -->
-        <div class="mb-1 flex flex-wrap items-center gap-3 sm:mb-3">
+        <div class="list-tools mb-4 flex items-center gap-3">
           <PlainButton
             variant="outline"
             size="lg"
             icon="i-lucide-sliders-horizontal"
-            class="lg:hidden"
+            class="filter-button lg:hidden"
+            data-tap="filters"
             aria-haspopup="dialog"
             @click="isFiltering = true"
           >
             {{ $t('catalog.list.filters') }}
           </PlainButton>
-          <p class="min-h-5 text-muted max-sm:order-last max-sm:w-full max-sm:text-sm">{{ total ? totalText : '' }}</p>
+          <p class="min-h-5 min-w-0 truncate text-sm text-muted">{{ total ? totalText : '' }}</p>
           <SelectField
             :model-value="state.sort"
             :label="$t('catalog.list.sort')"
             :options="sorts"
-            class="ml-auto shrink-0"
+            class="ml-auto max-w-[42%] shrink-0"
             label-hidden
             large
             @update:model-value="change({ sort: $event as Sort })"
@@ -172,12 +166,12 @@ usePageTitle(() => title.value)
         </div>
         <template v-else>
           <h2 class="sr-only">{{ $t('catalog.list.products') }}</h2>
-          <PriceNote :net="!!products[0]?.netPrice" :currency-code="facets?.currencyCode" class="mb-4" />
           <ProductGrid :products="products" :waiting="fetching" :eager="FIRST_ROW" />
+          <PriceNote :net="!!products[0]?.netPrice" :currency-code="facets?.currencyCode" class="mt-8" />
         </template>
 
         <PageTurns
-          class="mt-16 border-t border-default pt-6"
+          class="mt-6 border-t border-default pt-6"
           :after="state.after"
           :next="next"
           :page-at="pageAt"
@@ -200,6 +194,6 @@ usePageTitle(() => title.value)
     </ModalPanel>
   </div>
   <div v-if="details && facets && below.length > 0" class="mt-10">
-    <SectionList :sections="below" place="below" titled />
+    <SectionList :sections="below" titled />
   </div>
 </template>

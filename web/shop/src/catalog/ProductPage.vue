@@ -9,7 +9,6 @@ import { ProductReviews, StarRating } from '@/reviews/parts'
 import SectionList from '@/sections/SectionList.vue'
 import { useSectionsAround } from '@/sections/useSectionsAround'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import LaterPart from '@/ui/LaterPart.vue'
 import PlainButton from '@/ui/PlainButton.vue'
 import RichText from '@/ui/RichText.vue'
 import { useFormat } from '@/ui/useFormat'
@@ -46,16 +45,15 @@ const StockRequest = defineAsyncComponent(() =>
 const PriceTiers = defineAsyncComponent(() => import('@/markets/PriceTiers.vue'))
 
 const { t } = useI18n()
-const { product, variants, variant, details, choose, isGone, error, waiting, retry } = useProduct(() => props.slug)
+const { product, variants, variant, details, awaitsDetails, choose, isGone, error, waiting, retry } = useProduct(
+  () => props.slug,
+)
 const { above, below, isUnsettled } = useSectionsAround('product', () => props.slug)
 const { categories } = useCategories()
 const catalogLanguage = useCatalogLanguage()
 const { money, formatDate } = useFormat()
 const offers = useOffers(product)
 const offer = computed(() => offers.value.find(({ productId }) => productId === variant.value?.id))
-
-/** The gallery is square, and narrow enough to fit a low screen together with its thumbnails. */
-const COLUMNS = 'grid grid-cols-1 items-start gap-8 md:grid-cols-[min(56%,max(28rem,100dvh-19rem))_1fr] lg:gap-x-14'
 
 const SAFETY_FIELDS = ['manufacturer', 'safetyInformation'] as const
 
@@ -82,12 +80,12 @@ useStructuredData(
 </script>
 
 <template>
-  <SectionList v-if="!isGone" :sections="above" place="above" titled />
-  <div class="page pt-5 md:pt-6" :class="{ 'opacity-0': isUnsettled }" data-section>
+  <SectionList v-if="!isGone" :sections="above" titled />
+  <div class="product-page page pt-5 md:pt-6" :class="{ 'opacity-0': isUnsettled }" data-section>
     <template v-if="product && variant">
       <CategoryPath :path="pathTo(categories, variant.category?.id)" class="mb-4" />
 
-      <article :key="product.id" :class="COLUMNS">
+      <article :key="product.id" class="product-columns" :aria-busy="awaitsDetails">
         <PictureGallery
           :images="product.images"
           :featured="variant.imageUrl"
@@ -95,7 +93,7 @@ useStructuredData(
           :alts="product.imageAlts"
           class="min-w-0 md:sticky md:top-24"
         />
-        <div class="min-w-0">
+        <div class="product-info min-w-0">
           <RouterLink
             v-if="variant.brand"
             :to="{ name: 'products', query: { brand: variant.brand } }"
@@ -119,7 +117,7 @@ useStructuredData(
             <p v-if="variant.netPrice" class="mt-4 -mb-3 text-heading">
               {{ $t('catalog.price.net', { price: money(variant.netPrice) }) }}
             </p>
-            <p class="mt-4 flex flex-wrap items-baseline gap-x-4">
+            <p class="product-price mt-4 flex flex-wrap items-baseline gap-x-4">
               <SalePrice
                 :price="variant.price"
                 :compare-at-price="variant.compareAtPrice"
@@ -159,7 +157,7 @@ useStructuredData(
                 })
               }}
             </p>
-            <p v-if="variant.download" class="mt-1 flex items-center gap-2 text-toned">
+            <p v-if="variant.download" class="stock-note mt-1 flex items-center gap-2 text-toned">
               <UIcon name="i-lucide-download" class="size-4 shrink-0" />
               {{ $t(variant.requiresShipping ? 'catalog.product.withDownload' : 'catalog.product.download') }}
             </p>
@@ -194,7 +192,10 @@ useStructuredData(
             :variant="variant"
             :tiers="details.priceTiers"
           />
-          <div :lang="catalogLanguage" class="mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]">
+          <div
+            :lang="catalogLanguage"
+            class="product-text mt-4 max-w-prose space-y-4 text-toned [overflow-wrap:anywhere]"
+          >
             <RichText v-if="product.descriptionHtml" :html="product.descriptionHtml" />
             <template v-else>
               <p v-for="(paragraph, index) in paragraphs" :key="index" class="whitespace-pre-line">{{ paragraph }}</p>
@@ -227,12 +228,13 @@ useStructuredData(
         :average="product.rating.average"
         :count="product.rating.count"
       />
-      <LaterPart v-if="details && details.related.length > 0">
-        <section class="mt-20 border-t border-default pt-12 md:mt-28 md:pt-16">
-          <h2 class="mb-8 text-heading font-semibold text-highlighted">{{ $t('catalog.product.related') }}</h2>
-          <ProductGrid :products="details.related" />
-        </section>
-      </LaterPart>
+      <section
+        v-if="details && details.related.length > 0"
+        class="mt-20 border-t border-default pt-12 md:mt-28 md:pt-16"
+      >
+        <h2 class="mb-8 text-heading font-semibold text-highlighted">{{ $t('catalog.product.related') }}</h2>
+        <ProductGrid :products="details.related" />
+      </section>
     </template>
 
     <FaultNotice v-else-if="error" :fault="error" class="my-16" @retry="retry" />
@@ -243,7 +245,7 @@ useStructuredData(
       <PlainButton :to="{ name: 'products' }" size="lg" class="mt-8">{{ $t('catalog.shopAll') }}</PlainButton>
     </div>
 
-    <div v-else class="pt-11" :class="COLUMNS" :aria-busy="waiting">
+    <div v-else class="product-columns pt-11" :aria-busy="waiting">
       <p class="sr-only" role="status">{{ $t('catalog.product.loading') }}</p>
       <div class="skeleton aspect-square w-full" />
       <div class="space-y-5">
@@ -254,5 +256,5 @@ useStructuredData(
       </div>
     </div>
   </div>
-  <div v-if="variant && below.length > 0" class="mt-10"><SectionList :sections="below" place="below" titled /></div>
+  <div v-if="variant && below.length > 0" class="mt-10"><SectionList :sections="below" titled /></div>
 </template>

@@ -9,7 +9,7 @@ const level = computed(() => stockLevel(props.stock))
 </script>
 
 <template>
-  <p class="flex items-center gap-2">
+  <p class="stock-note flex items-center gap-2">
     <UIcon v-if="level === 'plenty'" name="i-lucide-check" class="size-4 shrink-0 text-success" />
     <UIcon v-else-if="level === 'out'" name="i-lucide-ban" class="size-4 shrink-0 text-muted" />
     <UIcon

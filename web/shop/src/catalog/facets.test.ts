@@ -34,6 +34,11 @@ it('leaves out a facet that cannot narrow the list, unless it is active', () => 
   expect(keys({ 'option.Size': 'L' })).toEqual(['option.Size', 'tag'])
 })
 
+it('leaves out a tag that every result has', () => {
+  const tags = [{ value: 'bike', label: '', count: 11 }, { value: 'red', label: '', count: 4 }]
+  expect(facetsOf(readListState({}), { ...counts, options: [], tags }, 11)[0]?.values.map(({ value }) => value)).toEqual(['red'])
+})
+
 it('sorts sizes and numbers as people do', () => {
   expect(['XL', '10 cm', 'Small', '9 cm', 'M'].sort(compareValues)).toEqual(['Small', 'M', 'XL', '9 cm', '10 cm'])
 })

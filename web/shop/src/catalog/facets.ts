@@ -30,14 +30,15 @@ function shownTags(counted: Facet['values'] = []): Facet['values'] {
   return [...counted.filter(({ value }) => isShownTag(value)), ...rare.map((value) => ({ value, count: 0 }))]
 }
 
-/** The facets that have something to clear, or a value that narrows the `total` results. */
+/** The facets that have something to clear, or a value that narrows the `total` results. A tag of every result is left out. */
 export function facetsOf(state: ListState, counts?: Pick<Facets, 'options' | 'fields' | 'brands' | 'tags'>, total = Infinity): Facet[] {
   const fields = counts?.fields.map((field) => ({ ...field, values: field.values.map((one) => ({ ...one, label: formatted(field.type, one.label) })) }))
+  const tags = shownTags(counts?.tags).filter(({ count }) => count < total || state.tags.length > 0)
   return [
     facet('brand', { message: 'catalog.list.brand' }, state.brands, counts?.brands, (brands) => ({ brands })),
     ...namedFacets(state, 'option', counts?.options),
     ...namedFacets(state, 'field', fields),
-    facet('tag', { message: 'catalog.list.tag' }, state.tags, shownTags(counts?.tags), (tags) => ({ tags })),
+    facet('tag', { message: 'catalog.list.tag' }, state.tags, tags, (tags) => ({ tags })),
   ].filter(({ key, values, chosen }) => chosen.length > 0 || (!isAmong(shop.value.filters.hidden, key) && values.some(({ count }) => count < total)))
 }
 

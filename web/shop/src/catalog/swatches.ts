@@ -1,5 +1,5 @@
 /** Common colours by their English and German names. CSS's own are too garish for products. */
-const COLOURS = Object.entries({
+export const COLOURS = Object.entries({
   '#1a1a1a': 'black schwarz',
   '#ffffff': 'white weiß weiss',
   '#8c8f91': 'grey gray grau',

@@ -2,7 +2,6 @@ import { useQuery } from '@urql/vue'
 import { refDebounced } from '@vueuse/core'
 import { computed, toValue } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
-import { MenusQuery } from '@/app/shell/documents'
 import type { ResultOf, VariablesOf } from '@/graphql/tada'
 import { usePagedList } from '@/graphql/usePagedList'
 import { CategoriesQuery, CategoryCoversQuery, CategoryQuery, ProductsQuery, SuggestionsQuery } from './documents'
@@ -81,10 +80,4 @@ export function useSuggestions(text: MaybeRefOrGetter<string>) {
     pause: computed(() => !isLongEnough.value),
   })
   return { suggestions: computed(() => (isLongEnough.value ? (data.value?.suggestions ?? []) : [])), fetching }
-}
-
-/** The URLs in the main menu, from the header's request. */
-export function useMenuUrls() {
-  const { data } = useQuery({ query: MenusQuery, requestPolicy: 'cache-first' })
-  return computed(() => data.value?.main.items.flatMap((item) => [item, ...item.items]).map(({ url }) => url) ?? [])
 }

@@ -4,7 +4,6 @@ import { browserLanguages } from '@/app/i18n/preferred'
 import { graphql } from '@/graphql/tada'
 import { market } from '@/shop/market'
 import { useShop } from '@/shop/useShop'
-import { useTurn } from '@/ui/turns'
 import { shoppersTermsOf } from './priceTerms'
 
 // The checkout's query for the zones would add all its documents to the first visit.
@@ -22,9 +21,7 @@ const PriceTermsQuery = graphql(`
 
 /** Whether prices in a currency include tax and shipping; undefined until the shipping zones are loaded. */
 export function usePriceTerms(currencyCode: () => string) {
-  // Asked after the first images are painted, so that it does not delay them.
-  const isDue = useTurn()
-  const { data } = useQuery({ query: PriceTermsQuery, pause: computed(() => !isDue.value) })
+  const { data } = useQuery({ query: PriceTermsQuery })
   const { shop } = useShop()
   const likely = () => [/-([A-Z]{2})\b/.exec(browserLanguages[0] ?? '')?.[1], shop.value.seller.countryCode]
   return computed(() => data.value && shoppersTermsOf(data.value.destinations, currencyCode(), market.value.countryCode, likely()))

@@ -3,7 +3,6 @@ import { computed, toValue, watch } from 'vue'
 import type { MaybeRefOrGetter } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { ResultOf } from '@/graphql/tada'
-import { useTurn } from '@/ui/turns'
 import { VariantDetailsQuery } from './details/documents'
 import { ProductQuery, ProductSlugQuery } from './documents'
 import { chosenVariant, isId, variantLink } from './productLink'
@@ -59,12 +58,10 @@ export function useProduct(slug: MaybeRefOrGetter<string>) {
   const variants = computed(() => offeredVariants(product.value?.variants ?? []))
   const variant = computed(() => chosenVariant(variants.value, route.query.variant))
 
-  // Asked after the first image is painted, so that it does not delay it.
-  const isDue = useTurn()
-  const { data: details } = useQuery({
+  const { data: details, fetching: isLoadingDetails } = useQuery({
     query: VariantDetailsQuery,
     variables: computed(() => ({ id: variant.value?.id ?? '' })),
-    pause: computed(() => !variant.value || !isDue.value),
+    pause: computed(() => !variant.value),
   })
 
   return {
@@ -73,6 +70,7 @@ export function useProduct(slug: MaybeRefOrGetter<string>) {
     variant,
     /** Those of the previous variant stay until the next have arrived. */
     details: computed(() => (details.value?.product?.groupId === product.value?.id ? details.value?.product : undefined)),
+    awaitsDetails: computed(() => isLoadingDetails.value && !details.value),
     /** Adds nothing to the history: Back leaves the product. */
     choose: ({ id }: Variant) => router.replace({ query: { ...route.query, variant: id } }),
     isGone: computed(() => !waiting.value && data.value !== undefined && !variant.value),

@@ -18,7 +18,7 @@ const LONG_HEADING = 40
 /** On an image the text has its own background, which keeps it readable whatever the image. */
 const LAYOUTS = {
   banner: {
-    frame: 'pt-5 md:pt-8',
+    frame: 'hero-banner pt-5 md:pt-8',
     text: 'relative md:col-start-1 md:row-start-1 md:m-12 md:max-w-md md:self-end md:rounded-md md:bg-default md:p-10',
   },
   products: { frame: 'hero-products pt-10 md:grid-cols-2 md:items-center md:pt-14', text: '' },
@@ -51,7 +51,10 @@ const layout = computed(
         class="absolute size-full rounded-md object-cover!"
       />
     </div>
-    <div :class="[layout.text, section.mirrored && (section.imageUrl ? 'md:justify-self-end' : 'md:order-last')]">
+    <div
+      class="hero-text"
+      :class="[layout.text, section.mirrored && (section.imageUrl ? 'md:justify-self-end' : 'md:order-last')]"
+    >
       <component
         :is="leading ? 'h1' : 'h2'"
         :lang="catalogLanguage"

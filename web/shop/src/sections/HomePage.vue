@@ -3,7 +3,6 @@ import { computed } from 'vue'
 import { usePageDescription } from '@/app/usePageDescription'
 import { usePageTitle } from '@/app/usePageTitle'
 import FaultNotice from '@/ui/FaultNotice.vue'
-import LaterPart from '@/ui/LaterPart.vue'
 import SectionList from './SectionList.vue'
 import { useHome } from './useHome'
 
@@ -17,7 +16,5 @@ usePageDescription(() => hero.value?.text)
 <template>
   <SectionList v-if="sections || error" :sections="sections ?? []" />
   <div v-if="error && !sections" class="page py-16"><FaultNotice :fault="error" @retry="retry" /></div>
-  <LaterPart v-if="isEmpty">
-    <p class="page py-10 text-center text-lg text-muted">{{ $t('sections.empty') }}</p>
-  </LaterPart>
+  <p v-if="isEmpty" class="page py-10 text-center text-lg text-muted">{{ $t('sections.empty') }}</p>
 </template>

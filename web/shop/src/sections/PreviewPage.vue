@@ -4,7 +4,6 @@ import { defineAsyncComponent, onMounted, provide, shallowRef, watch } from 'vue
 import { onBeforeRouteLeave } from 'vue-router'
 import { listPage, productPage } from '@/catalog/pages'
 import RichText from '@/ui/RichText.vue'
-import { endFirstPage } from '@/ui/turns'
 import { loadKinds } from './kinds'
 import type { PreviewMessage, PreviewReady } from './preview'
 import SectionList from './SectionList.vue'
@@ -17,7 +16,6 @@ provide(previewedKey, () => shown.value?.sections ?? [])
 const PAGES = { product: defineAsyncComponent(productPage), category: defineAsyncComponent(listPage) }
 
 // Sections must render at once, to be scrolled to.
-endFirstPage()
 void loadKinds()
 
 useEventListener('message', ({ origin, source, data }: MessageEvent<PreviewMessage | undefined>) => {

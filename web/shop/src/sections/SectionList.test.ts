@@ -4,7 +4,6 @@ import { createI18n } from 'vue-i18n'
 import { createMemoryHistory, createRouter, RouterLink } from 'vue-router'
 import en from '@/app/i18n/en'
 import { setShop } from '@/shop/useShop'
-import { endFirstPage } from '@/ui/turns'
 import type { Section } from './documents'
 import { loadKinds } from './kinds'
 import SectionList from './SectionList.vue'
@@ -15,7 +14,6 @@ const BLANK = { hidden: false, mirrored: false, productIds: [], questions: [], i
 
 function show(sections: Partial<Section>[], props = {}) {
   setShop({ name: 'Acme' })
-  endFirstPage()
   const plugins = [createI18n({ legacy: false, locale: 'en', messages: { en } as never }), createRouter({ history: createMemoryHistory(), routes })]
   return mount(SectionList, { props: { sections: sections.map((section) => ({ ...BLANK, ...section }) as Section), ...props }, global: { plugins, stubs: { Icon: true } } })
 }

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useShop } from '@/shop/useShop'
-import LaterPart from '@/ui/LaterPart.vue'
 import type { Section } from './documents'
 import HeroSection from './HeroSection.vue'
 import { componentOf } from './kinds'
@@ -10,8 +9,6 @@ const props = defineProps<{
   sections: readonly Section[]
   /** The page has its own `h1`. Otherwise that is the heading of a leading hero, or else the shop's name. */
   titled?: boolean
-  /** Above a page's own content all sections render at once, and below it all render later. By default only the first is at once. */
-  place?: 'above' | 'below'
 }>()
 const { shop } = useShop()
 
@@ -21,14 +18,12 @@ const loaded = computed(() => {
   const index = props.sections.findIndex((section) => !componentOf(section))
   return index < 0 ? props.sections : props.sections.slice(0, index)
 })
-const isAtOnce = (section: Section) => (props.place ? props.place === 'above' : section === first.value)
 </script>
 
 <template>
   <h1 v-if="!titled && first?.kind !== 'HERO'" class="sr-only">{{ shop.name }}</h1>
   <div v-for="(section, index) in loaded" :key="index" data-section class="wrap-anywhere">
     <HeroSection v-if="!titled && section === first && section.kind === 'HERO'" :section="section" leading />
-    <component :is="componentOf(section)" v-else-if="isAtOnce(section)" :section="section" />
-    <LaterPart v-else-if="!section.hidden"><component :is="componentOf(section)" :section="section" /></LaterPart>
+    <component :is="componentOf(section)" v-else-if="!section.hidden" :section="section" />
   </div>
 </template>

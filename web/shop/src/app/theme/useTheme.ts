@@ -7,5 +7,5 @@ const choice = useLocalStorage<ThemeChoice>('prost.theme', 'system')
 const systemIsDark = usePreferredDark()
 const isDark = computed(() => choice.value === 'dark' || (choice.value === 'system' && systemIsDark.value))
 
-/** The chosen mode, or else the system's. `public/theme.js` applies it before the first paint, and `followShop.ts` afterwards. */
+/** The chosen mode, or else the system's. `firstScreen/early.ts` applies it before the first paint, and `followShop.ts` afterwards. */
 export const useTheme = () => ({ choice, isDark })

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { ThemeMessage } from '@/app/theme/preview'
 import { useAction } from '@/graphql/useAction'
 import { shadeOf } from '@/shop/accent'
+import type { Palette } from '@/shop/palette'
 import { useShop } from '@/shop/useShop'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
@@ -21,6 +22,7 @@ import { placeErrors } from '../settings/settingsForm'
 import LinkPicker from '../storefront/LinkPicker.vue'
 import { isLink } from '../storefront/links'
 import PreviewFrame from '../storefront/PreviewFrame.vue'
+import { darkColorsAfter, darkColorsOf } from './brand'
 import { PublishThemeMutation } from './documents'
 import FileButton from './FileButton.vue'
 import PaletteFields from './PaletteFields.vue'
@@ -70,6 +72,14 @@ const message = computed(() => {
     theme: { ...theme, announcementUrl: link, colors: palette, darkColors: palette },
   } satisfies ThemeMessage)
 })
+
+/** The dark colours that last followed the accent. Typing passes through texts that are no colour. */
+let derived = darkColorsOf(form.value.colors.accent)
+function setPalette(name: (typeof PALETTES)[number], palette: Palette) {
+  const darkColors = name === 'colors' ? darkColorsAfter(form.value, palette.accent, derived) : palette
+  if (name === 'colors' && darkColors !== form.value.darkColors) derived = darkColors
+  form.value = { ...form.value, darkColors, [name]: palette, hasPalette: true }
+}
 
 function rules() {
   const url = form.value.announcementUrl.trim()
@@ -136,10 +146,10 @@ useLeaveWarning(() => isDirty.value)
                 />
                 <PaletteFields
                   v-if="name === 'colors' || form.darkMode || !ROLES.every((role) => isColor(form[name][role]))"
-                  v-model="form[name]"
+                  :model-value="form[name]"
                   :name="name"
                   :label="$t(`consoleThemes.${name}`)"
-                  @update:model-value="form.hasPalette = true"
+                  @update:model-value="setPalette(name, $event)"
                   @focusin="shown = name"
                 />
                 <p v-if="name === 'colors' && isAdjusted" class="text-muted">

@@ -7,7 +7,7 @@ const ThemeFields = graphql(`
     logoUrl
     accentColor
     theme {
-      fonts corners spacing header buttons cards darkMode headingFontUrl textFontUrl boldFontUrl announcement announcementUrl customCss
+      fonts corners spacing header buttons cards hero listLayout productLayout darkMode headingFontUrl textFontUrl boldFontUrl announcement announcementUrl customCss
       colors { background text accent }
       darkColors { background text accent }
     }

@@ -1,6 +1,6 @@
 // A theme as a JSON file, with its font files in Base64. Only known fields with valid values are read from it.
 import { shadeOf } from '@/shop/accent'
-import { CHOICES, FONT_FILES, isColor, PALETTES, ROLES } from './themeForm'
+import { CHOICES, choicesOf, FONT_FILES, isColor, PALETTES, ROLES } from './themeForm'
 import type { Look, ThemeForm } from './themeForm'
 
 export const MAX_FILE_BYTES = 2_500_000
@@ -16,9 +16,11 @@ const isText = (value: unknown, fits: (text: string) => boolean) => value === un
 const isPalette = (value: unknown) => isObject(value) && Object.keys(value).length === ROLES.length && ROLES.every((role) => isColor(value[role]))
 
 type Rule = [field: string, isValid: (value: unknown) => boolean]
+/** Files from 0.5.0 lack these. */
+const OPTIONAL = ['hero', 'listLayout', 'productLayout']
 const RULES: Rule[] = [
   ['format', (value) => value === FORMAT],
-  ...Object.entries(CHOICES).map(([name, values]): Rule => [name, (value) => (values as readonly unknown[]).includes(value)]),
+  ...Object.entries(CHOICES).map(([name, values]): Rule => [name, (value) => (values as readonly unknown[]).includes(value) || (value === undefined && OPTIONAL.includes(name))]),
   ...PALETTES.map((name): Rule => [name, isPalette]),
   ['darkMode', (value) => typeof value === 'boolean'],
   ['customCss', (value) => isText(value, ({ length }) => length <= MAX_CSS_LENGTH)],
@@ -47,10 +49,10 @@ export async function base64Of(file: Blob): Promise<string> {
 
 /** The logo and the announcement belong to the shop, and are left out. Rejects if a font file cannot be read. */
 export async function writeTheme(form: ThemeForm): Promise<string> {
-  const { fonts, header, buttons, cards, corners, spacing, darkColors, darkMode, customCss } = form
+  const { darkColors, darkMode, customCss } = form
   // A file's colours are used exactly, so it gets the shade that a shop without a palette shows.
   const colors = form.hasPalette ? form.colors : { ...form.colors, accent: shadeOf(form.colors.accent, 'light') }
-  const file: ThemeFile = { format: FORMAT, fonts, header, buttons, cards, corners, spacing, colors, darkColors, darkMode, customCss }
+  const file: ThemeFile = { format: FORMAT, ...choicesOf(form), colors, darkColors, darkMode, customCss }
   for (const field of FONT_FILES.filter((name) => form[name])) {
     const response = await fetch(form[field])
     if (!response.ok) throw new Error(`${form[field]}: ${response.status}`)

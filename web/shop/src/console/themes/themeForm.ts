@@ -12,29 +12,38 @@ export const CHOICES = {
   header: ['PLAIN', 'CENTERED', 'FILLED', 'SPLIT', 'COVER'],
   buttons: ['SOLID', 'OUTLINE', 'PILL', 'BOLD'],
   cards: ['PLAIN', 'FRAMED', 'PORTRAIT', 'TILED', 'ARCHED'],
+  hero: ['INSET', 'FULL'],
+  listLayout: ['SIDEBAR', 'GALLERY', 'BANNER', 'DENSE', 'COVER'],
+  productLayout: ['STANDARD', 'PORTRAIT', 'PANEL', 'WIDE', 'ARCHED'],
   corners: ['SOFT', 'SQUARE', 'ROUND'],
   spacing: ['REGULAR', 'COMPACT', 'AIRY'],
 } as const
 export type Choice = keyof typeof CHOICES
+type Choices = { [Name in Choice]: (typeof CHOICES)[Name][number] }
+/** The choices among an object's fields. One that it lacks has its default. */
+export const choicesOf = (source: Partial<Choices>) => Object.fromEntries(Object.entries(CHOICES).map(([name, [first]]) => [name, source[name as Choice] ?? first])) as Choices
 export const PALETTES = ['colors', 'darkColors'] as const
 export const ROLES = ['background', 'text', 'accent'] as const
 export const FONT_FILES = ['headingFontUrl', 'textFontUrl', 'boldFontUrl'] as const
 
 /** The part of a theme that shipped themes and theme files set. */
-export type Look = { [Name in Choice]: (typeof CHOICES)[Name][number] } & { colors: Palette; darkColors: Palette; darkMode: boolean }
+export type Look = Choices & { colors: Palette; darkColors: Palette; darkMode: boolean }
 
 export const paletteOf = (background: string, text: string, accent: string): Palette => ({ background, text, accent })
 export const isColor = (text: unknown) => typeof text === 'string' && /^#[\da-f]{6}$/i.test(text)
 const copy = ({ background, text, accent }: Palette) => paletteOf(background, text, accent)
 
+/** The colours of a shop that has chosen none. */
+export const STANDARD = { colors: paletteOf('#ffffff', '#121714', '#22513b'), darkColors: paletteOf('#121614', '#f8faf9', '#86b89c') }
+
 /** A shop without a palette starts from the standard colours and its own accent. */
 export function formOf({ logoUrl, accentColor, theme }: ThemedShop) {
   const accent = theme.colors?.accent ?? accentColor
-  const { fonts, header, buttons, cards, corners, spacing, darkMode } = theme
   return {
-    ...{ fonts, header, buttons, cards, corners, spacing, darkMode },
-    colors: copy(theme.colors ?? paletteOf('#ffffff', '#121714', accent ?? '#22513b')),
-    darkColors: copy(theme.darkColors ?? paletteOf('#121614', '#f8faf9', accent ? shadeOf(accent, 'dark') : '#86b89c')),
+    ...choicesOf(theme),
+    darkMode: theme.darkMode,
+    colors: copy(theme.colors ?? { ...STANDARD.colors, ...(accent && { accent }) }),
+    darkColors: copy(theme.darkColors ?? { ...STANDARD.darkColors, ...(accent && { accent: shadeOf(accent, 'dark') }) }),
     /** Without one, the shop adjusts the accent. */
     hasPalette: theme.colors !== null,
     logoUrl: logoUrl ?? '',

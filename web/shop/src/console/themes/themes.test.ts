@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
 import { shadeOf } from '@/shop/accent'
 import { PLAIN_THEME } from '@/shop/useShop'
+import { branded, darkColorsAfter, darkColorsOf } from './brand'
 import { SHIPPED } from './shipped'
 import { readTheme, writeTheme } from './themeFile'
-import { formOf, inputOf, poorContrasts } from './themeForm'
+import { choicesOf, formOf, inputOf, poorContrasts } from './themeForm'
+import type { Look } from './themeForm'
 
 const upgraded = formOf({ id: '1', logoUrl: null, accentColor: '#c2410c', theme: { ...PLAIN_THEME, customCss: 'h1 { color: red }' } })
 const file = JSON.parse(await writeTheme({ ...upgraded, hasPalette: true }))
@@ -20,6 +22,32 @@ it('gives an upgraded shop a palette only when asked, with its own accent', () =
 it('warns of poor contrast, which no shipped theme has', () => {
   expect(poorContrasts({ background: '#ffffff', text: '#777777', accent: '#c2410c' })).toEqual([{ role: 'text', ratio: 4.4 }])
   expect(Object.values(SHIPPED).flatMap(({ colors, darkColors }) => [colors, darkColors].flatMap(poorContrasts))).toEqual([])
+})
+
+it.each(['#ff6a00', '#0a1f5c', '#000000', '#ffdd00'])('keeps the brand’s %s in every theme, with readable dark colours', (accent) => {
+  for (const look of Object.values(SHIPPED).map((it) => branded(it, accent))) {
+    expect([look.colors.accent, poorContrasts(look.darkColors)]).toEqual([accent, []])
+  }
+  expect(poorContrasts(branded(SHIPPED.Volt as Look, accent).colors)).toEqual([])
+})
+
+it('keeps a readable accent exact in dark mode, and replaces the accent of another theme', () => {
+  const market = SHIPPED.Market as Look
+  expect(branded(market, '#ff6a00').darkColors.accent).toBe('#ff6a00')
+  expect(branded(market, '#274a35')).toBe(market)
+})
+
+it('derives dark colours from a new accent, unless the merchant has chosen them', () => {
+  const market = SHIPPED.Market as Look
+  const own = { ...market.darkColors, background: '#000033' }
+  expect(darkColorsAfter(upgraded, '#ff6a00', own)).toEqual(darkColorsOf('#ff6a00'))
+  expect(darkColorsAfter(market, '#ff6a00', market.darkColors)).toEqual(darkColorsOf('#ff6a00'))
+  expect(darkColorsAfter({ ...market, darkColors: own }, '#ff6a00', market.darkColors)).toBe(own)
+})
+
+it('reads a file of 0.5.0, which has no layouts', () => {
+  const read = readTheme(JSON.stringify({ ...file, hero: undefined, listLayout: undefined, productLayout: undefined }))
+  expect('theme' in read && choicesOf(read.theme)).toMatchObject({ hero: 'INSET', listLayout: 'SIDEBAR', productLayout: 'STANDARD' })
 })
 
 it('exports the accent that a shop without a palette shows', async () => {

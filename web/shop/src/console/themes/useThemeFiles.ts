@@ -5,7 +5,7 @@ import { useAction } from '@/graphql/useAction'
 import { save } from '../parts/files/download'
 import { UploadFontMutation } from './documents'
 import { base64Of, fontKey, MAX_FILE_BYTES, MAX_FONT_BYTES, readTheme, writeTheme } from './themeFile'
-import { FONT_FILES } from './themeForm'
+import { choicesOf, FONT_FILES } from './themeForm'
 import type { ThemeForm } from './themeForm'
 
 /** Reads font files and theme files into the form, and saves the form as a file. A file with a problem changes nothing. */
@@ -37,8 +37,8 @@ export function useThemeFiles(form: Ref<ThemeForm>) {
     problem.value = ''
     const read = file.size > MAX_FILE_BYTES ? { problem: 'large', field: undefined } : readTheme(await file.text())
     if ('problem' in read) return refuse(file.name, read.problem, read.field)
-    const { fonts, header, buttons, cards, corners, spacing, colors, darkColors, darkMode } = read.theme
-    const next = { ...form.value, fonts, header, buttons, cards, corners, spacing, colors, darkColors, darkMode, hasPalette: true }
+    const { colors, darkColors, darkMode } = read.theme
+    const next = { ...form.value, ...choicesOf(read.theme), colors, darkColors, darkMode, hasPalette: true }
     for (const field of FONT_FILES) {
       const content = read.theme[fontKey(field)]
       const url = content ? await send(`${file.name} (${fontKey(field)})`, content) : ''

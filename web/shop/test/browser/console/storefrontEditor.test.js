@@ -7,6 +7,7 @@ import { firstPages } from '../../routes.js'
 import { beginAsGuest } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
 import { downloadSize, FIRST_VISIT_BYTES } from '../support/budget.js'
+import { assertSwapIsUnseen } from '../support/firstScreen.js'
 import { focusIsOn, keys } from '../support/keys.js'
 import { logInAsOperator } from '../support/operator.js'
 import { load } from '../support/settled.js'
@@ -138,7 +139,7 @@ for (const [index, [name, header, lookIndex]] of sample(THEMES, 2, 3).entries())
       shopper.on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()))
       const paths = IS_EXHAUSTIVE ? Object.values(firstPages) : [look.device === 'phone' ? firstPages.product : '/']
       for (const path of paths) {
-        await load(shopper, path)
+        await assertSwapIsUnseen(shopper, path)
         await assertAccessible(shopper)
         if (path === paths[0]) assert.ok((await downloadSize([...scripts])) <= FIRST_VISIT_BYTES, `${await downloadSize([...scripts])} bytes`)
       }
@@ -183,6 +184,7 @@ test('a shopper sees the changes, until the password page is turned on', async (
   await shopper.goto('/')
   await shopper.locator('html[data-fonts=CLASSIC]').getByRole('heading', { name: 'Roasted <b>here' }).waitFor()
   await shopper.getByRole('navigation').getByRole('link', { name: 'Beans' }).waitFor()
+  assert.match(await publicHtml('/'), /<h[12][^>]*>Roasted &lt;b&gt;here/)
   await shopper.goto('/old-beans')
   const first = shopper.getByRole('main').locator('a[href^="/products/"]').first()
   assert.match(await publicHtml(await first.getAttribute('href')), /<title>Our best beans/)
