@@ -363,7 +363,7 @@ impl Gateway {
         drop(response);
         let json = Bytes::from_owner(Unsent { _reservation: reservation.shrunk_to(json.capacity()), json });
         let mut answer = json_response(json, status, media_type);
-        if let Some(cookie) = session.cookie() {
+        for cookie in session.cookies() {
             answer.headers_mut().append(SET_COOKIE, cookie);
         }
         if session.has_secret() {

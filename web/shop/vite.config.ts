@@ -29,11 +29,14 @@ const isOneOf = (files: string[]) => (id: string) => files.some((file) => id.end
  * slow.
  */
 const GROUPS = [
-  { name: 'headStart', test: isOneOf(['/src/app/headStart.ts', 'vite/preload-helper.js']), priority: 3 },
-  { name: 'shop', test: isOneOf(['/src/app/main.ts', '/src/app/shell/ShopLayout.vue', '/src/sections/HomePage.vue']), priority: 2 },
-  { name: 'catalog', test: isOneOf(['/src/catalog/ProductListPage.vue', '/src/catalog/ProductPage.vue']), priority: 1 },
+  { name: 'headStart', test: isOneOf(['/src/app/headStart.ts', 'vite/preload-helper.js']), priority: 5 },
+  { name: 'shop', test: isOneOf(['/src/app/main.ts', '/src/app/shell/ShopLayout.vue', '/src/sections/HomePage.vue']), priority: 4 },
+  { name: 'catalog', test: isOneOf(['/src/catalog/ProductListPage.vue', '/src/catalog/ProductPage.vue']), priority: 3 },
   // Nuxt UI's basics, which nearly every other page needs.
-  { name: 'controls', test: isOneOf(['Button', 'Form', 'FormField', 'Input', 'Skeleton'].map((name) => `/runtime/components/${name}.vue`)) },
+  { name: 'controls', test: isOneOf(['Button', 'Form', 'FormField', 'Input', 'Skeleton'].map((name) => `/runtime/components/${name}.vue`)), priority: 2 },
+  // The way from "Add to cart" to the order; see checkout/prefetch.ts.
+  { name: 'cart', test: isOneOf(['/src/cart/CartDrawer.vue', '/src/cart/DrawerTotal.vue']), priority: 1 },
+  { name: 'checkout', test: isOneOf(['/src/checkout/CheckoutPage.vue']) },
 ]
 
 /** Nuxt UI bundles the default icons of all its components. No component in use needs these. */

@@ -34,6 +34,10 @@ pub const SESSION_FIELDS: [&str; 11] = [
 ];
 /// The cookie's name.
 const NAME: &str = "prost_refresh";
+/// A cookie that tells scripts only that the browser is logged in to an account. See ADR 91.
+const HINT: &str = "prost_account";
+/// The request header that asks for [`HINT`]. Other clients get one cookie, which a proxy may rely on.
+const WANTS_HINT: &str = "prost-account-hint";
 /// Maximum token length; longer than any token that the shop issues.
 const MAX_TOKEN_BYTES: usize = 128;
 
@@ -46,7 +50,8 @@ pub struct Session {
     mismatch: Option<String>,
     accept_language: Option<HeaderValue>,
     presented: Option<Secret>,
-    leaving: Mutex<Option<HeaderValue>>,
+    wants_hint: bool,
+    leaving: Mutex<Vec<HeaderValue>>,
     has_secret: AtomicBool,
     /// The cookie of the password page.
     pub(crate) pass: Option<Secret>,
@@ -83,7 +88,8 @@ impl Session {
         });
         let (pass, user_agent) = (token(headers, crate::gate::COOKIE), headers.get(USER_AGENT).cloned());
         let host = headers.get(FORWARDED_HOST).or(headers.get(HOST)).cloned();
-        Session { page, mismatch, accept_language, presented, pass, user_agent, host, ..Session::default() }
+        let wants_hint = headers.contains_key(WANTS_HINT);
+        Session { page, mismatch, accept_language, presented, wants_hint, pass, user_agent, host, ..Session::default() }
     }
 
     /// Reduces a URL on the request's own host to its path, because staff paste links from the address bar.
@@ -109,7 +115,7 @@ impl Session {
     }
 
     /// Sets the cookie to a refresh token, until that token expires.
-    pub fn keep(&self, token: &Secret, until: DateTime<Utc>) {
+    pub fn keep(&self, token: &Secret, until: DateTime<Utc>, is_guest: bool) {
         self.has_secret.store(true, Ordering::Relaxed);
         if let Some(headers) = &self.mismatch {
             tracing::warn!(
@@ -118,7 +124,7 @@ impl Session {
                  unchanged, or send X-Forwarded-Host and be listed in TRUSTED_PROXIES"
             );
         }
-        self.leave(token.reveal(), (until - Utc::now()).num_seconds().max(0));
+        self.leave(token.reveal(), (until - Utc::now()).num_seconds().max(0), !is_guest);
     }
 
     /// Notes that the response contains a secret other than a session's token, so that it is not compressed.
@@ -128,7 +134,7 @@ impl Session {
 
     /// Clears the cookie.
     pub fn end(&self) {
-        self.leave("", 0);
+        self.leave("", 0, false);
     }
 
     /// Whether the response contains a token or another secret. It can do so even for clients that get no cookie.
@@ -136,12 +142,12 @@ impl Session {
         self.has_secret.load(Ordering::Relaxed)
     }
 
-    /// Returns the response's `Set-Cookie` value, if the session changed.
-    pub fn cookie(&self) -> Option<HeaderValue> {
+    /// Returns the response's `Set-Cookie` values, if the session changed.
+    pub fn cookies(&self) -> Vec<HeaderValue> {
         self.leaving.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn leave(&self, value: &str, max_age_s: i64) {
+    fn leave(&self, value: &str, max_age_s: i64, is_account: bool) {
         let secure = match self.page {
             Page::Foreign => return,
             Page::Http => "",
@@ -150,7 +156,10 @@ impl Session {
         let cookie = format!("{NAME}={value}; HttpOnly; SameSite=Strict; Path=/graphql; Max-Age={max_age_s}{secure}");
         let mut cookie = HeaderValue::from_str(&cookie).expect("a refresh token is hexadecimal");
         cookie.set_sensitive(true);
-        *self.leaving.lock().unwrap_or_else(PoisonError::into_inner) = Some(cookie);
+        let hint_age_s = if is_account { max_age_s } else { 0 };
+        let hint = format!("{HINT}=1; SameSite=Lax; Path=/; Max-Age={hint_age_s}{secure}");
+        let hint = HeaderValue::from_str(&hint).ok().filter(|_| self.wants_hint);
+        *self.leaving.lock().unwrap_or_else(PoisonError::into_inner) = [cookie].into_iter().chain(hint).collect();
     }
 }
 
@@ -193,8 +202,19 @@ mod tests {
     }
 
     fn kept(session: &Session) -> Option<String> {
-        session.keep(&Secret::new("ab12"), Utc::now() + chrono::TimeDelta::seconds(60));
-        session.cookie().map(|cookie| cookie.to_str().unwrap().to_owned())
+        session.keep(&Secret::new("ab12"), Utc::now() + chrono::TimeDelta::seconds(60), false);
+        session.cookies().last().map(|cookie| cookie.to_str().unwrap().to_owned())
+    }
+
+    #[test]
+    fn a_page_that_asks_is_told_of_an_account_but_not_of_a_guest() {
+        let own = session(&[(WANTS_HINT.parse().unwrap(), "1")]);
+        let hint = kept(&own).unwrap();
+        assert!(hint.starts_with("prost_account=1; SameSite=Lax; Path=/; Max-Age=") && !hint.ends_with("=0"), "{hint}");
+        own.keep(&Secret::new("ab12"), Utc::now() + chrono::TimeDelta::seconds(60), true);
+        assert_eq!(own.cookies()[1], "prost_account=1; SameSite=Lax; Path=/; Max-Age=0");
+        own.end();
+        assert_eq!(own.cookies()[1], "prost_account=1; SameSite=Lax; Path=/; Max-Age=0");
     }
 
     #[test]
@@ -206,13 +226,13 @@ mod tests {
         let (value, rest) = cookie.split_once("; Max-Age=").unwrap();
         assert_eq!(value, "prost_refresh=ab12; HttpOnly; SameSite=Strict; Path=/graphql");
         assert!(rest == "60; Secure" || rest == "59; Secure", "{rest}");
-        assert!(!format!("{:?}", own.cookie().unwrap()).contains("ab12"), "it is in no log");
+        assert!(!format!("{:?}", own.cookies()[0]).contains("ab12"), "it is in no log");
 
         let plain = session(&[(HOST, "localhost:8080"), (ORIGIN, "http://localhost:8080")]);
         assert!(!kept(&plain).unwrap().contains("Secure") && plain.has_secret());
         plain.end();
-        assert!(plain.cookie().unwrap().to_str().unwrap().starts_with("prost_refresh=; HttpOnly"));
-        assert!(plain.cookie().unwrap().to_str().unwrap().ends_with("Max-Age=0"));
+        assert!(plain.cookies()[0].to_str().unwrap().starts_with("prost_refresh=; HttpOnly"));
+        assert!(plain.cookies()[0].to_str().unwrap().ends_with("Max-Age=0"));
     }
 
     #[test]

@@ -1,30 +1,21 @@
-//! The GraphQL results that a public page is sent with: the app's first queries, and the menus and sections for clients
-//! without JavaScript. The app lists its queries in the bundle, so that the gateway need not know them.
+//! The results of the app's first queries, which a public page is sent with. The app lists its queries in the bundle, so
+//! that the gateway need not know them.
 
 use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
 
-use cart_client::storefront::{CATEGORY_PAGES, PRODUCT_PAGES};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
+use service::Error;
 use shop_settings::{Theme, rules};
 use tokio::time::{Instant, timeout_at};
 
 use crate::address::Route;
 use crate::edition::Edition;
+use crate::first_screen::{self, FirstScreen};
 use crate::page::name_of;
 use crate::{SHOP, Site};
-
-const NAVIGATION: &str =
-    "query Navigation($page: String, $product: String, $hasSections: Boolean!, $hasAround: Boolean!) {
-    main: menu(handle: \"main\") { items { title url items { title url } } }
-    footer: menu(handle: \"footer\") { items { title url items { title url } } }
-    sections(page: $page) @include(if: $hasSections) { ...section }
-    around: sections(page: $page, product: $product) @include(if: $hasAround) { ...section } }
-    fragment section on Section {
-        kind heading text html imageUrl imageAlt link { title url } questions { question answer }
-        images { src: url alt caption url: linkUrl } posts { blog slug title }
-        categories { name slug } products { group { name slug } price { amount currencyCode } } }";
 
 /// The bundle's `first-data.json`.
 #[derive(Default, Deserialize)]
@@ -32,7 +23,15 @@ struct Manifest {
     routes: HashMap<String, Preloads>,
     /// Tags that preload each font pair: first the font of headings, and last that of text.
     fonts: HashMap<String, String>,
+    screen: Option<first_screen::Source>,
 }
+
+/// The manifest, and its compiled first screen.
+type Loaded = (Arc<Manifest>, Option<Arc<FirstScreen>>);
+
+/// The last manifest with its file's hash. A debug build reads the bundle from disk, where it can change.
+#[derive(Default)]
+pub struct ManifestCache(Mutex<([u8; 32], Loaded)>);
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -41,7 +40,7 @@ struct Preloads {
     queries: Vec<Query>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 struct Query {
     image: Option<Image>,
     #[serde(flatten)]
@@ -49,7 +48,7 @@ struct Query {
 }
 
 /// The possible places of the page's largest image in a result.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 struct Image {
     pointers: Vec<String>,
     sizes: String,
@@ -62,8 +61,9 @@ pub struct FirstData {
     head: String,
     /// The largest image's URL and `sizes`.
     image: Option<(String, String)>,
-    /// The menus and sections.
-    pub navigation: Value,
+    /// The template of the first screen.
+    #[serde(skip)]
+    pub screen: Option<Arc<FirstScreen>>,
     /// The app's requests, each with its `data`.
     #[serde(skip)]
     pub results: Vec<Value>,
@@ -72,34 +72,18 @@ pub struct FirstData {
 impl FirstData {
     /// Runs a page's queries. One that fails or misses the deadline is left to the app.
     pub async fn read(site: &Site, edition: &Edition, route: &Route, theme: &Theme, deadline: Instant) -> FirstData {
-        let Manifest { mut routes, fonts } = manifest(site);
-        let pair = fonts.get(&name_of(theme.fonts)).map_or("", String::as_str);
-        let mut first = FirstData { head: font_tags(theme, pair), ..FirstData::default() };
+        let (manifest, screen) = manifest(site);
+        let pair = manifest.fonts.get(&name_of(theme.fonts)).map_or("", String::as_str);
+        let mut first = FirstData { head: font_tags(theme, pair), screen, ..FirstData::default() };
         let Some((name, slug)) = route.page() else { return first };
         let mut queries = Vec::new();
-        for preloads in [routes.remove("all"), routes.remove(name)].into_iter().flatten() {
+        for preloads in ["all", name].into_iter().filter_map(|name| manifest.routes.get(name)) {
             first.head.push_str(&preloads.head);
-            queries.extend(preloads.queries);
+            queries.extend_from_slice(&preloads.queries);
         }
         queries.iter_mut().for_each(|query| insert_slug(&mut query.request, slug));
-        let (page, product) = match route {
-            Route::Page(_) => (Some(slug), None),
-            Route::Product(..) => (Some(PRODUCT_PAGES), Some(slug)),
-            Route::Collection(_) => (Some(CATEGORY_PAGES), None),
-            _ => (None, None),
-        };
-        let navigation = json!({"query": NAVIGATION, "variables": {
-            "page": page,
-            "product": product,
-            "hasSections": matches!(route, Route::Home | Route::Page(_)),
-            "hasAround": matches!(route, Route::Product(..) | Route::Collection(_)),
-        }});
-        let requests: Vec<Value> = queries.iter().map(|query| query.request.clone()).chain([navigation]).collect();
-        let mut results =
-            join_all(requests.into_iter().map(|request| timeout_at(deadline, (site.query)(request, edition.caller()))))
-                .await;
-        first.navigation = results.pop().and_then(Result::ok).flatten().unwrap_or_default();
-        localise_links(&mut first.navigation, edition);
+        let run = |query: &Query| timeout_at(deadline, (site.query)(query.request.clone(), edition.caller()));
+        let results = join_all(queries.iter().map(run)).await;
         for (Query { image, mut request }, result) in queries.into_iter().zip(results) {
             let Ok(Some(data)) = result else { continue };
             if let Some(Image { pointers, sizes }) = image.filter(|_| first.image.is_none()) {
@@ -110,6 +94,11 @@ impl FirstData {
             first.results.push(request);
         }
         first
+    }
+
+    /// Returns each result by the name of its query.
+    pub fn by_name(&self) -> Value {
+        self.results.iter().filter_map(|it| Some((it["operationName"].as_str()?, it["data"].clone()))).collect()
     }
 }
 
@@ -127,27 +116,26 @@ pub fn font_tags(theme: &Theme, pair: &str) -> String {
     tags.fold(String::new(), |all, tag| if all.contains(&tag) { all } else { all + &tag })
 }
 
-fn manifest(site: &Site) -> Manifest {
-    let Some(file) = SHOP.find(site.web, "first-data.json") else { return Manifest::default() };
-    let parsed = json::from_slice(&file.bytes);
-    parsed.inspect_err(|error| tracing::warn!(%error, "the bundle's first-data.json is invalid")).unwrap_or_default()
+fn manifest(site: &Site) -> Loaded {
+    let Some(file) = SHOP.find(site.web, "first-data.json") else { return Loaded::default() };
+    let mut cached = site.state.manifest.0.lock().unwrap_or_else(PoisonError::into_inner);
+    if cached.0 != file.hash {
+        let loaded = load(&file.bytes).inspect_err(|error| tracing::warn!(?error, "first-data.json is invalid"));
+        *cached = (file.hash, loaded.unwrap_or_default());
+    }
+    cached.1.clone()
+}
+
+fn load(bytes: &[u8]) -> Result<Loaded, Error> {
+    let mut manifest: Manifest = json::from_slice(bytes).map_err(Error::internal)?;
+    let screen = manifest.screen.take().map(FirstScreen::new).transpose()?;
+    Ok((Arc::new(manifest), screen.map(Arc::new)))
 }
 
 fn insert_slug(value: &mut Value, slug: &str) {
     match value {
         Value::String(text) if text == "$slug" => slug.clone_into(text),
         Value::Object(fields) => fields.values_mut().for_each(|field| insert_slug(field, slug)),
-        _ => {}
-    }
-}
-
-fn localise_links(value: &mut Value, edition: &Edition) {
-    if let Some(Value::String(url)) = value.get_mut("url") {
-        *url = edition.path(url);
-    }
-    match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| localise_links(item, edition)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| localise_links(field, edition)),
         _ => {}
     }
 }

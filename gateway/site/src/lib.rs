@@ -13,6 +13,7 @@ mod content;
 mod edition;
 mod feed;
 mod first_data;
+mod first_screen;
 mod graphiql;
 mod icon;
 mod page;
@@ -32,7 +33,7 @@ use axum::Router;
 use axum::extract::{FromRequestParts, State};
 use axum::http::header::{
     ACCEPT, ACCESS_CONTROL_ALLOW_ORIGIN, AUTHORIZATION, CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, ETAG,
-    HeaderValue, VARY, X_FRAME_OPTIONS,
+    HeaderName, HeaderValue, VARY, X_FRAME_OPTIONS,
 };
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode};
@@ -47,7 +48,7 @@ use gateway_core::clients::Clients;
 use gateway_core::gate::Gate;
 use gateway_core::session::Session;
 use gateway_core::visitors::Visitors;
-use serde_json::Value;
+use serde_json::{Value, json};
 use service::{Caller, Error};
 use shop_settings::{SettingsApi, rules};
 use tokio::sync::Semaphore;
@@ -61,8 +62,8 @@ use crate::sitemap::SitemapCache;
 
 static SHOP: WebBundle = WebBundle { folder: "shop", policy: POLICY, not_built: NOT_BUILT };
 
-/// Content security policy: nothing inline, and only images from other origins, because a product image can have any
-/// `https` URL. `'self'` covers WebSockets to the same host. The frames are videos, which load on a click.
+/// Content security policy: nothing inline without a hash, and only images from other origins, because a product image
+/// can have any `https` URL. `'self'` covers WebSockets to the same host. The frames are videos, which load on a click.
 const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
      connect-src 'self'; frame-src 'self' https://www.youtube-nocookie.com https://player.vimeo.com; \
@@ -82,6 +83,7 @@ const UNAVAILABLE: &str = "<!doctype html>\n<html lang=\"en\"><meta charset=\"ut
     <h1>The shop is temporarily unavailable</h1>\n<p>Please try again in a few minutes.</p>\n</html>\n";
 
 const XML: &str = "application/xml; charset=utf-8";
+const CSS: [(HeaderName, &str); 2] = [(CONTENT_TYPE, "text/css; charset=utf-8"), (CACHE_CONTROL, "no-cache")];
 
 /// The dependencies of the storefront's pages, sitemap and feed.
 pub struct Site {
@@ -113,6 +115,7 @@ pub struct SiteState {
     feed_downloads: Arc<Semaphore>,
     failures: password::Failures,
     overrides: redirects::Overrides,
+    manifest: first_data::ManifestCache,
 }
 
 impl Default for SiteState {
@@ -123,6 +126,7 @@ impl Default for SiteState {
             feed_downloads,
             failures: password::failures(),
             overrides: redirects::overrides(),
+            manifest: first_data::ManifestCache::default(),
         }
     }
 }
@@ -147,6 +151,7 @@ pub fn router(site: Site) -> Router {
         .route("/graphiql/", get(graphiql::page))
         .route("/graphiql/{*file}", get(graphiql::asset))
         .route("/custom.css", get(custom_css))
+        .route("/theme.css", get(theme_css))
         .route("/robots.txt", get(sitemap::robots))
         .route("/favicon.ico", get(icon::icon))
         // Swagger UI's page links to these.
@@ -242,15 +247,29 @@ async fn page_or_file(site: Arc<Site>, mut request: Parts) -> Result<Response, E
         Some(_) if path == "preview" => framed(page),
         Some(_) => {
             let policy = String::from_utf8_lossy(SHOP.policy.as_bytes());
-            respond(page, &tracking::widen(&policy, &*site.gate.shop.get()?, path), &headers)
+            let mut policy = tracking::widen(&policy, &*site.gate.shop.get()?, path);
+            if let Some(hash) = &page.script_hash {
+                policy = policy.replacen("script-src 'self'", &format!("script-src 'self' {hash}"), 1);
+            }
+            respond(page, &policy, &headers)
         }
     })
 }
 
 /// `GET /custom.css`. As a file of its own, it cannot end an element of the page.
 async fn custom_css(State(site): State<Arc<Site>>) -> Result<Response, Error> {
-    let headers = [(CONTENT_TYPE, "text/css; charset=utf-8"), (CACHE_CONTROL, "no-cache")];
-    Ok((headers, site.gate.shop.get()?.theme.custom_css.clone().unwrap_or_default()).into_response())
+    Ok((CSS, site.gate.shop.get()?.theme.custom_css.clone().unwrap_or_default()).into_response())
+}
+
+/// `GET /theme.css`: the theme's colours and font files for a browser without JavaScript, which cannot derive them.
+async fn theme_css(State(site): State<Arc<Site>>) -> Result<Response, Error> {
+    let theme = &site.gate.shop.get()?.theme;
+    let data = json!({
+        "colors": theme.colors.as_ref().map(|palette| palette.parsed().map(|color| color.to_string())),
+        "on_accent": theme.colors.as_ref().map(|palette| palette.on_accent().to_string()),
+        "fonts": theme.font_urls().map(|url| url.and_then(rules::font_file)),
+    });
+    Ok((CSS, templates::render("theme.css", &data)?).into_response())
 }
 
 /// Serves an uploaded font. It is named by its contents, so it never changes.

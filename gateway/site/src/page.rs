@@ -12,7 +12,7 @@ use products_client::ProductsApi;
 use serde_json::{Value, json};
 use service::Error;
 use sha2::{Digest, Sha256};
-use shop_settings::Palette;
+use shop_settings::{Color, Palette, rules};
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout_at};
 
@@ -37,6 +37,7 @@ const DESCRIPTION_CHARS: usize = 160;
 const LANGUAGE: &str = "<html lang=\"en\"";
 const TITLE: &str = "<title>Shop</title>";
 const APP: &str = "<div id=\"app\" class=\"isolate\">";
+const END: &str = "</body>";
 
 /// A page, ready to be sent.
 #[derive(Clone)]
@@ -47,6 +48,8 @@ pub struct Rendered {
     pub html: Bytes,
     /// A weak entity tag, because the response may be compressed.
     pub etag: String,
+    /// The hash of its inline script, if it has one.
+    pub script_hash: Option<String>,
 }
 
 /// All that a page depends on, except stock. With the origin in it, one client's `Host` never reaches another client.
@@ -108,7 +111,10 @@ impl PageCache {
             let describer = Describer { shop: &shop, edition, translated: &translated };
             let ((outcome, first), dependencies) =
                 Dependencies::track(Box::pin(self.read(site, &describer, route))).await;
-            (fill(shell, &describer, outcome, &first).map_err(|error| format!("{error:?}")), Arc::new(dependencies))
+            (
+                fill(shell, &describer, route, outcome, &first).map_err(|error| format!("{error:?}")),
+                Arc::new(dependencies),
+            )
         };
         let mut is_fresh = false;
         let load = async {
@@ -157,7 +163,13 @@ pub enum Outcome {
 }
 
 /// Fills the app's page.
-pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &FirstData) -> Result<Rendered, Error> {
+pub fn fill(
+    shell: &str,
+    describer: &Describer<'_>,
+    route: &Route,
+    outcome: Outcome,
+    first: &FirstData,
+) -> Result<Rendered, Error> {
     let (shop, edition, language) = (describer.shop, describer.edition, describer.language());
     let is_preview = !shop.languages.contains(&language);
     let mut editions = indexed(shop, describer.translated, &edition.origin);
@@ -172,7 +184,8 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
     let url_in = |edition: &Edition| content.path.as_deref().map(|path| edition.url(path));
     let canonical = editions.iter().find(|other| other.prefix == edition.prefix).or(editions.first()).and_then(url_in);
     let alternates: Vec<_> = editions.iter().map(|other| (other.language(shop), url_in(other))).collect();
-    let hero = &first.navigation["sections"][0];
+    let results = first.by_name();
+    let hero = &results[if *route == Route::Home { "Home" } else { "ContentPage" }]["sections"][0];
     if content.html.is_none() && hero["kind"] == "HERO" {
         content.title = hero["heading"].as_str().map(str::to_owned);
     }
@@ -193,11 +206,24 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
         "paragraphs": paragraphs,
         "products": describer.products_title(),
         "json_ld": json_ld,
-        "theme": shop.theme,
-        "email": shop.seller.email,
         "first": first,
-        "results": (!first.results.is_empty()).then(|| script_text(&json!(first.results))),
     });
+    let plain = render("body.html", &data)?;
+    let drawn = first.screen.as_deref().zip(route.page()).and_then(|(screen, (name, _))| {
+        let variant = if let Route::Product(_, variant) = route { *variant } else { None };
+        let served = json!({
+            "route": name, "path": content.path, "variant": variant, "results": results,
+            "plain": plain, "paragraphs": paragraphs, "links": content.links,
+        });
+        Some((screen, screen.draw(describer, &served)?))
+    });
+    let body = match &drawn {
+        Some((_, html)) => format!("{html}{APP}"),
+        None => format!("{APP}<main class=\"without-script rich-text\">{plain}</main>"),
+    };
+    let embedded =
+        format!("<script type=\"application/json\" id=\"first-data\">{}</script>", script_text(&json!(first.results)));
+    let screen = drawn.map(|(screen, _)| screen);
     // The console shares the page of the unlisted routes, so there the app decides.
     let css = format!(
         "<link id=\"custom-css\" rel=\"stylesheet\" href=\"/custom.css\"{}>",
@@ -205,12 +231,14 @@ pub fn fill(shell: &str, describer: &Describer<'_>, outcome: Outcome, first: &Fi
     );
     let css = if shop.theme.custom_css.is_some() { css.as_str() } else { "" };
     // From the end to the start, so that no search passes over inserted text.
-    let html = shell
-        .replacen(APP, &format!("{css}{APP}{}", render("body.html", &data)?), 1)
+    let html = screen
+        .map_or(shell, |screen| &screen.shell)
+        .replacen(END, &format!("{embedded}{END}"), 1)
+        .replacen(APP, &format!("{css}{body}"), 1)
         .replacen(TITLE, &render("head.html", &data)?, 1)
         .replacen(LANGUAGE, &root_tag(describer, &editions), 1);
     let etag = format!("W/\"{}\"", hex::encode(&Sha256::digest(html.as_bytes())[..16]));
-    Ok(Rendered { status, html: html.into(), etag })
+    Ok(Rendered { status, html: html.into(), etag, script_hash: screen.map(|screen| screen.script_hash.clone()) })
 }
 
 /// Returns the start of the `html` tag, with the settings that the app needs before its first request.
@@ -221,6 +249,8 @@ fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
     let theme = &shop.theme;
     let mut palettes =
         theme.palettes().map(Palette::parsed).map(|[page, text, accent]| format!("{page} {text} {accent}"));
+    let [heading_font, text_font, bold_font] =
+        theme.font_urls().map(|url| url.filter(|url| rules::font_file(url).is_some()).unwrap_or_default().to_owned());
     let attributes = [
         ("fonts", name_of(shop.theme.fonts)),
         ("corners", name_of(shop.theme.corners)),
@@ -228,6 +258,13 @@ fn root_tag(describer: &Describer<'_>, editions: &[Edition]) -> String {
         ("header", unless_default(theme.header)),
         ("buttons", unless_default(theme.buttons)),
         ("cards", unless_default(theme.cards)),
+        ("hero", unless_default(theme.hero)),
+        ("list-layout", unless_default(theme.list_layout)),
+        ("product-layout", unless_default(theme.product_layout)),
+        ("heading-font", heading_font),
+        ("text-font", text_font),
+        ("bold-font", bold_font),
+        ("accent-color", shop.accent_color.as_deref().map(|color| Color::of(color).to_string()).unwrap_or_default()),
         ("colors", palettes.next().unwrap_or_default()),
         ("dark-colors", palettes.next().unwrap_or_default()),
         ("dark-mode", if theme.dark_mode { "" } else { "off" }.to_owned()),

@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
-use minijinja::Environment;
 use minijinja::value::{Serde, Value};
+use minijinja::{Environment, Template};
 use service::Error;
 
 static TEMPLATES: LazyLock<Environment<'static>> = LazyLock::new(|| {
@@ -11,7 +11,7 @@ static TEMPLATES: LazyLock<Environment<'static>> = LazyLock::new(|| {
     for (name, source) in [
         ("head.html", include_str!("templates/head.html")),
         ("body.html", include_str!("templates/body.html")),
-        ("section.html", include_str!("templates/section.html")),
+        ("theme.css", include_str!("templates/theme.css")),
         ("password.html", include_str!("templates/password.html")),
         ("atom.xml", include_str!("templates/atom.xml")),
         ("icon.xml", include_str!("templates/icon.xml")),
@@ -24,10 +24,14 @@ static TEMPLATES: LazyLock<Environment<'static>> = LazyLock::new(|| {
     environment
 });
 
-/// Renders a template. Drops the characters that XML forbids even when they are escaped.
+/// Renders one of these templates.
 pub fn render(name: &str, data: &serde_json::Value) -> Result<String, Error> {
-    let template = TEMPLATES.get_template(name).map_err(Error::internal)?;
-    let mut text = template.render(Value::from(Serde(data))).map_err(Error::internal)?;
+    render_with(&TEMPLATES.get_template(name).map_err(Error::internal)?, Value::from(Serde(data)))
+}
+
+/// Renders any template. Drops the characters that XML forbids even when they are escaped.
+pub fn render_with(template: &Template<'_, '_>, context: Value) -> Result<String, Error> {
+    let mut text = template.render(context).map_err(Error::internal)?;
     text.retain(|c| matches!(c, '\t' | '\n' | '\r') || (c >= ' ' && !matches!(c, '\u{fffe}' | '\u{ffff}')));
     // Slashes need no escaping, and simple link preview bots do not decode them.
     Ok(text.replace("&#x2f;", "/"))

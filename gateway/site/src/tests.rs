@@ -55,7 +55,7 @@ fn shirt() -> (ProductGroup, Vec<Product>) {
 }
 
 fn parsed(describer: &Describer<'_>, outcome: Outcome) -> (StatusCode, Html) {
-    let page = fill(SHELL, describer, outcome, &FirstData::default()).unwrap();
+    let page = fill(SHELL, describer, &Route::Unlisted, outcome, &FirstData::default()).unwrap();
     (page.status, Html::parse_document(std::str::from_utf8(&page.html).unwrap()))
 }
 

@@ -1,6 +1,5 @@
 //! Tests of GraphQL over HTTP (media types, statuses, methods, limits), images, GraphiQL and the shop's pages.
 
-
 use axum::body::Body;
 use axum::http::header::{ACCEPT, ALLOW, CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, LOCATION, WWW_AUTHENTICATE};
 use axum::http::{HeaderMap, Request, StatusCode};

@@ -42,8 +42,8 @@ const PICTURES = {
   },
   async theme(page) {
     await logInAsOperator(page, '/console/theme')
-    await page.getByRole('button', { name: 'Grove' }).click()
-    await page.frameLocator('iframe').locator('html[data-header=COVER] .product-card').first().waitFor()
+    await page.getByRole('button', { name: 'Market' }).click()
+    await page.frameLocator('iframe').locator('html[data-header=FILLED] .product-card').first().waitFor()
   },
   product: (page) => logInAsOperator(page, '/console/products/new'),
   zone: (page) => openConsole(page, 'console-destination'),

@@ -248,7 +248,7 @@ async fn begin_session(
     account: Registered,
     cart: Option<ID>,
 ) -> Result<LoggedIn, Error> {
-    scope.session.keep(&account.refresh_token, account.refresh_expires_at);
+    scope.session.keep(&account.refresh_token, account.refresh_expires_at, account.user.is_guest);
     let caller = caller.clone().with_token(&scope.keys, &account.token)?;
     let user_errors = adopt(ctx, scope, &caller, cart).await;
     Ok(LoggedIn { user: User::new(account.user, caller), token: account.token, user_errors })
@@ -261,7 +261,7 @@ pub async fn logged_in(
     answer: LoginAnswer,
     cart: Option<ID>,
 ) -> Result<LoggedIn, Error> {
-    scope.session.keep(&answer.refresh_token, answer.refresh_expires_at);
+    scope.session.keep(&answer.refresh_token, answer.refresh_expires_at, answer.user.is_guest);
     let caller = scope.caller.with_idempotency_key(None).with_token(&scope.keys, &answer.token)?;
     let user_errors = adopt(ctx, scope, &caller, cart).await;
     Ok(LoggedIn { user: User::new(answer.user, caller), token: answer.token, user_errors })

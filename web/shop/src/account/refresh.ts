@@ -2,6 +2,7 @@ import { stringifyDocument } from '@urql/core'
 import type { ResultOf } from '@/graphql/tada'
 import type { Grant, Refresh } from '@/graphql/session'
 import { useCartId } from '@/cart/useCartId'
+import { ACCOUNT_HINT } from '@/firstScreen/shared'
 import { RefreshMutation } from './documents'
 import { forgetOthers } from './enteredData'
 import { forgetGuestCart } from './handover'
@@ -18,7 +19,7 @@ interface RefreshResponse {
 export const refreshByCookie: Refresh = async (): Promise<Grant | null> => {
   const response = await fetch('/graphql', {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json', Accept: 'application/graphql-response+json' },
+    headers: { ...ACCOUNT_HINT, 'Content-Type': 'application/json', Accept: 'application/graphql-response+json' },
     body: JSON.stringify({
       query: stringifyDocument(RefreshMutation),
       variables: { input: { cartId: useCartId().value } },

@@ -1,7 +1,8 @@
 import { watch } from 'vue'
 import type { Router } from 'vue-router'
 import { isShopping } from '@/graphql/shopperHeaders'
-import { firstLoad, loadBranding } from '@/shop/load'
+import { applyBranding } from '@/shop/branding'
+import { firstLoad } from '@/shop/load'
 import { PLAIN_THEME, startShop, useShop } from '@/shop/useShop'
 import { CONSOLE_LOCALES, i18n, restored, speak } from './i18n'
 import { isConsolePath, preferredLocale, translatedLocales, urlLocale } from './i18n/preferred'
@@ -18,28 +19,20 @@ const timeout = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)
 export function followShop(router: Router) {
   const { shop } = useShop()
   const { isDark } = useTheme()
-  let branding: Awaited<ReturnType<typeof loadBranding>>
   function applyTheme() {
     const theme = isConsolePath(location.pathname) ? PLAIN_THEME : shop.value.theme
-    const { fonts, corners, spacing, header, buttons, cards } = theme
-    const wantsDark = isDark.value && theme.darkMode
+    const { fonts, corners, spacing, header, buttons, cards, hero, listLayout, productLayout } = theme
     // A palette's accent may not suit the console's background.
     const accent = shop.value.theme.colors ? null : shop.value.accentColor
-    const dark = branding?.applyBranding(accent, theme, wantsDark) ?? wantsDark
-    Object.assign(document.documentElement.dataset, { fonts, corners, spacing, header, buttons, cards, darkMode: theme.darkMode ? 'on' : 'off' })
-    document.documentElement.classList.toggle('dark', dark)
-    document.documentElement.classList.toggle('light', !dark)
+    applyBranding(accent, theme, isDark.value && theme.darkMode)
+    const choices = { fonts, corners, spacing, header, buttons, cards, hero, listLayout, productLayout }
+    Object.assign(document.documentElement.dataset, choices, { darkMode: theme.darkMode ? 'on' : 'off' })
   }
-  async function brand() {
-    branding ??= await loadBranding(shop.value)
-    applyTheme()
-  }
-  watch(shop, brand)
-  watch([isDark, router.currentRoute], applyTheme)
+  watch([shop, isDark, router.currentRoute], applyTheme)
 
   const ready = Promise.all([
     restored,
-    Promise.race([startShop().then(brand), timeout(SETTINGS_WAIT_MS)]),
+    Promise.race([startShop(), timeout(SETTINGS_WAIT_MS)]),
     Promise.race([firstLoad().selling, timeout(BANNER_WAIT_MS)]),
   ])
   router.beforeResolve(async (to, from) => {

@@ -4,9 +4,11 @@ import urql from '@urql/vue'
 import { addIcon } from '@iconify/vue'
 import { init as initIcons } from 'virtual:nuxt-ui-icons'
 import { forgetWithAccount } from '@/account/enteredData'
+import { hasAccount } from '@/firstScreen/shared'
 import { refreshByCookie } from '@/account/refresh'
 import { followTabs } from '@/account/sessionTabs'
 import { listPage, productPage } from '@/catalog/pages'
+import { swapFirstScreen } from '@/firstScreen/swap'
 import { createGraphql } from '@/graphql/client'
 import { liveKey } from '@/graphql/live'
 import { createSession, sessionKey } from '@/graphql/session'
@@ -37,8 +39,10 @@ app.provide(liveKey, live)
 app.use(i18n).use(router).use(urql, client)
 
 // Not awaited: the first page is in the same chunk, and would wait for this module to finish.
-void Promise.all([restored, router.isReady()]).then(() => {
+// A customer group has other prices, so an account's page waits for its session.
+void Promise.all([restored, router.isReady(), hasAccount() && session.restored]).then(() => {
   app.mount('#app')
+  void swapFirstScreen()
   setTimeout(loadCatalog, QUIET_AFTER_MS)
 })
 

@@ -6,7 +6,7 @@ interface Locked {
   dependencies?: Record<string, string>
 }
 
-describe.each(['web/shop', 'web/shop/test/lighthouse', 'examples'])('the lock file of %s', (folder) => {
+describe.each(['web/shop', 'examples'])('the lock file of %s', (folder) => {
   const read = (file: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../../../..', folder, file), 'utf8'))
   const { packages } = read('package-lock.json') as { packages: Record<string, Locked> }
 
@@ -17,7 +17,6 @@ describe.each(['web/shop', 'web/shop/test/lighthouse', 'examples'])('the lock fi
       .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
       .filter(([, wanted]) => /^[a-z]+$/.test(wanted))
       .map(([name]) => name)
-    if (folder.endsWith('lighthouse')) expect(byTag).toContain('third-party-web')
     expect(byTag.filter((name) => !overrides[name])).toEqual([])
   })
 })

@@ -14,7 +14,6 @@ import { pageRoutes } from '@/pages/routes'
 import { sectionRoutes } from '@/sections/routes'
 import { dropFirstData } from '@/graphql/firstData'
 import type { Permission, Session } from '@/graphql/session'
-import { endFirstPage } from '@/ui/turns'
 import { i18n, restored } from './i18n'
 import { urlPrefix } from './i18n/preferred'
 import { openOutdatedPages } from './outdatedPages'
@@ -63,9 +62,9 @@ export function createShopRouter(session: Session) {
   const router = createRouter({
     history: createWebHistory(urlPrefix),
     routes,
-    // Paging scrolls to the top. Other changes within a page keep the scroll position.
+    // Paging scrolls to the top. Other changes within a page keep the scroll position, as does the swap of the first screen.
     scrollBehavior: (to, from, saved) =>
-      saved ?? (isNewPage(to, from) || to.query.after !== from.query.after ? { top: 0 } : false),
+      saved ?? (from.matched.length > 0 && (isNewPage(to, from) || to.query.after !== from.query.after) ? { top: 0 } : false),
   })
   addConsoleEntrance(router)
 
@@ -94,7 +93,6 @@ export function createShopRouter(session: Session) {
     // A mistake in the merchant's CSS must not lock out staff.
     document.getElementById('custom-css')?.toggleAttribute('disabled', /^\/(console|login)/i.test(to.path))
     if (from.matched.length === 0 || !isNewPage(to, from)) return
-    endFirstPage()
     dropFirstData()
     dropServedTags(to.path)
     void focusPage(to)

@@ -2,6 +2,7 @@ import { Client, fetchExchange, getOperationName, mapExchange, ssrExchange, stri
 import { authExchange } from '@urql/exchange-auth'
 import type { CombinedError } from '@urql/core'
 import { shallowRef, watch } from 'vue'
+import { ACCOUNT_HINT } from '@/firstScreen/shared'
 import { keyOf, market, servedMarket } from '@/shop/market'
 import { createCache } from './cache'
 import { hasCode } from './errors'
@@ -26,7 +27,7 @@ export function createGraphql(session: Session) {
     return new Client({
       url: '/graphql',
       preferGetMethod: false,
-      fetchOptions: { headers: shopperHeaders.value },
+      fetchOptions: { headers: { ...ACCOUNT_HINT, ...shopperHeaders.value } },
       exchanges: [
         createCache(),
         ...(fitsFirstData ? firstData() : []),

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { currenciesOf, market } from '@/shop/market'
 import PlainButton from '@/ui/PlainButton.vue'
 
-/** The header's country and currency. At checkout, the shipping address chooses them instead. */
+/** The header's country and currency. */
 defineOptions({ inheritAttrs: false })
 
 const MarketDialog = defineAsyncComponent(() => import('./MarketDialog.vue'))
@@ -16,7 +16,6 @@ const text = computed(() =>
 
 <template>
   <PlainButton
-    v-if="$route.name !== 'checkout'"
     v-bind="$attrs"
     variant="ghost"
     class="whitespace-nowrap"

@@ -4,30 +4,28 @@ import { rgbOf } from './colors'
 import type { Shop } from './load'
 import { isDarkColor, tokensOf } from './palette'
 
+type Colours = Pick<Shop['theme'], 'colors' | 'darkColors'>
+type Fonts = Pick<Shop['theme'], 'headingFontUrl' | 'textFontUrl' | 'boldFontUrl'>
+
 const root = document.documentElement
-const faces = new Map<string, FontFace>()
 
-/** Registers a font file once. A file without a range of weights gets a bold from the browser. */
-function addFace(family: string, url: string, weight: string) {
-  const key = `${family} ${url} ${weight}`
-  const face = faces.get(key) ?? new FontFace(family, `url("${url}")`, { weight, display: 'swap' })
-  faces.set(key, face)
-  return face
-}
-
-function applyFonts({ headingFontUrl: heading, textFontUrl: text, boldFontUrl: bold }: Shop['theme']) {
-  const wanted = [
-    heading && addFace('Own heading', heading, '1 1000'),
-    text && addFace('Own text', text, '400'),
-    text && bold && addFace('Own text', bold, '600 1000'),
-  ]
-  for (const face of faces.values()) document.fonts[wanted.includes(face) ? 'add' : 'delete'](face)
+/** A file without a range of weights gets a bold from the browser. */
+function applyFonts({ headingFontUrl: heading, textFontUrl: text, boldFontUrl: bold }: Fonts) {
   if (heading) root.style.setProperty('--font-heading', '"Own heading", system-ui, sans-serif')
   if (text) root.style.setProperty('--font-sans', '"Own text", system-ui, sans-serif')
+  // The early script has its own copy of this module. Registering its files again would flash the fallback font.
+  const files = [heading, text, bold].join(' ').trim()
+  if (files === (root.dataset.faces ?? '')) return
+  root.dataset.faces = files
+  for (const face of [...document.fonts]) if (/^"?Own /.test(face.family)) document.fonts.delete(face)
+  const add = (family: string, url: string, weight: string) => document.fonts.add(new FontFace(family, `url("${url}")`, { weight, display: 'swap' }))
+  if (heading) add('Own heading', heading, '1 1000')
+  if (text) add('Own text', text, '400')
+  if (text && bold) add('Own text', bold, '600 1000')
 }
 
-/** Returns whether the page is dark: a theme's only palette can be. Without a palette, the accent is adjusted until it is readable. */
-export function applyBranding(accent: string | null, theme: Shop['theme'], wantsDark: boolean): boolean {
+/** A theme's only palette can be dark. Without a palette, the accent is adjusted until it is readable. */
+export function applyBranding(accent: string | null, theme: Colours & Fonts, wantsDark: boolean) {
   const palette = (wantsDark && theme.darkColors) || theme.colors
   const tokens = palette ? tokensOf(palette) : accent ? { '--accent-light': shadeOf(accent, 'light'), '--accent-dark': shadeOf(accent, 'dark') } : {}
   for (const name of Array.from(root.style)) if (name.startsWith('--')) root.style.removeProperty(name)
@@ -38,5 +36,7 @@ export function applyBranding(accent: string | null, theme: Shop['theme'], wants
     meta.content = palette?.background ?? (wantsDark ? '#121614' : '#ffffff')
   }
   applyFonts(theme)
-  return palette ? isDarkColor(rgbOf(palette.background)) : wantsDark
+  const isDark = palette ? isDarkColor(rgbOf(palette.background)) : wantsDark
+  root.classList.toggle('dark', isDark)
+  root.classList.toggle('light', !isDark)
 }

@@ -40,6 +40,9 @@ export const ShopQuery = graphql(`
         header
         buttons
         cards
+        hero
+        listLayout
+        productLayout
         darkMode
         headingFontUrl
         textFontUrl

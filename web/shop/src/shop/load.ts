@@ -9,7 +9,7 @@ type Loaded = ResultOf<typeof ShopQuery>['shop']
 export type Shop = Omit<Loaded, 'seller'> & { seller: Partial<Loaded['seller']> }
 
 export const SHOP_QUERY =
-  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm reviews{enabled}reverseCharge sameNetPrices maxOpenOrders lowStockThreshold reminders{abandonedCheckout backInStock}seller{formatted countryCode email phone vatId registration}theme{fonts corners announcement announcementUrl spacing header buttons cards darkMode headingFontUrl textFontUrl boldFontUrl colors{background text accent}darkColors{background text accent}}filters{limitTags tags hidden}bankTransfer{enabled days}}}'
+  'query Shop{shop{name live demo logoUrl accentColor currency languages locale timeZone withdrawalForm reviews{enabled}reverseCharge sameNetPrices maxOpenOrders lowStockThreshold reminders{abandonedCheckout backInStock}seller{formatted countryCode email phone vatId registration}theme{fonts corners announcement announcementUrl spacing header buttons cards hero listLayout productLayout darkMode headingFontUrl textFontUrl boldFontUrl colors{background text accent}darkColors{background text accent}}filters{limitTags tags hidden}bankTransfer{enabled days}}}'
 export const SELLING_QUERY = 'query Selling{paymentOptions{testMode}markets{countryCode currencyCode currencyCodes}}'
 
 /** Returns the data that came with the page or else from a request, or `undefined` if the request fails. */
@@ -39,7 +39,3 @@ export function firstLoad() {
   // One after the other, so that they take only one of the browser's six connections.
   return (first = { shop, selling: shop.then(loadSelling) })
 }
-
-/** Loads the code for colours and font files, if the shop has any. */
-export const loadBranding = ({ accentColor, theme }: Shop) =>
-  accentColor || theme.colors || theme.headingFontUrl || theme.textFontUrl ? import('./branding').catch(() => undefined) : undefined

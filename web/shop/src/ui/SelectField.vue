@@ -14,7 +14,7 @@ const value = defineModel<string>({ required: true })
     <span :class="labelHidden ? 'sr-only' : 'mb-1 block text-sm font-medium text-default'">{{ label }}</span>
     <select
       v-model="value"
-      class="w-full rounded-md border border-accented bg-default text-highlighted"
+      class="w-full truncate rounded-md border border-accented bg-default text-highlighted"
       :class="large ? 'h-9 px-3 text-base md:text-sm' : 'h-8 px-2.5 text-sm'"
     >
       <option v-for="option in options" :key="option.value" :value="option.value" :lang="option.lang">

@@ -4,6 +4,7 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useCart } from '@/cart/useCart'
 import { useCartDrawer } from '@/cart/useCartDrawer'
+import { prefetchCheckout } from '@/checkout/prefetch'
 import { markets } from '@/shop/market'
 import { useShop } from '@/shop/useShop'
 import PlainButton from '@/ui/PlainButton.vue'
@@ -25,6 +26,8 @@ const isForeign = computed(
 const isWanted = ref(false)
 watch(isOpen, (open) => (isWanted.value ||= open), { immediate: true })
 
+watch(count, (units) => units > 0 && prefetchCheckout(), { immediate: true })
+
 // Another tab or device may have changed the cart.
 const hasFocus = useWindowFocus()
 watch(hasFocus, (focused) => focused && refresh())
@@ -38,10 +41,16 @@ function show() {
 
 <template>
   <div class="relative flex">
-    <PlainButton variant="ghost" icon="i-lucide-shopping-basket" :aria-label="$t('app.cart', count)" @click="show" />
+    <PlainButton
+      variant="ghost"
+      icon="i-lucide-shopping-basket"
+      :aria-label="$t('app.cart', count)"
+      data-tap="cart"
+      @click="show"
+    />
     <span
       v-if="count > 0"
-      class="pointer-events-none absolute -top-1 -right-1.5 min-w-5 rounded-full bg-primary px-1 text-center text-xs leading-5 font-semibold text-inverted"
+      class="pointer-events-none absolute -top-1.5 left-5 min-w-4.5 rounded-full bg-primary px-1 text-center text-[0.6875rem] leading-4.5 font-semibold text-inverted"
       aria-hidden="true"
     >
       {{ count > 99 ? '99+' : count }}

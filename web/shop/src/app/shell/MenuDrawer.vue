@@ -44,11 +44,7 @@ const LINK =
           </ul>
         </li>
       </ul>
-      <MarketForm
-        v-if="markets.length > 0 && $route.name !== 'checkout'"
-        class="border-t border-default"
-        @saved="close"
-      />
+      <MarketForm v-if="markets.length > 0" class="border-t border-default" @saved="close" />
     </template>
     <template #footer>
       <LanguageSwitch v-if="shop.languages.length > 1" />

@@ -5,7 +5,6 @@ import SearchField from '@/catalog/SearchField.vue'
 import { markets } from '@/shop/market'
 import ShopLogo from '@/shop/ShopLogo.vue'
 import { useShop } from '@/shop/useShop'
-import LaterPart from '@/ui/LaterPart.vue'
 import PlainButton from '@/ui/PlainButton.vue'
 import AccountButton from './AccountButton.vue'
 import CartButton from './CartButton.vue'
@@ -13,7 +12,8 @@ import LanguageSwitch from './LanguageSwitch.vue'
 import ThemeSwitch from './ThemeSwitch.vue'
 import type { MenuItem } from './useMenus'
 
-defineProps<{ menu: readonly MenuItem[] }>()
+/** A `bare` header has only the logo and the cart. */
+defineProps<{ menu: readonly MenuItem[]; bare?: boolean }>()
 
 const MenuDrawer = defineAsyncComponent(() => import('./MenuDrawer.vue'))
 const MarketSwitch = defineAsyncComponent(() => import('@/markets/MarketSwitch.vue'))
@@ -23,12 +23,14 @@ const isMenuOpen = ref(false)
 </script>
 
 <template>
-  <header class="shop-header sticky top-0 z-30 border-b border-default bg-default">
+  <header class="shop-header border-b border-default bg-default" :class="bare ? 'bare-header' : 'sticky top-0 z-30'">
     <div
       class="page grid grid-cols-[minmax(0,1fr)_4.5rem] items-center gap-x-4 gap-y-2 py-2.5 md:h-(--ui-header-height) md:grid-cols-[minmax(0,1fr)_minmax(0,1fr)_1fr] md:py-0"
     >
       <div class="flex min-w-0 items-center gap-1">
         <PlainButton
+          v-if="!bare"
+          data-tap="menu"
           variant="ghost"
           size="xl"
           icon="i-lucide-menu"
@@ -47,18 +49,18 @@ const isMenuOpen = ref(false)
         </RouterLink>
       </div>
 
-      <div class="min-h-9 max-md:order-last max-md:col-span-2">
-        <LaterPart><SearchField /></LaterPart>
+      <div v-show="!bare" class="min-h-9 max-md:order-last max-md:col-span-2">
+        <SearchField v-if="!bare" />
       </div>
 
       <div data-tools class="flex h-8 items-center justify-end gap-2">
-        <LaterPart>
+        <template v-if="!bare">
           <MarketSwitch v-if="markets.length > 0" class="max-lg:hidden" />
           <LanguageSwitch v-if="shop.languages.length > 1" class="max-md:hidden" />
           <ThemeSwitch v-if="shop.theme.darkMode" class="max-md:hidden" />
           <div class="flex size-8"><AccountButton /></div>
-          <CartButton />
-        </LaterPart>
+        </template>
+        <CartButton />
       </div>
     </div>
     <MenuDrawer v-if="isMenuOpen" :items="menu" @close="isMenuOpen = false" />

@@ -4,10 +4,9 @@ import { computed, defineAsyncComponent } from 'vue'
 import { RouterView, useRoute } from 'vue-router'
 import { isWide } from '@/catalog/screen'
 import { checkoutTexts } from '@/checkout/texts'
+import FooterLinks from '@/pages/FooterLinks.vue'
 import TestBanner from '@/shop/TestBanner.vue'
 import { useShop } from '@/shop/useShop'
-import LaterPart from '@/ui/LaterPart.vue'
-import { usePageTurn } from '@/ui/turns'
 import { addBundle } from '../i18n'
 import AnnouncementBar from './AnnouncementBar.vue'
 import MainMenu from './MainMenu.vue'
@@ -17,12 +16,13 @@ import { useMenus } from './useMenus'
 
 const { shop, testMode } = useShop()
 const { main, footer, isFooterAutomatic } = useMenus()
-const hasPage = usePageTurn()
 
 const LinkedCode = defineAsyncComponent(() =>
   addBundle(checkoutTexts).then(() => import('@/checkout/codes/LinkedCode.vue')),
 )
 const route = useRoute()
+/** The checkout has only the logo, the cart and the legal links. */
+const isCheckout = computed(() => route.name === 'checkout')
 const linkedCode = useLocalStorage<string | null>('prost.discount', null, { writeDefaults: false })
 const hadCode = computed<boolean>((had) => had || Boolean(linkedCode.value ?? route.query.discount))
 </script>
@@ -36,14 +36,19 @@ const hadCode = computed<boolean>((had) => had || Boolean(linkedCode.value ?? ro
       {{ $t('app.skip') }}
     </a>
     <aside v-if="testMode" :aria-label="$t('app.testMode.title')"><TestBanner /></aside>
-    <AnnouncementBar v-if="shop.theme.announcement" :text="shop.theme.announcement" :url="shop.theme.announcementUrl" />
-    <ShopHeader :menu="main" />
-    <MainMenu v-if="isWide" :items="main" />
+    <AnnouncementBar
+      v-if="shop.theme.announcement && !isCheckout"
+      :text="shop.theme.announcement"
+      :url="shop.theme.announcementUrl"
+    />
+    <ShopHeader :menu="main" :bare="isCheckout" />
+    <MainMenu v-if="isWide && !isCheckout" :items="main" />
     <!-- Fills the screen, so that the footer stays out of view while the page loads. -->
     <main id="content" class="min-h-[calc(100dvh-11rem)] flex-1" tabindex="-1">
       <LinkedCode v-if="hadCode" v-model="linkedCode" />
-      <RouterView v-if="hasPage" />
+      <RouterView />
     </main>
-    <LaterPart v-if="hasPage"><ShopFooter :menu="footer" :automatic="isFooterAutomatic" /></LaterPart>
+    <footer v-if="isCheckout" class="page py-10"><FooterLinks class="mx-auto max-w-xl lg:max-w-5xl" /></footer>
+    <ShopFooter v-else :menu="footer" :automatic="isFooterAutomatic" />
   </div>
 </template>

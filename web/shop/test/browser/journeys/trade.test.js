@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import { after, before, test } from 'node:test'
 import { ask, becomeCustomer, enterDetails } from '../../shopper.js'
 import { assertAccessible } from '../support/accessible.js'
+import { openFirstScreen } from '../support/firstScreen.js'
 import { caller } from '../support/operator.js'
 import { openShop, visitor } from '../support/shop.js'
 
@@ -81,4 +82,35 @@ test('the cart follows the selector and the shipping country, and a VAT ID remov
   for (const text of ['Order confirmed', 'VAT (reverse charge)', 'Your VAT ID: FR40303265045']) await shows(text)
   assert.deepEqual(complaints, [])
   await leave()
+})
+
+/** Runs in the page: records each frame that shows the anonymous price. */
+function watchPrice() {
+  globalThis.sightings = 0
+  requestAnimationFrame(function check() {
+    if (/€120\.00|120\.00 EUR/.test(document.body?.innerText)) globalThis.sightings++
+    requestAnimationFrame(check)
+  })
+}
+
+test('a shopper with another currency or a customer group never sees the anonymous price', async () => {
+  async function visit(locale, prepare, price) {
+    const { page, leave } = await visitor(shop, { locale, fresh: true })
+    await prepare(page)
+    await page.addInitScript(watchPrice)
+    await (await openFirstScreen(page, '/products/samovar'))()
+    await page.getByRole('main').getByText(price).first().waitFor()
+    return page.evaluate(() => globalThis.sightings).finally(leave)
+  }
+  async function joinGroup(page) {
+    const { me } = await ask(page, '{ me { id } }', {}, await becomeCustomer(page))
+    const { customerGroup } = await mutate('createCustomerGroup', { name: 'Club' }, 'customerGroup { id }')
+    await mutate('setCustomerGroup', { accountId: me.id, groupId: customerGroup.id })
+    await mutate('createPriceList', { name: 'Club', currencyCode: 'EUR', customerGroupId: customerGroup.id, percentOff: '50' })
+    await page.goto('/account')
+    await page.getByRole('button', { name: 'Delete account' }).waitFor()
+  }
+  assert.ok((await visit('en-GB', () => undefined, '€120.00')) > 0)
+  assert.equal(await visit('en-CH', () => undefined, /CHF\s108.00/), 0)
+  assert.equal(await visit('en-GB', joinGroup, '€60.00'), 0)
 })

@@ -1,8 +1,10 @@
-// What search engines and link previews get: pages without JavaScript, the sitemap and the product feed.
+// What the gateway serves before any script runs: the first screen, the sitemap and the product feed.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { firstPages } from '../../routes.js'
+import { assertSwapIsUnseen, openFirstScreen } from '../support/firstScreen.js'
 import { load } from '../support/settled.js'
-import { openShop, visitor } from '../support/shop.js'
+import { LOOKS, openShop, sample, visitor } from '../support/shop.js'
 
 let shop
 before(async () => (shop = await openShop({ shared: true })))
@@ -67,6 +69,40 @@ test('the app replaces the served content, and leaves no duplicate or outdated t
   await page.locator('header a[href="/"]').first().click()
   await page.locator('link[rel="canonical"]').waitFor({ state: 'detached' })
   assert.deepEqual(complaints, [])
+  await leave()
+})
+
+for (const look of sample(LOOKS, 1)) {
+  test(`on a ${look.device}, the app looks like the first screen that it replaces`, async () => {
+    const { page, complaints, leave } = await visitor(shop, { ...look, fresh: true })
+    for (const path of [...Object.values(firstPages), '/products']) await assertSwapIsUnseen(page, path)
+    assert.deepEqual(complaints, [])
+    await leave()
+  })
+}
+
+test('taps before the scripts have loaded add the chosen variant once', async () => {
+  const { page, complaints, leave } = await visitor(shop, { device: 'phone', fresh: true })
+  const start = await openFirstScreen(page, COFFEE)
+  await page.getByRole('main').getByText('€9.90').first().waitFor()
+  await page.getByRole('radio', { name: '500 g' }).tap()
+  assert.equal(await page.getByText('€9.90').filter({ visible: true }).count(), 0)
+  const add = page.getByRole('button', { name: 'Add to cart' }).first()
+  await add.tap()
+  await add.tap({ force: true })
+  await start()
+  const cart = page.getByRole('dialog', { name: 'Your cart' })
+  await cart.getByText('500 g / Whole bean').first().waitFor()
+  await cart.getByText('1 item', { exact: true }).waitFor()
+  assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('the first screen shows no products for a filtered list', async () => {
+  const { page, leave } = await visitor(shop, { fresh: true })
+  await openFirstScreen(page, '/collections/wine?max=10')
+  await page.getByRole('heading', { level: 1, name: 'Wine' }).waitFor()
+  assert.equal(await page.getByRole('article').count(), 0)
   await leave()
 })
 

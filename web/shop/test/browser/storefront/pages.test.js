@@ -1,6 +1,5 @@
 // Every storefront page has no axe violation, no content security policy violation and no horizontal overflow.
 // Also download size, layout shift and reduced motion.
-// `npm run lighthouse` measures the scores.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { firstPages, routes } from '../../routes.js'

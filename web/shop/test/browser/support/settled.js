@@ -8,13 +8,13 @@ const trafficOf = new WeakMap()
 
 /** Records the requests of a page for `settled`. `visitor` calls this. */
 export function trackRequests(page) {
-  const traffic = { pending: new Set(), started: 0 }
+  const traffic = { pending: new Set(), count: 0 }
   trafficOf.set(page, traffic)
   let isNavigating = false
   page.on('request', (request) => {
     isNavigating ||= request.isNavigationRequest()
     traffic.pending.add(request)
-    traffic.started++
+    traffic.count++
   })
   page.on('requestfinished', (request) => traffic.pending.delete(request))
   page.on('requestfailed', (request) => traffic.pending.delete(request))
@@ -25,15 +25,19 @@ export function trackRequests(page) {
   })
 }
 
+/** Waits until the app has replaced the first screen, if the page has one. */
+export const started = (page) => page.locator('#first-screen').waitFor({ state: 'detached' })
+
 /** Waits until the page has a heading, no request is pending, and nothing has changed for a few frames. */
 export async function settled(page) {
   const traffic = trafficOf.get(page)
   const deadline = Date.now() + TIMEOUT_MS
+  await started(page)
   await page.locator('h1').first().waitFor({ state: 'attached' })
   while (Date.now() < deadline) {
-    const { started } = traffic
+    const { count } = traffic
     if (traffic.pending.size > 0) await sleep(20)
-    else if ((await page.evaluate(staysUnchanged)) && traffic.started === started) return
+    else if ((await page.evaluate(staysUnchanged)) && traffic.count === count) return
   }
   throw new Error(`${page.url()} did not settle; pending requests: ${[...traffic.pending].map((request) => request.url())}`)
 }
@@ -56,7 +60,6 @@ async function staysUnchanged() {
   let isChanged = false
   const observer = new MutationObserver(() => (isChanged = true))
   observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true })
-  // The first page renders its remaining parts, one per frame, once these images are decoded (src/ui/turns.ts).
   await Promise.allSettled([...document.images].filter((image) => image.loading !== 'lazy').map((image) => image.decode()))
   for (let frame = 0; frame < 4 && !isChanged; frame++) {
     await new Promise(requestAnimationFrame)

@@ -13,7 +13,7 @@ import { join } from 'node:path'
 import { env } from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { trackRequests } from './settled.js'
+import { started, trackRequests } from './settled.js'
 
 // An import would first scan the megabytes of Playwright's CommonJS bundle for exports, in every test process.
 const { chromium } = createRequire(import.meta.url)('playwright-core')
@@ -177,6 +177,11 @@ async function openTab({ browser, origin }, options) {
   context.setDefaultTimeout(LONGEST_WAIT_MS)
   const page = await context.newPage()
   trackRequests(page)
+  // Tests mean the app. Those of the first screen pass `waitUntil`.
+  const [goto, reload] = [page.goto.bind(page), page.reload.bind(page)]
+  const untilStarted = async (loading, options) => (await Promise.all([loading, loading.then(() => options?.waitUntil || started(page))]))[0]
+  page.goto = (url, options) => untilStarted(goto(url, options), options)
+  page.reload = (options) => untilStarted(reload(options), options)
   return page
 }
 
