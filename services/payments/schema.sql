@@ -270,7 +270,7 @@ CREATE TABLE operator_acts (
     -- the saga that the subject is part of, if it is part of one
     correlation_id uuid,
     CONSTRAINT operator_acts_pkey PRIMARY KEY (id),
-    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'payment.refund'::text, 'payment.take_back'::text, 'payment.resend_refund'::text, 'payment.abandon_refund'::text, 'payment.mark_paid'::text, 'gift_card.create'::text, 'gift_card.update'::text, 'gift_card.reveal'::text, 'connection.save'::text, 'connection.remove'::text, 'payment.mark_as_test'::text, 'app.create'::text, 'app.update'::text, 'app.rotate_secret'::text, 'app.delete'::text, 'app.run_action'::text])) NOT VALID,
+    CONSTRAINT operator_acts_action_check CHECK (action = ANY (ARRAY['dead_letter.replay'::text, 'dead_letter.discard'::text, 'outbox.retry'::text, 'outbox.discard'::text, 'saga.retry'::text, 'payment.refund'::text, 'payment.take_back'::text, 'payment.resend_refund'::text, 'payment.abandon_refund'::text, 'payment.mark_paid'::text, 'gift_card.create'::text, 'gift_card.update'::text, 'gift_card.reveal'::text, 'connection.save'::text, 'connection.remove'::text, 'payment.mark_as_test'::text, 'app.create'::text, 'app.update'::text, 'app.rotate_secret'::text, 'app.delete'::text, 'app.run_action'::text, 'payment.capture'::text])) NOT VALID,
     CONSTRAINT operator_acts_outcome_check CHECK (outcome = ANY (ARRAY['begun'::text, 'done'::text, 'missing'::text]))
 );
 CREATE INDEX operator_acts_event ON operator_acts (event_id);
@@ -362,17 +362,26 @@ CREATE TABLE payments (
     provider_reason text,
     -- How much less than amount the provider is asked to charge
     rounding numeric(19,4),
+    -- Whether its page only authorises a card
+    may_hold boolean NOT NULL DEFAULT false,
+    -- The part of the balance that the hold is to pay. Above 0 in a failed payment, the hold is lost
+    held numeric(19,4),
+    hold_expires_at timestamp with time zone,
+    -- A day before the hold expires, or when its capture was requested
+    capture_at timestamp with time zone,
     CONSTRAINT payments_pkey PRIMARY KEY (id),
     CONSTRAINT payments_once_per_order UNIQUE (order_id),
     CONSTRAINT payments_amount_check CHECK (amount >= 0::numeric),
     CONSTRAINT payments_bill CHECK (num_nulls(amount, currency, payment_method) = 0 OR num_nonnulls(amount, currency, payment_method) = 0 AND status = 'failed'::text),
     CONSTRAINT payments_capture_limit CHECK (captured <= COALESCE(amount, 0::numeric)),
+    CONSTRAINT payments_hold CHECK ((num_nulls(held, hold_expires_at, capture_at) = ANY (ARRAY[0, 3])) AND held >= 0::numeric AND held <= amount AND (held = 0::numeric OR captured = 0::numeric)) NOT VALID,
     CONSTRAINT payments_of_one_order CHECK (num_nonnulls(order_id, added_to) = 1) NOT VALID,
     CONSTRAINT payments_refund_limit CHECK (0::numeric <= refunded AND refunded <= promised AND promised <= captured),
     CONSTRAINT payments_status_check CHECK (status = ANY (ARRAY['pending'::text, 'authorized'::text, 'captured'::text, 'declined'::text, 'failed'::text, 'refunded'::text, 'partially_refunded'::text]))
 );
 CREATE INDEX payments_added ON payments (added_to) WHERE added_to IS NOT NULL;
 CREATE INDEX payments_due ON payments (next_attempt_at) WHERE status = ANY (ARRAY['pending'::text, 'authorized'::text]);
+CREATE INDEX payments_held ON payments (id) WHERE held > 0::numeric;
 CREATE INDEX payments_refund_due ON payments (id) WHERE provider = 'manual'::text AND refund_requested_by IS NOT NULL AND promised < captured;
 CREATE INDEX payments_to_review ON payments (id) WHERE needs_review;
 
@@ -516,7 +525,7 @@ CREATE TABLE test_provider_charges (
     created_at timestamp with time zone NOT NULL DEFAULT now(),
     CONSTRAINT test_provider_charges_pkey PRIMARY KEY (key),
     CONSTRAINT test_provider_charges_refund_limit CHECK (refunded >= 0::numeric AND refunded <= amount),
-    CONSTRAINT test_provider_charges_status_check CHECK (status = ANY (ARRAY['captured'::text, 'declined'::text, 'faulty'::text, 'voided'::text]))
+    CONSTRAINT test_provider_charges_status_check CHECK (status = ANY (ARRAY['captured'::text, 'declined'::text, 'faulty'::text, 'voided'::text, 'held'::text])) NOT VALID
 );
 CREATE INDEX test_provider_charges_order ON test_provider_charges (order_id);
 
@@ -530,6 +539,7 @@ CREATE TABLE test_provider_pages (
     order_number text,
     language text,
     created_at timestamp with time zone NOT NULL DEFAULT now(),
+    holds boolean NOT NULL DEFAULT false,
     CONSTRAINT test_provider_pages_pkey PRIMARY KEY (key),
     CONSTRAINT test_provider_pages_token_key UNIQUE (token)
 );

@@ -77,6 +77,9 @@ pub struct PaymentRequested {
     /// True if staff already have the money of this `bank_transfer`, so that it is captured at once; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub received: bool,
+    /// True if a card on the `hosted` page is only authorised, and charged later; otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hold: bool,
     /// The gift cards that pay first, in this order; absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gift_cards: Vec<GiftCardUse>,

@@ -19,6 +19,9 @@ pub struct PaymentProcessed {
     /// Amount that the customer pays later; absent if the order is paid in full.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub balance_due: Option<Money>,
+    /// The part of `balance_due` that is held on a card; absent without a hold.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub held: Option<Money>,
     /// True if the test provider or a Stripe test key handled the payment, so that no money moved; otherwise absent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(examples(true))]
@@ -88,12 +91,12 @@ pub struct PaymentDelayed {
 }
 event!(PaymentDelayed, Payments, "payment.delayed", "order", order_id);
 
-/// The amount that a customer has yet to pay for an order changed, or a refund was offset against it.
+/// The amount that a customer has yet to pay for an order changed, a refund was offset against it, or a card hold ended.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct BalanceChanged {
     /// Id of the order.
     pub order_id: OrderId,
-    /// Amount that is due now.
+    /// Amount that is not paid yet, including any that is held on a card.
     pub balance_due: Money,
     /// Money that arrived with this change.
     pub received: Money,

@@ -1,7 +1,7 @@
 //! Pricing: one pure function, [`price`], from cart lines to a price breakdown. Quotes and checkouts both call it.
 //!
 //! All arithmetic is in integer minor units. Every amount is rounded once and then allocated to its parts, so the parts
-//! always add up. `docs/merchants/pricing.md` has the rules.
+//! always add up. `docs/developers/catalogue.md` has the rules.
 
 #![cfg_attr(test, allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop"))]
 

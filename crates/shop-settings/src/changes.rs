@@ -77,6 +77,11 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(skip)]
     pub stripe_dashboard_methods: Option<bool>,
+    /// Whether cards on the hosted page are only authorised at checkout, and charged when the order ships. Orders with
+    /// downloads, services or gift cards are always charged at once.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(skip)]
+    pub charge_at_shipping: Option<bool>,
     /// The maximum number of a shopper's orders that wait for a hosted payment or a bank transfer, 1 to 100.
     #[garde(range(min = 1, max = 100))]
     pub max_open_orders: Option<u32>,

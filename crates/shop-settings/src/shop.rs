@@ -52,6 +52,10 @@ pub struct Shop {
     /// Whether Stripe's page offers the methods enabled in Stripe's dashboard, instead of cards only.
     #[serde(skip_serializing_if = "is_default")]
     pub stripe_dashboard_methods: bool,
+    /// Whether cards on the hosted page are only authorised at checkout, and charged when the order ships. Orders with
+    /// downloads, services or gift cards are always charged at once.
+    #[serde(skip_serializing_if = "is_default")]
+    pub charge_at_shipping: bool,
     /// Maximum number of a shopper's orders that wait for a hosted payment or a bank transfer.
     pub max_open_orders: u32,
     /// The lowest subtotal, after discounts, that checkout accepts. It is converted for carts in other currencies.
@@ -140,6 +144,7 @@ impl Default for Shop {
             cash_on_delivery: CashOnDelivery::default(),
             pay_at_pickup: false,
             stripe_dashboard_methods: false,
+            charge_at_shipping: false,
             max_open_orders: 5,
             minimum_order_value: None,
             notification_emails: Vec::new(),

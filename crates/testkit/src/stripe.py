@@ -102,8 +102,26 @@ def cancel(id, cancellation_reason=None):
     if cancellation_reason not in (None, "abandoned", "duplicate", "fraudulent", "requested_by_customer"):
         raise UserError(400, "Invalid cancellation_reason.", {"param": "cancellation_reason"})
     intent._canceled, intent.next_action, intent.cancellation_reason = True, None, cancellation_reason
+    schedule_webhook(Event("payment_intent.canceled", intent))
     return intent
 
+
+def capture(id, amount_to_capture=None):
+    intent = PaymentIntent._api_retrieve(id)
+    if intent.status != "requires_capture":
+        raise unexpected_state(intent)
+    amount = int(amount_to_capture or intent.amount)
+    check_amount(amount, intent.currency)
+    if amount > intent.amount:
+        raise UserError(400, "The amount is greater than the authorised one.", {"code": "amount_too_large"})
+    intent.latest_charge.captured, intent._received = True, amount
+    schedule_webhook(Event("payment_intent.succeeded", intent))
+    return intent
+
+
+PaymentIntent.amount_received = property(
+    lambda intent: getattr(intent, "_received", intent.amount) if intent.status == "succeeded" else 0
+)
 
 # Refunds and disputes
 
@@ -140,7 +158,7 @@ def create_refund(payment_intent=None, amount=None, **data):
     if any(dispute.status in WITHDRAWN for dispute in disputes_of(intent.id)):
         raise UserError(400, "The charge has been charged back.", {"code": "charge_disputed"})
     earlier = [refund for refund in stored(Refund) if refund.payment_intent == intent.id]
-    left = intent.amount - sum(refund.amount for refund in earlier if refund.status != "failed")
+    left = intent.amount_received - sum(refund.amount for refund in earlier if refund.status != "failed")
     if left == 0:
         raise UserError(400, "The charge has already been refunded.", {"code": "charge_already_refunded"})
     amount = left if amount is None else resources.try_convert_to_int(amount)
@@ -220,6 +238,7 @@ class Session(StripeObject):
         self.url = f"{origin}/_config/pay/{self.id}"
         self._name = prices[0][0]["product_data"]["name"]
         self._intent_metadata = data.get("payment_intent_data", {}).get("metadata")
+        self._capture_method = data.get("payment_method_options", {}).get("card", {}).get("capture_method")
 
     def _pay(self, method="card"):
         if method not in self.payment_method_types:
@@ -233,7 +252,10 @@ class Session(StripeObject):
         else:
             confirm(intent.id, "pm_card_visa")
             self.payment_status = "paid"
-        intent.latest_charge.payment_method_details = {"type": method}
+        details = intent.latest_charge.payment_method_details = {"type": method}
+        if method == "card" and self._capture_method == "manual":
+            intent.capture_method, intent.latest_charge.captured, self.payment_status = "manual", False, "unpaid"
+            details["card"] = {"capture_before": int(time.time()) + 7 * 86400}
         schedule_webhook(Event("checkout.session.completed", self))
 
     def _settle(self, outcome):
@@ -307,7 +329,9 @@ Event._export = export_event
 PaymentIntent._api_create, Refund._api_create = staticmethod(create_intent), staticmethod(create_refund)
 OURS = {"/v1/payment_intents/{id}/confirm": confirm, "/v1/payment_intents/{id}/cancel": cancel}
 resources.extra_apis[:] = [(method, url, OURS.get(url, act)) for method, url, act in resources.extra_apis]
+resources.extra_apis[:] = [api for api in resources.extra_apis if api[1] != "/v1/payment_intents/{id}/capture"]
 resources.extra_apis += [
+    ("POST", "/v1/payment_intents/{id}/capture", capture),
     ("GET", "/v1/disputes", list_disputes),
     ("GET", "/v1/disputes/{id}", Dispute._api_retrieve),
     ("POST", "/v1/checkout/sessions", Session),
@@ -389,6 +413,7 @@ PARAMETERS = {
     "GET /v1/payment_intents/ID": "PaymentIntentRetrieveParams",
     "POST /v1/payment_intents/ID/confirm": "PaymentIntentConfirmParams",
     "POST /v1/payment_intents/ID/cancel": "PaymentIntentCancelParams",
+    "POST /v1/payment_intents/ID/capture": "PaymentIntentCaptureParams",
     "POST /v1/refunds": "RefundCreateParams",
     "GET /v1/refunds": "RefundListParams",
     "GET /v1/refunds/ID": "RefundRetrieveParams",

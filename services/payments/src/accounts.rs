@@ -19,8 +19,7 @@ use model::{Effect, Split, Stage};
 pub(crate) use modes::mark_as_test;
 use payments_client::RefundStatus;
 use payments_client::hosted::MANUAL_PROVIDER;
-use repository::Locked;
-pub(crate) use repository::{ALL, is_awaiting, shown};
+pub(crate) use repository::{ALL, Locked, is_awaiting, shown};
 use service::jobs::Jobs;
 use uuid::Uuid;
 
@@ -29,7 +28,7 @@ use crate::model::{Payment, Refund, SagaReply};
 use crate::provider::ChargeOutcome;
 use crate::repository::{NewPayment, StoreError, save_payments};
 use crate::worker::Worker;
-use crate::{announce, gift_cards};
+use crate::{announce, gift_cards, holds};
 
 /// Limits each gift card's share to what is left of `total`, which may have fallen since checkout. Returns the rest.
 pub(crate) fn cover(mut total: Money, cards: &mut Vec<GiftCardUse>) -> Result<Money, MoneyError> {
@@ -65,6 +64,9 @@ pub(crate) async fn open(tx: &Transaction, worker: &Worker, payments: &[NewPayme
             payment.receive(card.id.to_string());
             payment.test = debit.test;
             locked.cards_used.insert(debit.payment_id, debit.last_characters);
+        }
+        if new.hold {
+            holds::allow(tx, new.id).await?;
         }
         locked.received = locked.account.captured()?;
         locked.gift_cards_sold.clone_from(&new.gift_cards_sold);

@@ -20,6 +20,7 @@ pub(crate) fn reply(payment: &Payment, reply: SagaReply, cause: Option<EventId>)
                 payment_id: payment.id,
                 amount: bill.captured,
                 balance_due: None,
+                held: None,
                 test: payment.test,
             };
             Draft::new(&event, payment.version, payment.correlation_id, SERVICE)

@@ -235,6 +235,7 @@ fn new_payment(envelope: &Envelope) -> Result<NewPayment, HandlerError> {
         order_id: event.order_id,
         user_id: event.user_id,
         amount: accounts::cover(event.amount, &mut event.gift_cards).map_err(StoreError::from)?,
+        hold: event.hold && event.payment_method == payment_method::HOSTED,
         method: event.payment_method,
         correlation_id: envelope.correlation_id,
         requested_by: envelope.event_id,

@@ -10,21 +10,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use database::{Transaction, outbox};
-use domain::{OrderId, PaymentId, payment_method};
+use domain::{Money, OrderId, PaymentId, payment_method};
 pub(crate) use handlers::not_manual;
 use payments_client::PaymentStatus;
 pub(crate) use repository::{ALL, delay, note_method, store_details, wait};
 
-use crate::announce;
 use crate::checks::{self, Checked};
 use crate::model::Verdict;
-use crate::provider::{Charge, ChargeOutcome, PaymentProvider, UnknownOutcome};
+use crate::provider::{Charge, ChargeOutcome, HoldAction, HoldOutcome, PaymentProvider, UnknownOutcome};
 use crate::recorder::begin_refund;
 use crate::repository::{
     StoreError, find_payment, insert_refunds, lock_payment, lock_payments_of_orders, save_payments,
 };
-use crate::rounding;
 use crate::worker::Worker;
+use crate::{announce, holds, rounding};
 
 /// Reads a payment's hosted page at its provider, which creates the page on the first call.
 pub(crate) async fn read_page(
@@ -85,35 +84,46 @@ pub(crate) async fn capture_received(tx: &Transaction, orders: &[OrderId]) -> Re
 pub(crate) async fn expired_charge(worker: &Worker, payment_id: PaymentId) -> Result<Option<Charge>, StoreError> {
     let db = worker.database.read().await?;
     let payment = find_payment(&db, payment_id).await?;
-    Ok(payment.filter(|payment| payment.is_hosted() && payment.status == PaymentStatus::Failed).and_then(|payment| {
-        let bill = payment.bill?;
-        Some(Charge { key: payment.id, order_id: payment.order_id, amount: bill.amount, method: bill.method })
-    }))
+    Ok(payment.filter(|it| it.is_hosted() && it.status == PaymentStatus::Failed).and_then(|it| it.charge()))
 }
 
-/// Reads the page of an expired payment, and refunds it if it was paid after all.
+/// Reads the page of an expired payment, and refunds it or releases its hold if it was paid after all.
 pub(crate) async fn refund_if_paid(
     worker: &Worker,
     provider: &Arc<dyn PaymentProvider>,
     charge: &Charge,
 ) -> Result<Checked, UnknownOutcome> {
-    let reference = match read_page(worker, provider, charge).await? {
-        ChargeOutcome::Captured { reference } => reference,
+    let (reference, received) = match read_page(worker, provider, charge).await? {
+        ChargeOutcome::Captured { reference } => (reference, charge.amount),
+        ChargeOutcome::Held { reference, .. } => {
+            match holds::call(worker, provider, charge, HoldAction::Release).await? {
+                HoldOutcome::Captured(received) => (reference, received),
+                HoldOutcome::Held => return Ok(Checked::Open),
+                HoldOutcome::Released => return Ok(Checked::AtRest),
+            }
+        }
         ChargeOutcome::Open { .. } | ChargeOutcome::Processing => return Ok(Checked::Open),
         ChargeOutcome::Declined { .. } | ChargeOutcome::Voided => return Ok(Checked::AtRest),
     };
     let id = charge.key;
-    let recorded = worker.database.write(move |tx| Box::pin(async move { record_late(tx, id, reference).await }));
+    let recorded =
+        worker.database.write(move |tx| Box::pin(async move { record_late(tx, id, reference, received).await }));
     recorded.await.map_err(|error| UnknownOutcome(format!("cannot record a late payment: {error}")))?;
     worker.nudge();
     Ok(Checked::Open)
 }
 
-async fn record_late(tx: &Transaction, payment_id: PaymentId, reference: String) -> Result<(), StoreError> {
+async fn record_late(
+    tx: &Transaction,
+    payment_id: PaymentId,
+    reference: String,
+    received: Money,
+) -> Result<(), StoreError> {
     let Some((_, mut payment)) = lock_payment(tx, payment_id).await? else { return Ok(()) };
     if payment.receive(reference) != Verdict::CaptureAndRefund {
         return Ok(());
     }
+    payment.bill.iter_mut().for_each(|bill| bill.captured = received);
     tracing::info!(order_id = %payment.order_id, correlation_id = %payment.correlation_id,
         "a hosted payment was paid after it had expired; refunding");
     let (mut refunds, mut drafts) = (Vec::new(), Vec::new());

@@ -15,6 +15,9 @@ mod consumers;
 mod gauges;
 mod gift_cards;
 mod handlers;
+/// Public for the `proof` crate.
+#[doc(hidden)]
+pub mod holds;
 mod hosted;
 mod item_refunds;
 pub mod lifecycle;
@@ -47,6 +50,7 @@ use payments_client::accounts::AccountsApi;
 use payments_client::connections::ProviderConnectionsApi;
 use payments_client::erasure::PaymentErasureApi;
 use payments_client::gift_cards::{GiftCardImportsApi, GiftCardsApi};
+use payments_client::holds::HoldsApi;
 use payments_client::hosted::HostedPaymentsApi;
 use payments_client::paypal::PayPalApi;
 use payments_client::protection::ProtectionApi;
@@ -61,11 +65,12 @@ use worker::{ProviderResponse, Worker};
 pub use connections::{Console, SECRETS};
 pub use consumers::consumers;
 pub use gift_cards::imports::GiftCardImports;
+pub use holds::holds_at_risk;
 pub use paypal::{PayPal, PayPalConfig};
 pub use problems::{action_needed, missing_method, refused_key, stalled_charges};
 pub use provider::{
-    Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers, Reversal,
-    ReversalOutcome, UnknownOutcome, WebhookSubject,
+    Activity, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, ProviderRefund, Providers,
+    Reversal, ReversalOutcome, UnknownOutcome, WebhookSubject,
 };
 pub use start::{Clients, start};
 pub use stripe::{Movement, MovementKind, Stripe, StripeConfig, StripeMode, Untrusted, verify_stripe_signature};
@@ -84,6 +89,7 @@ pub fn api(payments: Arc<Payments>) -> Api {
         .with::<dyn PaymentsApi>(payments.clone())
         .with::<dyn HostedPaymentsApi>(payments.clone())
         .with::<dyn AccountsApi>(payments.clone())
+        .with::<dyn HoldsApi>(payments.clone())
         .with::<dyn PaymentErasureApi>(payments.clone())
         .with::<dyn GiftCardsApi>(payments.clone())
         .with::<dyn GiftCardImportsApi>(GiftCardImports::new(payments.database.clone()))
@@ -120,6 +126,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         rounding::ALL,
         webhooks::ALL,
         gauges::ALL,
+        holds::ALL,
         hosted::ALL,
         lifecycle::erasure::ALL,
         lifecycle::live::ALL,

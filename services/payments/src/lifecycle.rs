@@ -62,7 +62,8 @@ const GIFT_CARDS: Keep = Keep {
 const CONNECTIONS: Keep = secrets::keep_connections("the connections to Stripe and PayPal");
 
 /// Selects those of the provider's references `$1` that a restored shop knows.
-pub const KNOWN_REFERENCES: &str = "SELECT provider_ref FROM payments WHERE provider_ref = ANY ($1) AND captured > 0
+pub const KNOWN_REFERENCES: &str = "SELECT provider_ref FROM payments WHERE provider_ref = ANY ($1)
+        AND (captured > 0 OR status = 'authorized')
     UNION ALL SELECT intent_id FROM stripe_intents JOIN payments ON id = payment_id
         WHERE intent_id = ANY ($1) AND status = 'pending' AND processing
     UNION ALL SELECT provider_ref FROM refunds WHERE provider_ref = ANY ($1)";

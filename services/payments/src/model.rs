@@ -6,7 +6,8 @@ use domain::payment_method;
 use domain::{CorrelationId, Currency, EventId, Money, MoneyError, OrderId, PaymentId, RefundId, UserId};
 use payments_client::{PaymentStatus, RefundOrigin, RefundStatus};
 
-use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
+use crate::holds::model::Hold;
+use crate::provider::{Charge, ChargeOutcome, ReversalOutcome, UnknownOutcome};
 
 /// A payment of an order.
 #[derive(Debug, Clone, PartialEq)]
@@ -35,6 +36,8 @@ pub struct Payment {
     pub processing: bool,
     /// Whether the order has an account, which replies to the saga and starts the refunds in this payment's place.
     pub in_account: bool,
+    /// The card hold, also after it has ended.
+    pub hold: Option<Hold>,
 }
 
 /// Amounts due, captured and refunded.
@@ -188,6 +191,8 @@ pub enum Verdict {
     Settle(PaymentStatus, SagaReply),
     /// Captured, but the order has requested a refund: record the capture and refund it in full.
     CaptureAndRefund,
+    /// Authorised: the order's account decides what becomes of the hold.
+    Hold,
     /// Outcome unknown: retry with the same idempotency key.
     AskAgain,
     /// The shopper or their bank has yet to pay. This is no fault: read again later, or when there is a reason.
@@ -200,7 +205,7 @@ pub enum Verdict {
 
 /// Decides how to handle a provider's response to a charge. An unknown outcome is never a failure.
 pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutcome, UnknownOutcome>) -> Verdict {
-    use ChargeOutcome::{Captured, Declined, Open, Processing, Voided};
+    use ChargeOutcome::{Captured, Declined, Held, Open, Processing, Voided};
     use PaymentStatus as S;
     match (status, request, said) {
         (S::Pending | S::Authorized, Request::Pay, Ok(Captured { .. })) => {
@@ -219,15 +224,17 @@ pub fn settle(status: PaymentStatus, request: Request, said: &Result<ChargeOutco
         }
         (S::Pending | S::Authorized, Request::Pay | Request::Refund, Err(UnknownOutcome(_))) => Verdict::AskAgain,
         (S::Pending | S::Authorized, Request::Pay | Request::Refund, Ok(Open { .. } | Processing)) => Verdict::Wait,
+        (S::Pending, Request::Pay | Request::Refund, Ok(Held { .. })) => Verdict::Hold,
 
         (S::Captured | S::Refunded | S::PartiallyRefunded, Request::Pay | Request::Refund, Ok(Captured { .. }))
         | (S::Declined, Request::Pay | Request::Refund, Ok(Declined { .. }))
-        | (S::Failed, Request::Pay | Request::Refund, Ok(Voided)) => Verdict::Keep,
+        | (S::Failed, Request::Pay | Request::Refund, Ok(Voided))
+        | (S::Authorized, Request::Pay | Request::Refund, Ok(Held { .. })) => Verdict::Keep,
 
         (
             S::Captured | S::Refunded | S::PartiallyRefunded | S::Declined | S::Failed,
             Request::Pay | Request::Refund,
-            Ok(Open { .. } | Processing) | Err(UnknownOutcome(_)),
+            Ok(Open { .. } | Processing | Held { .. }) | Err(UnknownOutcome(_)),
         ) => Verdict::Keep,
 
         (
@@ -292,6 +299,12 @@ impl Payment {
         self.bill.as_ref().map_or("", |bill| &bill.method)
     }
 
+    /// Returns the payment as its provider knows it; `None` for a tombstone.
+    pub(crate) fn charge(&self) -> Option<Charge> {
+        let Bill { amount, method, .. } = self.bill.clone()?;
+        Some(Charge { key: self.id, order_id: self.order_id, amount, method })
+    }
+
     /// Changes the amount of a payment that staff have yet to record.
     pub fn resize(&mut self, amount: Money) {
         if let Some(bill) = &mut self.bill {
@@ -314,6 +327,10 @@ impl Payment {
             }
             Verdict::CaptureAndRefund => {
                 self.status = PaymentStatus::Captured;
+                self.note(said);
+            }
+            Verdict::Hold => {
+                (self.status, self.attempts, self.processing) = (PaymentStatus::Authorized, 0, false);
                 self.note(said);
             }
             Verdict::AskAgain => self.attempts += 1,
@@ -372,6 +389,10 @@ impl Payment {
                 if let Some(bill) = &mut self.bill {
                     bill.captured = bill.amount;
                 }
+            }
+            Ok(ChargeOutcome::Held { reference, .. }) => {
+                (self.provider_ref, self.failure) = (Some(reference.clone()), None);
+                self.hold = self.bill.as_ref().map(|bill| Hold { amount: bill.amount, is_due: false });
             }
             Ok(ChargeOutcome::Declined { code, reason }) => {
                 self.failure = Some(Failure { code: code.clone(), reason: reason.clone() });

@@ -11,7 +11,16 @@ impl PageRequest {
     /// Returns the page of a connection test, which nobody is shown.
     pub(crate) fn of_connection_test(shop_url: String) -> PageRequest {
         let (order_number, due_at) = (Some("(connection test)".to_owned()), Utc::now() + TimeDelta::hours(1));
-        PageRequest { order_number, email: None, ship_to: None, language: None, due_at, shop_url, all_methods: false }
+        PageRequest {
+            order_number,
+            email: None,
+            ship_to: None,
+            language: None,
+            due_at,
+            shop_url,
+            all_methods: false,
+            hold: false,
+        }
     }
 
     /// Returns the name of the purchase, in the page's language.

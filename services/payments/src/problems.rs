@@ -19,7 +19,7 @@ database::statements! {
     CLEAR_REFUSAL = "DELETE FROM refused_keys WHERE provider = $1";
     /// Leaves out the payments that only wait for a shopper or a bank.
     STALLED_CHARGES = "SELECT count(*), string_agg(DISTINCT coalesce(app_name(provider), provider), ', ') FROM payments
-         WHERE status IN ('pending', 'authorized') AND provider <> 'manual' AND created_at < now() - interval '5 minutes'
+         WHERE status = 'pending' AND provider <> 'manual' AND created_at < now() - interval '5 minutes'
              AND (attempts > 2 OR NOT processing AND payment_url IS NULL)";
     /// Providers that refused each of their last three pages within an hour. A shopper's card token cannot cause that.
     REFUSED_PAGES = "SELECT string_agg(coalesce(app_name(provider), provider), ', ') FROM (

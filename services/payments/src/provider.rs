@@ -45,6 +45,8 @@ pub struct PageRequest {
     pub shop_url: String,
     /// Whether to offer every method that is enabled at the provider, instead of only cards.
     pub all_methods: bool,
+    /// Whether a card is only authorised. Other methods charge at once.
+    pub hold: bool,
 }
 
 /// A refund request.
@@ -101,13 +103,20 @@ pub struct WebhookSubject {
     pub dispute: Option<Dispute>,
 }
 
-/// Result of a charge. All but `Open` and `Processing` are final: repeated calls return the same result.
+/// Result of a charge. All but `Open`, `Processing` and `Held` are final: repeated calls return the same result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChargeOutcome {
     /// Captured, exactly once.
     Captured {
         /// The provider's id for the charge.
         reference: String,
+    },
+    /// Authorised. [`PaymentProvider::follow_hold`] returns what becomes of it.
+    Held {
+        /// The provider's id for the charge.
+        reference: String,
+        /// When the hold ends by itself.
+        expires_at: DateTime<Utc>,
     },
     /// Declined: nothing is or will be captured.
     Declined {
@@ -136,6 +145,28 @@ impl ChargeOutcome {
                 .to_owned(),
         }
     }
+}
+
+/// A request about a card hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum HoldAction {
+    /// Change nothing.
+    Read,
+    /// Charge this amount, and release the rest.
+    Capture(Money),
+    /// Release the whole amount.
+    Release,
+}
+
+/// The state of a card hold. All but `Held` are final.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum HoldOutcome {
+    /// Still open.
+    Held,
+    /// This amount was charged, and the rest released.
+    Captured(Money),
+    /// Released or expired.
+    Released,
 }
 
 /// Result of a refund.
@@ -192,6 +223,11 @@ pub trait PaymentProvider: Send + Sync {
     /// Returns the state of this key's hosted page, which it creates on the first call.
     async fn hosted_page(&self, _charge: &Charge, _page: &PageRequest) -> Result<ChargeOutcome, UnknownOutcome> {
         Ok(ChargeOutcome::unavailable())
+    }
+
+    /// Applies an action to this key's hold if that is still open, and returns its state.
+    async fn follow_hold(&self, _charge: &Charge, _action: HoldAction) -> Result<HoldOutcome, UnknownOutcome> {
+        Err(UnknownOutcome(format!("{} holds no cards", self.name())))
     }
 
     /// Refunds an amount, or returns the earlier result for this key.

@@ -17,7 +17,7 @@ use crate::model::{Payment, Refund, RefundPlan, RefundVerdict, STALLED_AFTER, Ve
 use crate::provider::{ChargeOutcome, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
 use crate::worker::{ProviderResponse, Worker};
-use crate::{SERVICE, announce, checks, hosted};
+use crate::{SERVICE, announce, checks, holds, hosted};
 
 /// Maximum responses per transaction.
 const BATCH: usize = 200;
@@ -158,6 +158,11 @@ async fn record_charges(
                     waiting.insert(payment.id, url);
                 }
             }
+            Verdict::Hold => {
+                if let Ok(ChargeOutcome::Held { expires_at, .. }) = said {
+                    holds::open(tx, payment.id, *expires_at).await?;
+                }
+            }
             Verdict::AskAgain | Verdict::Keep | Verdict::Contradiction => {}
         }
     }
@@ -258,6 +263,7 @@ fn trace(payment: &Payment, verdict: Verdict, said: &Result<ChargeOutcome, Unkno
             tracing::warn!(%order_id, %correlation_id, attempts = payment.attempts, ?said, "charge outcome unknown; retrying");
             "unanswered"
         }
+        Verdict::Hold => "authorized",
         Verdict::Wait => "waiting",
         Verdict::Keep => "known",
         Verdict::Contradiction => {

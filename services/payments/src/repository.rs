@@ -15,6 +15,7 @@ use rust_decimal::Decimal;
 use traces::TraceParent;
 use uuid::Uuid;
 
+use crate::holds::model::Hold;
 use crate::model::{Bill, Failure, Payment, Refund, RefundRequest, ask_again_after};
 
 /// Allows one minute of clock skew between the orders service and this database. An open hosted page is instead overdue
@@ -44,7 +45,7 @@ macro_rules! payment_columns {
          payments.payment_method, payments.provider_ref, payments.status, payments.captured, payments.promised,
          payments.refunded, payments.failure_code, payments.failure_reason, payments.correlation_id,
          payments.requested_by, payments.refund_requested_by, payments.refund_reason, payments.attempts,
-         payments.version, payments.traceparent, ",
+         payments.version, payments.traceparent, payments.held, payments.capture_at <= now() AS is_capture_due, ",
             is_test!(),
             is_overdue!()
         )
@@ -216,6 +217,8 @@ pub(crate) struct NewPayment {
     pub language: Option<Language>,
     /// Whether staff already have the money.
     pub received: bool,
+    /// Whether a card is only authorised.
+    pub hold: bool,
     /// The gift cards that pay the part of the order's total that is not in `amount`.
     pub gift_cards: Vec<GiftCardUse>,
     pub gift_cards_sold: Vec<GiftCardLine>,
@@ -223,7 +226,8 @@ pub(crate) struct NewPayment {
 
 impl NewPayment {
     pub fn needs_account(&self) -> bool {
-        !self.gift_cards.is_empty()
+        self.hold
+            || !self.gift_cards.is_empty()
             || !self.gift_cards_sold.is_empty()
             || domain::payment_method::is_pay_later(&self.method)
     }
@@ -454,12 +458,15 @@ fn payment(row: &Row) -> Result<Payment, StoreError> {
     let status: PaymentStatus = row.get::<_, &str>("status").parse()?;
     let refund_requested_by: Option<EventId> = row.get("refund_requested_by");
     let failure_code: Option<String> = row.get("failure_code");
+    let bill = bill(row)?;
+    let held = row.get::<_, Option<Decimal>>("held").zip(bill.as_ref());
+    let held = held.map(|(held, bill)| Money::from_decimal(held, bill.amount.currency())).transpose()?;
     Ok(Payment {
         id: row.get("id"),
         order_id: row.get("order_id"),
         user_id: row.get("user_id"),
         status,
-        bill: bill(row)?,
+        bill,
         provider_ref: row.get("provider_ref"),
         failure: failure_code.zip(row.get("failure_reason")).map(|(code, reason)| Failure { code, reason }),
         correlation_id: row.get("correlation_id"),
@@ -473,6 +480,7 @@ fn payment(row: &Row) -> Result<Payment, StoreError> {
         test: row.get("test"),
         processing: row.get("processing"),
         in_account: row.get("in_account"),
+        hold: held.map(|amount| Hold { amount, is_due: row.get("is_capture_due") }),
     })
 }
 

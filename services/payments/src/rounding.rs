@@ -12,6 +12,7 @@ use crate::repository::{StoreError, lock_payment};
 
 database::statements! {
     ROUND_CHARGE = "UPDATE payments SET rounding = amount - $2 WHERE id = $1 AND rounding IS NULL";
+    ROUND_CAPTURE = "UPDATE payments SET rounding = $2 WHERE id = $1 AND captured = 0";
     DIFFERENCE = "SELECT coalesce(rounding, 0)
              + (SELECT coalesce(sum(rounding), 0) FROM refunds WHERE payment_id = $1 AND status <> 'failed')
          FROM payments WHERE id = $1";
@@ -30,15 +31,37 @@ pub(crate) async fn charge(
     provider: &dyn PaymentProvider,
     exact: &Charge,
 ) -> Result<Charge, UnknownOutcome> {
-    let (minor, currency) = (exact.amount.minor(), exact.amount.currency());
-    let rest = minor % step(provider, currency);
-    if rest == 0 || rest == minor {
+    let amount = rounded_down(provider, exact.amount)?;
+    if amount == exact.amount || amount.is_zero() {
         return Ok(exact.clone());
     }
-    let amount = Money::from_minor(minor - rest, currency).map_err(unrecorded)?;
     let db = database.write_autocommit().await.map_err(unrecorded)?;
     db.execute(ROUND_CHARGE, &[&exact.key, &amount.decimal()]).await.map_err(unrecorded)?;
     Ok(Charge { amount, ..exact.clone() })
+}
+
+/// Returns the largest multiple of the provider's step that is at most `amount`.
+pub(crate) fn rounded_down(provider: &dyn PaymentProvider, amount: Money) -> Result<Money, UnknownOutcome> {
+    let rest = amount.minor() % step(provider, amount.currency());
+    Money::from_minor(amount.minor() - rest, amount.currency()).map_err(unrecorded)
+}
+
+/// Returns the exact amount that the `received` part of a hold stands for, and records the difference.
+pub(crate) async fn capture(
+    database: &Database,
+    provider: &dyn PaymentProvider,
+    hold: &Charge,
+    wanted: Money,
+    received: Money,
+) -> Result<Money, UnknownOutcome> {
+    if step(provider, received.currency()) == 1 {
+        return Ok(received);
+    }
+    let meant = [wanted, hold.amount].into_iter().find(|exact| rounded_down(provider, *exact) == Ok(received));
+    let exact = meant.unwrap_or(received);
+    let db = database.write_autocommit().await.map_err(unrecorded)?;
+    db.execute(ROUND_CAPTURE, &[&hold.key, &(exact.decimal() - received.decimal())]).await.map_err(unrecorded)?;
+    Ok(exact)
 }
 
 /// Returns the refund to send, and records its difference. Its amount can be zero.

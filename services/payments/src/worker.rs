@@ -23,7 +23,7 @@ use crate::connections::Connections;
 use crate::model::{Payment, Refund, Request};
 use crate::provider::{Charge, ChargeOutcome, PaymentProvider, Providers, Reversal, ReversalOutcome, UnknownOutcome};
 use crate::repository::{self, StoreError};
-use crate::{checks, hosted, rounding};
+use crate::{checks, holds, hosted, rounding};
 
 /// Settings of the payments service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -75,6 +75,8 @@ pub(crate) enum Call {
     /// The order expired or requested a refund, and the outcome of its charge is unknown.
     Void(Charge),
     Refund(Reversal),
+    /// The next call for this payment's open hold, which records its own response.
+    Hold(Box<Payment>),
 }
 
 /// A provider's response, with the lease under which the call was made.
@@ -145,8 +147,14 @@ impl Worker {
     }
 
     /// Makes one call and sends the response to the recorder.
-    async fn ask(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call, slot: OwnedSemaphorePermit) {
-        let response = self.call(provider, lease, call).await;
+    async fn ask(
+        self: &Arc<Self>,
+        provider: &Arc<dyn PaymentProvider>,
+        lease: Uuid,
+        call: Call,
+        slot: OwnedSemaphorePermit,
+    ) {
+        let Some(response) = self.call(provider, lease, call).await else { return };
         // The recorder outlives all tracked calls. If it has stopped, the lease expires and the call is retried.
         if self.responses.send(response).await.is_err() {
             tracing::debug!("provider response arrived after shutdown; the call will be retried");
@@ -154,7 +162,12 @@ impl Worker {
         drop(slot);
     }
 
-    async fn call(&self, provider: &Arc<dyn PaymentProvider>, lease: Uuid, call: Call) -> ProviderResponse {
+    async fn call(
+        self: &Arc<Self>,
+        provider: &Arc<dyn PaymentProvider>,
+        lease: Uuid,
+        call: Call,
+    ) -> Option<ProviderResponse> {
         let started = Instant::now();
         let response = match call {
             Call::Charge(charge) if charge.amount.is_zero() => {
@@ -178,9 +191,13 @@ impl Worker {
                 let said = self.in_time(self.refund(provider, &reversal)).await;
                 ProviderResponse::Refund { refund: reversal.key, lease, said }
             }
+            Call::Hold(payment) => {
+                Box::pin(holds::follow(self, provider, &payment)).await;
+                return None;
+            }
         };
         metrics::histogram!("payments_provider_seconds").record(started.elapsed().as_secs_f64());
-        response
+        Some(response)
     }
 
     /// Charges a card, or reads a hosted page. A live shop voids a charge of the test provider or a test app instead.
@@ -322,9 +339,10 @@ impl Worker {
 
 /// Returns the provider call for an open payment.
 fn call_of(payment: Payment) -> Option<Call> {
-    let is_wanted = payment.request() == Request::Pay && !payment.is_overdue;
-    let bill = payment.bill?;
-    let charge = Charge { key: payment.id, order_id: payment.order_id, amount: bill.amount, method: bill.method };
+    if payment.open_hold().is_some() {
+        return Some(Call::Hold(Box::new(payment)));
+    }
+    let (is_wanted, charge) = (payment.request() == Request::Pay && !payment.is_overdue, payment.charge()?);
     Some(if is_wanted { Call::Charge(charge) } else { Call::Void(charge) })
 }
 

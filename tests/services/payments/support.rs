@@ -58,6 +58,7 @@ pub fn page() -> PageRequest {
         due_at: Utc::now() + Duration::from_secs(600),
         shop_url: "https://shop.test".to_owned(),
         all_methods: false,
+        hold: false,
         ship_to: None,
     }
 }
@@ -250,6 +251,7 @@ pub struct Order {
     /// The order's payment deadline.
     pub due_at: DateTime<Utc>,
     pub email: Option<String>,
+    pub hold: bool,
 }
 
 impl Order {
@@ -262,6 +264,7 @@ impl Order {
             amount: euro(amount),
             due_at: Utc::now() + Duration::from_secs(600),
             email: None,
+            hold: false,
         }
     }
 
@@ -277,6 +280,7 @@ impl Order {
             email: self.email.clone(),
             language: None,
             received: false,
+            hold: self.hold,
             shipping_address: None,
             gift_cards: Vec::new(),
             gift_cards_sold: Vec::new(),

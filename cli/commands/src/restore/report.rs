@@ -107,6 +107,7 @@ async fn at_stripe(settings: &Settings, taken_at: DateTime<Utc>) -> Result<Strin
             operator::time(movement.created_at),
             match movement.kind {
                 MovementKind::Payment => "payment".to_owned(),
+                MovementKind::Hold => "card hold".to_owned(),
                 MovementKind::Refund => "refund".to_owned(),
             },
             movement.amount.clone(),

@@ -17,6 +17,8 @@ pub enum Kind {
     PaymentKeyRefused,
     /// A payment provider holds or refuses payments until the merchant acts.
     PaymentActionNeeded,
+    /// A card hold is lost, or cannot be captured or released.
+    HoldsAtRisk,
     /// An app gives no valid replies, or its last change does not apply yet.
     AppsFailing,
     /// The key of some stored secrets is missing.
@@ -122,6 +124,11 @@ impl Kind {
                 "A payment provider refuses your key",
                 "Create a new key at the provider. Enter it under Settings > Payments, or on the server if it \
                  is set there.",
+            ),
+            Kind::HoldsAtRisk => (
+                "A reserved card payment needs your attention",
+                "Open the order. If its hold is lost, ask the customer to pay, or cancel it. Otherwise check the \
+                 connection to Stripe under Settings > Payments, before the hold expires.",
             ),
             Kind::PaymentActionNeeded => (
                 "Your payment account needs your attention",
@@ -246,6 +253,11 @@ impl Kind {
                 "Ein Zahlungsanbieter lehnt Ihren Schlüssel ab",
                 "Erstellen Sie beim Anbieter einen neuen Schlüssel. Tragen Sie ihn unter Einstellungen > \
                  Zahlungen ein, oder auf dem Server, falls er dort festgelegt ist.",
+            ),
+            Kind::HoldsAtRisk => (
+                "Eine reservierte Kartenzahlung braucht Ihre Aufmerksamkeit",
+                "Öffnen Sie die Bestellung. Ist die Reservierung verfallen, bitten Sie um die Zahlung oder stornieren \
+                 Sie. Prüfen Sie sonst die Verbindung zu Stripe unter Einstellungen > Zahlungen, bevor sie abläuft.",
             ),
             Kind::PaymentActionNeeded => (
                 "Ihr Zahlungskonto braucht Ihre Aufmerksamkeit",

@@ -46,7 +46,7 @@ pub struct PayBalance {
 pub struct OrderAccount {
     /// The order's total, with the lines that edits have added.
     pub billed: Money,
-    /// Amount that the customer has yet to pay.
+    /// Amount that is not paid yet, including any that is held on a card.
     pub balance_due: Money,
     /// Refunds of the order as a whole, oldest first.
     pub credits: Vec<Credit>,

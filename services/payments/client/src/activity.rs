@@ -94,6 +94,8 @@ pub enum PaymentFlag {
     RefundedAtProvider,
     /// The outcome of a refund is still unknown after several attempts.
     RefundStalled,
+    /// A card hold expired or was released at the provider, and its amount is still due.
+    HoldLost,
 }
 
 impl Payment {
@@ -105,6 +107,7 @@ impl Payment {
             (PaymentFlag::Disputed, self.disputes.iter().any(stands)),
             (PaymentFlag::RefundedAtProvider, refunds().any(|refund| refund.origin == RefundOrigin::Provider)),
             (PaymentFlag::RefundStalled, refunds().any(|refund| refund.stalled)),
+            (PaymentFlag::HoldLost, self.has_lost_hold()),
         ];
         flags.into_iter().filter_map(|(flag, applies)| applies.then_some(flag)).collect()
     }

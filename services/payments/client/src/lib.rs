@@ -5,6 +5,7 @@ mod activity;
 pub mod connections;
 pub mod erasure;
 pub mod gift_cards;
+pub mod holds;
 pub mod hosted;
 pub mod paypal;
 pub mod protection;
@@ -219,6 +220,9 @@ pub struct Payment {
     /// as whole forints; null if they agree.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rounding: Option<Money>,
+    /// The card hold, also after it has ended; null if the payment never had one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hold: Option<holds::PaymentHold>,
     /// The order's account, on its checkout payment. Absent if this payment alone pays the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]

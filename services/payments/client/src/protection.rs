@@ -25,7 +25,7 @@ pub trait ProtectionApi: Send + Sync {
         report: DeliveryReport,
     ) -> Result<(), Error>;
 
-    /// List the oldest 20 payments that have an undecided dispute, or wait for the merchant at the provider ({access}).
+    /// List the oldest 20 payments that have an undecided dispute or a lost hold, or wait for the merchant at the provider ({access}).
     #[get("/payments-to-review", staff(OrdersRead))]
     async fn payments_to_review(&self, caller: &Caller) -> Result<Vec<Payment>, Error>;
 

@@ -63,7 +63,7 @@ impl AccountsApi for Payments {
 /// Returns the payment on whose page the balance of a reviewed account can be paid, which it adds if necessary.
 pub(super) fn start_page(worker: &Worker, locked: &mut Locked, method: &str) -> Result<PaymentId, Error> {
     let account = &mut locked.account;
-    let due = account.due().map_err(StoreError::from)?;
+    let due = account.payable().map_err(StoreError::from)?;
     if due.is_zero() || account.stage != Stage::Accepted {
         return Err(Error::conflict("nothing_due", "this order is not confirmed, or has no balance due"));
     }
@@ -103,7 +103,7 @@ pub(crate) async fn record_money(
     let mut locked = Locked::load(tx, order_id).await?.ok_or_else(not_found)?;
     let account = &mut locked.account;
     account.review().map_err(StoreError::from)?;
-    let due = account.due().map_err(StoreError::from)?;
+    let due = account.payable().map_err(StoreError::from)?;
     if request.expected_balance_due.is_some_and(|expected| expected != due) {
         return Err(Error::conflict(
             "balance_changed",

@@ -99,10 +99,20 @@ impl Account {
         self.billed.minus(self.offset)?.minus(self.captured()?)?.plus(Money::sum(self.billed.currency(), returned)?)
     }
 
-    /// Returns the amount that the customer has yet to pay.
+    /// Returns the amount that is not paid yet, including any that is held.
     pub fn due(&self) -> Result<Money, MoneyError> {
         let balance = self.balance()?;
         Ok(if balance.is_negative() || self.ending().is_some() { Money::zero(balance.currency()) } else { balance })
+    }
+
+    /// Returns the amount that a card hold is to pay.
+    pub fn held(&self) -> Money {
+        self.checkout().open_hold().map_or(Money::zero(self.billed.currency()), |hold| hold.amount)
+    }
+
+    /// Returns the amount that the customer is asked to pay. The account must be reviewed.
+    pub fn payable(&self) -> Result<Money, MoneyError> {
+        self.due()?.minus(self.held())
     }
 
     /// Returns why all money must go back, if the order was cancelled or its checkout payment failed.
@@ -140,6 +150,7 @@ impl Account {
             is_overdue: false,
             test: false,
             processing: false,
+            hold: None,
             ..*self.checkout()
         };
         let position = self.payments.len();
@@ -255,7 +266,9 @@ impl Account {
 
     /// Draws the consequences of the account's state. Calling it again changes nothing.
     pub fn review(&mut self) -> Result<(), MoneyError> {
-        let due = self.due()?;
+        let unpaid = self.due()?;
+        self.payments[0].fit_hold(unpaid);
+        let due = self.payable()?;
         if self.open_page().and_then(|page| page.bill.as_ref()).is_some_and(|bill| bill.amount != due) {
             self.close_page();
         }
@@ -271,7 +284,8 @@ impl Account {
                 checkout.resize(due);
             }
         }
-        if due.is_zero() && checkout.is_settled() || payment_method::is_pay_later(checkout.method()) {
+        if due.is_zero() && checkout.status != PaymentStatus::Pending || payment_method::is_pay_later(checkout.method())
+        {
             self.accept();
         }
         Ok(())
@@ -332,7 +346,7 @@ impl Account {
     }
 }
 
-fn smaller(a: Money, b: Money) -> Money {
+pub(crate) fn smaller(a: Money, b: Money) -> Money {
     std::cmp::min_by_key(a, b, |amount| amount.minor())
 }
 

@@ -13,7 +13,7 @@ use super::model::{Account, Effect, Stage};
 use crate::gift_cards::{self, Owner, cover};
 use crate::model::{Failure, Payment, STORE_CREDIT};
 use crate::repository::{self, StoreError};
-use crate::{Providers, SERVICE, announce};
+use crate::{Providers, SERVICE, announce, holds};
 
 database::statements! {
     ACCOUNTS = "SELECT order_id, stage, currency, billed, offset_total, received, balance_due, replied_to, gift_cards_sold, version
@@ -159,11 +159,14 @@ impl Locked {
         let (amount, due) = (self.account.captured()?, self.account.due()?);
         // The order may be copying an earlier balance at this moment, so it must hear of the last one too.
         let mut has_new_balance = self.is_raised() || self.version > 0 && self.account.stage != self.loaded.stage;
+        has_new_balance |= self.loaded.checkout().open_hold().is_some() && self.account.checkout().has_failed();
         for effect in self.account.effects.clone() {
             match effect {
                 Effect::Accept => {
                     let (balance_due, test) = ((!due.is_zero()).then_some(due), self.owner().test);
-                    self.publish(&PaymentProcessed { order_id, payment_id, amount, balance_due, test }, requested_by);
+                    let held = Some(self.account.held()).filter(|held| !held.is_zero());
+                    let event = PaymentProcessed { order_id, payment_id, amount, balance_due, held, test };
+                    self.publish(&event, requested_by);
                     self.received = amount;
                 }
                 Effect::Fail => {
@@ -221,6 +224,7 @@ impl Locked {
             let (cause, reason) = payment.refund_request.as_ref().map(|it| (it.requested_by, &it.reason)).unzip();
             commands
                 .push(Command::new(SAVE_TERMS).with(payment.id).with(bill.amount.decimal()).with(cause).with(reason));
+            commands.extend(payment.hold.map(|hold| holds::save(payment.id, hold)));
         }
         commands.extend(account.effects.iter().filter_map(|effect| match *effect {
             Effect::ClosePage(id) => Some(Command::new(CLOSE_PAGE).with(id)),

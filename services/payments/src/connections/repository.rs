@@ -8,9 +8,9 @@ use super::{KINDS, name_of};
 
 /// The provider of each open payment and refund.
 macro_rules! open {
-    () => {
-        "ARRAY(SELECT provider FROM payments WHERE status IN ('pending', 'authorized')
-             UNION SELECT (SELECT provider FROM payments WHERE id = refunds.payment_id) FROM refunds WHERE status = 'pending')"
+    ($statuses:literal) => {
+        concat!("ARRAY(SELECT provider FROM payments WHERE status IN (", $statuses, ")
+             UNION SELECT (SELECT provider FROM payments WHERE id = refunds.payment_id) FROM refunds WHERE status = 'pending')")
     };
 }
 
@@ -22,10 +22,11 @@ database::statements! {
          ON CONFLICT (name) DO UPDATE SET sealed = $2, live = $3, account = $4, saved_at = DEFAULT, retired_at = NULL
          WHERE known.saved_at = $5";
     RETIRE_CONNECTION = "UPDATE connections SET retired_at = now() WHERE name = $1 AND retired_at IS NULL";
-    HAS_OPEN = concat!("SELECT $1::text = ANY(", open!(), ")");
+    /// Only a test key is replaced this way, and its holds end without Stripe once the key is live.
+    HAS_OPEN = concat!("SELECT $1::text = ANY(", open!("'pending'"), ")");
     /// The delay lets every replica see the change, and store the payments that it accepted before.
     DELETE_FINISHED = concat!(
-        "DELETE FROM connections WHERE retired_at < now() - interval '5 seconds' AND name <> ALL(", open!(), ")");
+        "DELETE FROM connections WHERE retired_at < now() - interval '5 seconds' AND name <> ALL(", open!("'pending', 'authorized'"), ")");
 }
 
 /// A row of `connections`.

@@ -10,7 +10,7 @@ database::statements! {
             coalesce(extract(epoch FROM now() - min(created_at) FILTER (WHERE NOT is_awaited)), 0)::float8
                 AS oldest_age_s
         FROM (SELECT attempts, created_at, attempts = 0 AND (provider = 'manual' OR processing OR payment_url IS NOT NULL) AS is_awaited
-              FROM payments WHERE status IN ('pending', 'authorized')) AS open";
+              FROM payments WHERE status = 'pending') AS open";
     /// The refund of a bank transfer waits for staff, and is counted as due instead.
     OLDEST_REFUND = "SELECT coalesce(extract(epoch FROM now() - min(created_at)), 0)::float8 AS age_s
         FROM refunds

@@ -189,7 +189,7 @@ async fn record_transfer(tx: &Transaction, payment: &mut model::Payment) -> Resu
         Verdict::CaptureAndRefund => repository::save_refund_request(tx, payment).await?,
         Verdict::Keep => return Ok(None),
         // An earlier release sent this method to a provider, which declined it.
-        Verdict::Contradiction | Verdict::AskAgain | Verdict::Wait => return Err(not_manual()),
+        Verdict::Contradiction | Verdict::AskAgain | Verdict::Wait | Verdict::Hold => return Err(not_manual()),
     }
     save_payments(tx, &[payment]).await?;
     Ok(Some(payment.id))

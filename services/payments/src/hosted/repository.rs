@@ -22,7 +22,7 @@ database::statements! {
          FROM unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::jsonb[])
              AS new (id, order_number, email, language, ship_to)
          WHERE payments.id = new.id";
-    PAGE_REQUEST = "SELECT order_number, email, language, coalesce(due_at, now()) AS due_at,
+    PAGE_REQUEST = "SELECT order_number, email, language, may_hold, coalesce(due_at, now()) AS due_at,
              coalesce(ship_to, (SELECT ship_to FROM payments checkout WHERE checkout.order_id = payments.added_to)) AS ship_to
          FROM payments WHERE id = $1";
     /// The next read is in 2 s, 4 s and so on, up to a minute. The last call falls when the page becomes overdue (see
@@ -83,6 +83,7 @@ pub(super) async fn page_request(
         ship_to: row.get::<_, Option<Json<Address>>>("ship_to").map(|Json(address)| Box::new(address)),
         shop_url,
         all_methods: shop.stripe_dashboard_methods,
+        hold: row.get("may_hold"),
     })
 }
 

@@ -30,6 +30,7 @@ fn payment(status: PaymentStatus, captured: i64) -> Payment {
         test: false,
         processing: false,
         in_account: false,
+        hold: None,
     }
 }
 

@@ -4,13 +4,15 @@ use std::collections::HashMap;
 
 use database::{Connection, Row};
 use domain::{Money, OrderId, PaymentId, RefundId, UserId};
+use payments_client::holds::PaymentHold;
 use payments_client::hosted::MAX_REFUNDS_DUE;
 use payments_client::protection::PaymentNotice;
-use payments_client::{Dispute, RefundStatus};
+use payments_client::{Dispute, PaymentStatus, RefundStatus};
 use rust_decimal::Decimal;
 
 use super::{StoreError, payment, refund};
 use crate::checks::disputes_of;
+use crate::provider::HoldAction;
 use crate::repository::notices;
 
 /// SQL condition for the payments for which [`crate::model::Payment::refund_due`] returns an amount. Each half of the
@@ -31,6 +33,7 @@ macro_rules! select_payments {
             "SELECT ",
             payment_columns!(),
             ", provider, order_number, payment_url, method_used, created_at, updated_at, notices, provider_reason,
+                hold_expires_at, capture_at,
                 CASE WHEN starts_with(payment_method, 'app_') THEN app_name(payment_method) END AS app_name,
                 CASE WHEN refunded = 0 THEN rounding ELSE coalesce(rounding, 0) + (SELECT coalesce(sum(rounding), 0)
                     FROM refunds WHERE payment_id = payments.id AND status = 'succeeded') END AS rounding,
@@ -49,6 +52,8 @@ database::statements! {
     REFUNDS_DUE = concat!(select_payments!(), has_refund_due!(), " ORDER BY id LIMIT $1");
     TO_REVIEW = concat!(select_payments!(), "id = ANY(ARRAY(
              SELECT payment_id FROM disputes WHERE status IN ('inquiry', 'open')
+             UNION SELECT id FROM payments WHERE held > 0 AND status = 'failed'
+                 AND (test AND (SELECT live FROM shop_mode)) IS NOT TRUE
              UNION SELECT id FROM payments
              WHERE status IN ('pending', 'authorized') AND notices && '{accept_at_provider,verify_account}'))
          ORDER BY id LIMIT 20");
@@ -148,9 +153,16 @@ fn one(
     disputes: &[(PaymentId, Dispute)],
 ) -> Result<Option<payments_client::Payment>, StoreError> {
     let payment = payment(row)?;
-    let is_payable = !payment.is_settled() && payment.refund_request.is_none() && !payment.is_overdue;
+    let is_payable =
+        payment.status == PaymentStatus::Pending && payment.refund_request.is_none() && !payment.is_overdue;
     let processing = payment.processing && !payment.is_settled();
     let refund_due = payment.refund_due();
+    let hold = payment.hold.map(|hold| PaymentHold {
+        amount: hold.amount,
+        expires_at: row.get("hold_expires_at"),
+        capture_at: row.get("capture_at"),
+        capturing: matches!(payment.hold_action(), Some(HoldAction::Capture(_))),
+    });
     let Some(bill) = payment.bill else { return Ok(None) };
     let rounding =
         row.get::<_, Option<Decimal>>("rounding").filter(|it| !it.is_zero() && bill.refunded != bill.captured);
@@ -181,6 +193,7 @@ fn one(
         provider_reason: row.get("provider_reason"),
         app_name: row.get("app_name"),
         rounding,
+        hold,
         account: None,
         created_at: row.get("created_at"),
         updated_at: row.get("updated_at"),

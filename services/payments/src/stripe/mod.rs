@@ -1,4 +1,4 @@
-//! Stripe payment provider: card payments with immediate capture.
+//! Stripe payment provider: card tokens, and the hosted page with its holds.
 //!
 //! Each payment is a payment intent that is first created and then confirmed. Creating one moves no money, so
 //! duplicates are harmless: only the intent recorded in `stripe_intents` is ever confirmed, and Stripe charges an
@@ -10,6 +10,7 @@
 mod amount;
 mod api;
 mod disputes;
+mod holds;
 mod movements;
 mod refunds;
 mod repository;
@@ -37,8 +38,8 @@ pub use webhook::{Untrusted, verify as verify_stripe_signature};
 
 use crate::gauges::misconfigurations;
 use crate::provider::{
-    Activity, Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome,
-    WebhookSubject, webhooks_not_configured,
+    Activity, Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome,
+    UnknownOutcome, WebhookSubject, webhooks_not_configured,
 };
 
 /// Name stored in the `provider` column.
@@ -221,6 +222,10 @@ impl PaymentProvider for Stripe {
 
     async fn hosted_page(&self, charge: &Charge, page: &PageRequest) -> Result<ChargeOutcome, UnknownOutcome> {
         self.open_session(charge, page).await
+    }
+
+    async fn follow_hold(&self, charge: &Charge, action: HoldAction) -> Result<HoldOutcome, UnknownOutcome> {
+        self.act_on_hold(charge, action).await
     }
 
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {

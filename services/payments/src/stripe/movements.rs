@@ -8,10 +8,10 @@ use super::api::{Api, Reply};
 use super::{StripeConfig, amount, responses};
 use crate::provider::UnknownOutcome;
 
-/// A payment that succeeded or is under way, or a refund that has not failed.
+/// A payment that succeeded, is under way or is held, or a refund that has not failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Movement {
-    /// Payment or refund.
+    /// Payment, hold or refund.
     pub kind: MovementKind,
     /// Stripe's id.
     pub reference: String,
@@ -30,6 +30,8 @@ pub struct Movement {
 pub enum MovementKind {
     /// From the shopper.
     Payment,
+    /// Reserved on the shopper's card.
+    Hold,
     /// To the shopper.
     Refund,
 }
@@ -47,6 +49,9 @@ struct Listed {
     id: String,
     status: Option<String>,
     amount: i64,
+    /// Less than `amount` after a partial capture.
+    #[serde(default)]
+    amount_received: i64,
     currency: String,
     created: i64,
     payment_intent: Option<String>,
@@ -56,20 +61,23 @@ struct Listed {
 
 impl Listed {
     fn into_movement(self, kind: MovementKind) -> Option<Movement> {
-        let intent = match (kind, self.status.as_deref()) {
-            (MovementKind::Payment, Some("succeeded" | "processing")) => self.id.clone(),
-            (MovementKind::Payment, _) | (MovementKind::Refund, Some("failed" | "canceled")) => return None,
-            (MovementKind::Refund, _) => self.payment_intent?,
+        let (kind, intent) = match (kind, self.status.as_deref()) {
+            (MovementKind::Refund, Some("failed" | "canceled")) => return None,
+            (MovementKind::Refund, _) => (kind, self.payment_intent?),
+            (_, Some("succeeded" | "processing")) => (kind, self.id.clone()),
+            (_, Some("requires_capture")) => (MovementKind::Hold, self.id.clone()),
+            _ => return None,
         };
+        let units = if self.amount_received > 0 { self.amount_received } else { self.amount };
         let code = self.currency.to_uppercase();
-        let money = code.parse().ok().and_then(|currency| amount::from_stripe(self.amount, currency));
+        let money = code.parse().ok().and_then(|currency| amount::from_stripe(units, currency));
         let order = self.metadata["order_id"].as_str().filter(|_| self.metadata["payment_id"].is_string());
         Some(Movement {
             kind,
             reference: self.id,
             intent,
             order_id: order.and_then(|order| order.parse().ok()),
-            amount: money.map_or_else(|| format!("{} minor units of {code}", self.amount), |money| money.to_string()),
+            amount: money.map_or_else(|| format!("{units} minor units of {code}"), |money| money.to_string()),
             created_at: DateTime::from_timestamp(self.created, 0).unwrap_or_default(),
         })
     }

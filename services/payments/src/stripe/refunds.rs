@@ -90,7 +90,7 @@ impl Stripe {
         }))
     }
 
-    async fn intent_of(&self, payment: PaymentId) -> Result<String, UnknownOutcome> {
+    pub(super) async fn intent_of(&self, payment: PaymentId) -> Result<String, UnknownOutcome> {
         match repository::find(&self.database, payment).await.map_err(storage_error)? {
             Some(Entry::Intent(intent)) => Ok(intent),
             Some(Entry::Forbidden) | None => {

@@ -37,6 +37,15 @@ pub(super) struct Intent {
     pub cancellation_reason: Option<String>,
     #[serde(default)]
     pub last_payment_error: Option<Fault>,
+    #[serde(default)]
+    pub amount: i64,
+    #[serde(default)]
+    pub amount_received: i64,
+    #[serde(default)]
+    pub created: i64,
+    /// An id, unless the request expanded it.
+    #[serde(default)]
+    pub latest_charge: serde_json::Value,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]

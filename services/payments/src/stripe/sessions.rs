@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use super::api::{Fault, Reply};
 use super::repository::{self, Entry};
+use super::responses::IntentStatus;
 use super::{Stripe, StripeMode, amount, log_if_unavailable, log_misconfiguration, responses, storage_error};
 use crate::gauges::misconfigurations;
 use crate::hosted::note_method;
@@ -22,6 +23,8 @@ pub(super) const SESSIONS: &str = "/v1/checkout/sessions";
 const TEST_SESSION: &str = "cs_test_";
 /// Managed Payments makes Stripe the seller, and some accounts can turn it off only session by session.
 const NOT_MANAGED: (&str, &str) = ("managed_payments[enabled]", "false");
+/// The capture method of a hold. The session's metadata repeats it.
+const MANUAL: &str = "manual";
 /// Amounts of the connection test, in Stripe's units. The second is for currencies in which the first is too small.
 const TEST_AMOUNTS: [i64; 2] = [5_000, 5_000_000];
 
@@ -39,6 +42,8 @@ struct Session {
     managed_payments: Value,
     #[serde(default)]
     payment_method_types: Vec<String>,
+    #[serde(default)]
+    metadata: Value,
 }
 
 /// The meaning of a session's fields.
@@ -64,10 +69,13 @@ enum State<'a> {
 }
 
 impl Session {
+    fn asks_for(&self, due: Money) -> bool {
+        self.amount_total.is_some_and(|total| Some(total) == amount::of_stripe(due))
+            && self.currency.as_ref().is_some_and(|currency| currency.eq_ignore_ascii_case(due.currency().code()))
+    }
+
     fn state(&self, due: Money) -> State<'_> {
-        let is_due = self.amount_total.is_some_and(|total| Some(total) == amount::of_stripe(due))
-            && self.currency.as_ref().is_some_and(|currency| currency.eq_ignore_ascii_case(due.currency().code()));
-        let is_paid = self.payment_status == "paid";
+        let (is_due, is_paid) = (self.asks_for(due), self.payment_status == "paid");
         match (self.status.as_deref(), self.url.as_deref(), self.payment_intent.as_deref()) {
             (_, _, Some(intent)) if is_paid && is_due => State::Paid { intent },
             (_, _, Some(intent)) if is_paid => State::Mismatch { intent },
@@ -210,6 +218,11 @@ impl Stripe {
 
     async fn outcome(&self, charge: &Charge, session: &Session) -> Result<ChargeOutcome, UnknownOutcome> {
         match session.state(charge.amount) {
+            State::Paid { intent } | State::Mismatch { intent } | State::Delayed { intent }
+                if session.metadata["capture"] == MANUAL =>
+            {
+                self.hold_outcome(charge, session, intent).await
+            }
             State::Open { url } => Ok(ChargeOutcome::Open { url: url.to_owned() }),
             State::Paid { intent } => {
                 self.record_intent(charge, session, intent).await?;
@@ -225,19 +238,32 @@ impl Stripe {
         }
     }
 
+    /// Returns the outcome of a completed session that may hold a card.
+    async fn hold_outcome(
+        &self,
+        charge: &Charge,
+        session: &Session,
+        id: &str,
+    ) -> Result<ChargeOutcome, UnknownOutcome> {
+        let intent = self.look_at_charge(id).await?;
+        match intent.status {
+            IntentStatus::RequiresCapture if !session.asks_for(charge.amount) => {
+                self.cancel(id, responses::NOT_WANTED, mismatch()).await
+            }
+            IntentStatus::Succeeded if !session.asks_for(charge.amount) => self.refund_mismatch(charge, id).await,
+            _ => self.record_intent(charge, session, id).await.and_then(|()| intent.of_hold_session()),
+        }
+    }
+
     /// Stores a completed session's intent, and the method that the shopper chose unless only cards were offered.
     async fn record_intent(&self, charge: &Charge, session: &Session, intent: &str) -> Result<(), UnknownOutcome> {
         self.enter(charge.key, Entry::Intent(intent.to_owned())).await?;
         if session.payment_method_types.iter().all(|method| method == "card") {
             return Ok(());
         }
-        let response = self.api.get(&format!("/v1/payment_intents/{intent}"), &[("expand[]", "latest_charge")]).await?;
-        let Reply::Object(expanded) = response.read_if_permitted::<Value>()? else {
-            tracing::warn!(intent, "the payment method is unknown; allow the Stripe key to read charges");
-            return Ok(());
-        };
+        let latest_charge = self.look_at_charge(intent).await?.latest_charge;
         // A voucher or transfer has no charge until it is paid.
-        let Some(method) = expanded["latest_charge"]["payment_method_details"]["type"].as_str() else { return Ok(()) };
+        let Some(method) = latest_charge["payment_method_details"]["type"].as_str() else { return Ok(()) };
         note_method(&self.database, charge.key, method).await.map_err(storage_error)
     }
 
@@ -280,6 +306,10 @@ fn fields(charge: &Charge, page: &PageRequest, amount: i64, expires_at: i64) -> 
     // Without a list, Stripe offers the methods that are enabled in its dashboard.
     if !page.all_methods {
         fields.push(("payment_method_types[]", "card".to_owned()));
+    }
+    if page.hold {
+        let names = ["payment_method_options[card][capture_method]", "metadata[capture]"];
+        fields.extend(names.map(|name| (name, MANUAL.to_owned())));
     }
     fields
 }

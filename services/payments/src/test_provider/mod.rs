@@ -18,6 +18,7 @@ mod repository;
 use std::collections::HashMap;
 use std::time::Duration;
 
+use chrono::{TimeDelta, Utc};
 use database::Database;
 use domain::PaymentId;
 use payments_client::hosted::test_page_path;
@@ -25,12 +26,17 @@ pub(crate) use repository::{ALL, find_page, pay_page};
 use service::async_methods;
 use tokio::sync::{mpsc, oneshot};
 
-use crate::provider::{Charge, ChargeOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome, UnknownOutcome};
+use crate::provider::{
+    Charge, ChargeOutcome, HoldAction, HoldOutcome, PageRequest, PaymentProvider, Reversal, ReversalOutcome,
+    UnknownOutcome,
+};
 
 /// Name stored in the `provider` column.
 pub(crate) const NAME: &str = "test";
 /// Maximum charges written to the ledger in one statement.
 const BATCH: usize = 200;
+/// The stated lifetime of a hold, as is usual at Stripe.
+const HOLD_TIME: TimeDelta = TimeDelta::days(7);
 
 /// Simulated payment provider: moves no money, but keeps a ledger like a real one.
 pub struct TestProvider {
@@ -86,6 +92,7 @@ enum Status {
     /// Attempted, but hit a simulated transient error.
     Faulty,
     Voided,
+    Held,
 }
 
 /// A ledger entry.
@@ -105,6 +112,9 @@ impl Entry {
                 Err(UnknownOutcome("the connection timed out".to_owned()))
             }
             (Status::Captured, _) => Ok(ChargeOutcome::Captured { reference: format!("test_{}", self.key) }),
+            (Status::Held, _) => {
+                Ok(ChargeOutcome::Held { reference: format!("test_{}", self.key), expires_at: Utc::now() + HOLD_TIME })
+            }
             (Status::Declined, Method::Unknown) => Ok(ChargeOutcome::Declined {
                 code: "INVALID_PAYMENT_METHOD".to_owned(),
                 reason: "This payment method is not recognised. Please choose another one.".to_owned(),
@@ -164,6 +174,10 @@ impl PaymentProvider for TestProvider {
                 Entry { key: charge.key, status, method: Method::of(&charge.method), calls: 1 }.outcome()
             }
         }
+    }
+
+    async fn follow_hold(&self, charge: &Charge, action: HoldAction) -> Result<HoldOutcome, UnknownOutcome> {
+        repository::follow_hold(&self.database, charge, action).await.map_err(unknown_outcome)
     }
 
     async fn refund(&self, reversal: &Reversal) -> Result<ReversalOutcome, UnknownOutcome> {

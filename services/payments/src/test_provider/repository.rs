@@ -3,11 +3,12 @@
 use database::{Command, Database, Error, Row};
 use domain::{Money, PaymentId};
 use payments_client::hosted::{TestPage, TestPageStatus};
+use rust_decimal::Decimal;
 use tokio_postgres::error::SqlState;
 use uuid::Uuid;
 
 use super::{Entry, Method, Status};
-use crate::provider::{Charge, PageRequest, Reversal};
+use crate::provider::{Charge, HoldAction, HoldOutcome, PageRequest, Reversal};
 use crate::repository::StoreError;
 
 /// The call on which `pm_test_error` succeeds, after two transient errors.
@@ -41,8 +42,8 @@ database::statements! {
          INSERT INTO test_provider_refunds (key, charge_key, amount) SELECT $1, key, $3 FROM taken";
     FIND_REFUND = "SELECT 1 FROM test_provider_refunds WHERE key = $1 AND charge_key = $2 AND amount = $3";
     OPEN_PAGE = "WITH page AS (
-             INSERT INTO test_provider_pages AS known (key, token, order_id, amount, currency, order_number, language)
-             VALUES ($1, $2, $3, $4, $5, $6, $7)
+             INSERT INTO test_provider_pages AS known (key, token, order_id, amount, currency, order_number, language, holds)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
              ON CONFLICT (key) DO UPDATE SET created_at = known.created_at
              RETURNING key, token)
          SELECT token, (SELECT status FROM test_provider_charges AS book WHERE book.key = page.key) AS status FROM page";
@@ -51,8 +52,14 @@ database::statements! {
          FROM test_provider_pages AS page WHERE token = $1";
     /// Competes with `VOID` for the key's one row, so a page is never both paid and expired.
     PAY_PAGE = "INSERT INTO test_provider_charges (key, order_id, amount, currency, payment_method, status)
-         SELECT key, order_id, amount, currency, 'hosted', 'captured' FROM test_provider_pages WHERE key = $1
+         SELECT key, order_id, amount, currency, 'hosted', CASE WHEN holds THEN 'held' ELSE 'captured' END
+         FROM test_provider_pages WHERE key = $1
          ON CONFLICT (key) DO NOTHING";
+    /// An amount captures the hold, and null releases it.
+    END_HOLD = "UPDATE test_provider_charges
+         SET status = CASE WHEN $2::numeric IS NULL THEN 'voided' ELSE 'captured' END, amount = least(amount, $2), calls = calls + 1
+         WHERE key = $1 AND status = 'held'";
+    FIND_CHARGE = "SELECT status, amount FROM test_provider_charges WHERE key = $1";
 }
 
 /// Inserts charges, or counts another call for known keys. Keys must be distinct.
@@ -112,7 +119,16 @@ pub(super) async fn open_page(
     let row = db
         .query_one(
             OPEN_PAGE,
-            &[&charge.key, &token, &charge.order_id, &amount, &currency, &page.order_number, &page.language],
+            &[
+                &charge.key,
+                &token,
+                &charge.order_id,
+                &amount,
+                &currency,
+                &page.order_number,
+                &page.language,
+                &page.hold,
+            ],
         )
         .await?;
     Ok((row.get("token"), page_status(&row)))
@@ -128,7 +144,7 @@ pub(crate) async fn find_page(database: &Database, token: &str) -> Result<Option
         amount: Money::from_decimal(row.get("amount"), row.get::<_, &str>("currency").parse()?)?,
         status: match page_status(&row) {
             None => TestPageStatus::Open,
-            Some(Status::Captured) => TestPageStatus::Paid,
+            Some(Status::Captured | Status::Held) => TestPageStatus::Paid,
             Some(Status::Declined | Status::Faulty | Status::Voided) => TestPageStatus::Expired,
         },
     };
@@ -139,6 +155,28 @@ pub(crate) async fn find_page(database: &Database, token: &str) -> Result<Option
 pub(crate) async fn pay_page(database: &Database, key: PaymentId) -> Result<(), Error> {
     database.write_autocommit().await?.execute(PAY_PAGE, &[&key]).await?;
     Ok(())
+}
+
+/// Applies an action to a hold that is still open, and returns its state.
+pub(super) async fn follow_hold(
+    database: &Database,
+    charge: &Charge,
+    action: HoldAction,
+) -> Result<HoldOutcome, StoreError> {
+    let db = database.write_autocommit().await?;
+    match action {
+        HoldAction::Read => 0,
+        HoldAction::Capture(amount) => db.execute(END_HOLD, &[&charge.key, &amount.decimal()]).await?,
+        HoldAction::Release => db.execute(END_HOLD, &[&charge.key, &None::<Decimal>]).await?,
+    };
+    let row = db.query_one(FIND_CHARGE, &[&charge.key]).await?;
+    Ok(match page_status(&row) {
+        Some(Status::Held) => HoldOutcome::Held,
+        Some(Status::Captured) => {
+            HoldOutcome::Captured(Money::from_decimal(row.get("amount"), charge.amount.currency())?)
+        }
+        _ => HoldOutcome::Released,
+    })
 }
 
 fn page_status(row: &Row) -> Option<Status> {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use payments::{Console, Payments, Providers, Stripe};
 use payments_client::connections::{DisconnectProvider, ProviderConnectionsApi, ProviderKind};
+use payments_client::holds::{CaptureHold, HoldsApi};
 use payments_client::hosted::HostedPaymentsApi;
 use secrets::Keyring;
 use serde_json::{Value, from_value, json};
@@ -65,7 +66,7 @@ async fn an_open_payment_survives_a_stale_replica_a_new_key_and_a_disconnection(
     let (test, peer) = (TestDatabase::new(&migrations()).await, StripePeer::start().await);
     let (stale, other) = (replica(&test, console(peer.url())).await, replica(&test, console(peer.url())).await);
     connect(&other, key()).await.unwrap();
-    let (shop, order) = (serve(test, stale).await, Order::new("hosted", "12.50"));
+    let (shop, order) = (serve(test, stale).await, Order { hold: true, ..Order::new("hosted", "12.50") });
     let page = shop.open_page(&order).await;
 
     connect(&other, json!({"webhook_secret": "whsec_added_later"})).await.unwrap();
@@ -85,6 +86,12 @@ async fn an_open_payment_survives_a_stale_replica_a_new_key_and_a_disconnection(
     post(&peer, "/_config/pay_session", &[("id", page.rsplit('/').next().unwrap())]).await;
     shop.service.check_payment(&admin(), order.id).await.unwrap();
     assert_eq!(shop.wait_for_event(&order, "PaymentProcessed", 1).await["test"], true);
+    shop.owner.batch_execute(&later).await.unwrap();
+    assert!(status(&shop.service).await.disconnecting, "the open hold keeps the key");
+    assert_eq!(
+        shop.service.capture_hold(&admin(), order.id, CaptureHold::default()).await.unwrap().captured,
+        order.amount
+    );
     eventually(SOON, || async {
         (status(&other).await.source == ConnectionSource::None).then_some(()).ok_or("the key is kept".to_owned())
     })

@@ -5,6 +5,7 @@ mod connections;
 mod dashboard;
 mod delayed;
 mod double;
+mod holds;
 mod movements;
 mod refunds;
 mod sessions;
@@ -86,7 +87,7 @@ impl StripeShop {
         for intent in self.intents(order).await.iter().filter(|intent| intent["status"] == "succeeded") {
             let id = intent["id"].as_str().unwrap();
             let refunds = list(&self.peer, &format!("/v1/refunds?limit=1000&payment_intent={id}")).await;
-            net += intent["amount"].as_i64().unwrap();
+            net += intent["amount_received"].as_i64().unwrap();
             net -= refunds
                 .iter()
                 .filter(|refund| refund["status"] != "failed")

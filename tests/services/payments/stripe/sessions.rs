@@ -251,6 +251,11 @@ async fn all_traffic_fits_the_official_types_and_a_typo_does_not() {
     stripe.shop.request_refund(&cancelled).await;
     stripe.shop.wait_for_event(&cancelled, "PaymentRefunded", 1).await;
 
+    assert_eq!(stripe.capture(&stripe.held().await).await.status, PaymentStatus::Captured);
+    let released = stripe.held().await;
+    stripe.shop.request_refund(&released).await;
+    stripe.shop.wait_for_event(&released, "PaymentRefunded", 1).await;
+
     // Refunds and disputes find a hosted payment by its session's payment intent.
     post(&stripe.peer, "/_config/account", &[("events", "thin")]).await;
     let (order, session) = stripe.session().await;

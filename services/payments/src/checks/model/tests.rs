@@ -31,6 +31,7 @@ fn paid() -> Books {
         test: false,
         processing: false,
         in_account: false,
+        hold: None,
     };
     Books::new(payment, Vec::new())
 }
