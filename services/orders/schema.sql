@@ -831,6 +831,12 @@ CREATE TABLE orders (
     vat_id_check jsonb,
     -- when the shopper gave up the right of withdrawal for the downloads of the checkout
     download_consent_at timestamp with time zone,
+    -- The most of balance_due that an open card hold pays
+    hold numeric(19,4),
+    -- Whether a card hold was to pay balance_due, and has ended without a capture
+    hold_lost boolean NOT NULL DEFAULT false,
+    -- Whether the order was confirmed with a card hold
+    was_held boolean NOT NULL DEFAULT false,
     CONSTRAINT orders_pkey PRIMARY KEY (id),
     CONSTRAINT orders_saga_correlation_id_key UNIQUE (saga_correlation_id),
     CONSTRAINT orders_balance_check CHECK (balance_due > 0::numeric) NOT VALID,

@@ -3,10 +3,12 @@
 use std::collections::VecDeque;
 
 use domain::OrderStatus;
+use domain::payment_method::HOSTED;
 use events::{Event, OrderPlaced, PaymentRequested};
 use orders_client::current::is_void;
 use orders_client::fulfillments::ItemUnits;
 use orders_client::{PaymentMethodKind, TimelineEntry, is_cancellable};
+use shop_settings::Shop;
 
 use crate::live::Moved;
 
@@ -44,9 +46,10 @@ impl View {
         self.order.failure_code.is_some() || !moved.statuses.contains(&OrderStatus::Compensated)
     }
 
-    /// Whether the event may confirm the order with a balance due, which must be read.
-    pub fn lacks_balance(&self, moved: &Moved) -> bool {
-        self.order.payment_method_kind == PaymentMethodKind::BankTransfer
+    /// Whether the event may confirm the order with a balance due or a card hold, which must be read.
+    pub fn lacks_balance(&self, moved: &Moved, shop: Option<&Shop>) -> bool {
+        let may_hold = self.order.payment_method_name() == HOSTED && shop.is_none_or(|shop| shop.charge_at_shipping);
+        (may_hold || self.order.payment_method_kind == PaymentMethodKind::BankTransfer)
             && moved.statuses.contains(&OrderStatus::Confirmed)
     }
 
@@ -107,7 +110,7 @@ impl View {
         self.order.bank_transfer = None;
         self.order.payment_processing = false;
         if matches!(status, OrderStatus::Failed | OrderStatus::Cancelling | OrderStatus::Cancelled) {
-            self.order.balance_due = None;
+            (self.order.balance_due, self.order.amount_held) = (None, None);
         }
         if status == OrderStatus::Confirmed {
             for item in &mut self.order.items {
@@ -157,6 +160,8 @@ mod tests {
             payment_method: None,
             payment_processing: false,
             balance_due: None,
+            amount_held: None,
+            hold_lost: false,
             gift_card_total: None,
             edited: false,
             has_store_credit: false,

@@ -72,6 +72,8 @@ pub struct Order<'a> {
     payment_method: &'a str,
     gift_card_total: Money,
     balance_due: Money,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    amount_held: Option<Money>,
     current: Current<'a>,
     tracking: Option<Tracking<'a>>,
     customer_note: Option<&'a str>,
@@ -114,6 +116,8 @@ struct Current<'a> {
     refunded: Money,
     refund_pending: Money,
     due: Money,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    held: Option<Money>,
     amount_to_collect: Option<Money>,
     exchanged: bool,
 }
@@ -224,6 +228,7 @@ impl<'a> Order<'a> {
             payment_method: order.payment_method_name(),
             gift_card_total: order.gift_card_total.unwrap_or(Money::zero(order.total.currency())),
             balance_due: order.amount_due(),
+            amount_held: order.amount_held,
             current: current(order),
             tracking: order.tracking.as_ref().map(|tracking| Tracking {
                 carrier: &tracking.carrier,
@@ -290,6 +295,7 @@ fn current(order: &orders_client::Order) -> Current<'_> {
         refunded: current.refunded,
         refund_pending: current.refund_pending,
         due: current.due,
+        held: current.held,
         amount_to_collect: current.amount_to_collect,
         exchanged: current.exchanged,
     }

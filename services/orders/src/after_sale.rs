@@ -8,6 +8,7 @@ pub mod downloads;
 pub mod edits;
 pub mod fulfillments;
 pub mod gift_cards;
+pub(crate) mod holds;
 pub mod labels;
 pub mod links;
 pub mod refunds;

@@ -120,8 +120,8 @@ impl Batch {
                 step(order_id, Input::Restocked)
             }
             PaymentProcessed::TYPE => {
-                let PaymentProcessed { order_id, amount: paid, balance_due, test, .. } = envelope.decode()?;
-                let payment = balance_due.map(|due| PaymentUpdate::Accepted { paid, due });
+                let PaymentProcessed { order_id, amount: paid, balance_due, held, test, .. } = envelope.decode()?;
+                let payment = balance_due.map(|due| PaymentUpdate::Accepted { paid, due, held });
                 Step { test, payment, ..step(order_id, Input::PaymentProcessed) }
             }
             PaymentFailed::TYPE => {

@@ -28,7 +28,7 @@ use self::images::Images;
 use self::legal::LegalTexts;
 use crate::accounting::invoices;
 use crate::after_sale::downloads::Downloads;
-use crate::after_sale::{fulfillments, links, refunds, returns};
+use crate::after_sale::{fulfillments, holds, links, refunds, returns};
 use crate::checkout::emails::{
     CANCELLED, CONFIRMED, DOWNLOADS, EXPIRED, FAILED, GIFT, GIFT_CARD, INSTRUCTIONS, PAYMENT_LINK, PROCESSING, STAFF,
 };
@@ -114,7 +114,9 @@ impl Sources {
             || order.edited
             || order.has_store_credit
             || payment_method::is_pay_later(order.payment_method_name());
-        if !is_split && order.payment_method_kind != PaymentMethodKind::BankTransfer {
+        let was_held = order.payment_method_name() == payment_method::HOSTED
+            && holds::was_held(&self.orders.database.read().await?, order.id).await?;
+        if !is_split && !was_held && order.payment_method_kind != PaymentMethodKind::BankTransfer {
             return Ok(());
         }
         let payments = self.payments.payments_of_orders(&Caller::of_service(SERVICE, &self.keys)?, &[order.id]).await?;
@@ -134,7 +136,8 @@ impl Sources {
         if by_hand > 0 {
             data["refund_due"] = json!(Money::from_minor(by_hand, order.total.currency()).map_err(Error::internal)?);
         }
-        data["repayment"] = json!({ "gift_cards": gift_cards, "online": online });
+        let released = payments.iter().any(|payment| payment.hold.is_some() && payment.captured.is_zero());
+        data["repayment"] = json!({ "gift_cards": gift_cards, "online": online, "released": released });
         Ok(())
     }
 }

@@ -42,7 +42,7 @@ use orders_client::fulfillments::FulfillmentsApi;
 use orders_client::metadata::OrderMetadataApi;
 use orders_client::notes::OrderNotesApi;
 use orders_client::tax_report::TaxReportApi;
-use orders_client::{Order, OrdersApi};
+use orders_client::{CaptureApi, Order, OrdersApi};
 use payments_client::PaymentsClient;
 use service::idempotency::StoredResponses;
 use service::{Api, NetworkLimit, Quota};
@@ -63,6 +63,7 @@ pub fn api(orders: Arc<Orders>) -> Api {
     Api::default()
         .with::<dyn BooksApi>(orders.clone())
         .with::<dyn FulfillmentsApi>(after_sale::fulfillments::Fulfillments::new(orders.clone()))
+        .with::<dyn CaptureApi>(orders.clone())
         .with::<dyn OrderNotesApi>(orders.clone())
         .with::<dyn TaxReportApi>(orders.clone())
         .with::<dyn OrderBatchApi>(orders.clone())
@@ -105,6 +106,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         after_sale::edits::repository::ALL,
         after_sale::delivery_reports::repository::ALL,
         after_sale::disputes::ALL,
+        after_sale::holds::ALL,
         after_sale::stockroom::repository::ALL,
         after_sale::downloads::repository::ALL,
         api::history::repository::ALL,

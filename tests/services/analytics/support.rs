@@ -265,6 +265,7 @@ impl Story {
             shipping_address: None,
             gift_cards: Vec::new(),
             gift_cards_sold: Vec::new(),
+            hold: false,
         };
         self.draft(&event, 3, 2)
     }
@@ -277,6 +278,7 @@ impl Story {
             amount: self.total,
             balance_due: None,
             test: self.test,
+            held: None,
         };
         let confirmed = OrderConfirmed {
             order_id: self.order_id,

@@ -323,6 +323,8 @@ fn order(buyer: &User, products: &[Product]) -> Order {
         delivered_at: None,
         cancelled_at: None,
         test: false,
+        amount_held: None,
+        hold_lost: false,
     }
 }
 

@@ -53,6 +53,7 @@ impl Shop {
             account: None,
             created_at: time(),
             updated_at: time(),
+            hold: None,
         }
     }
 }

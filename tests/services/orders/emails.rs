@@ -245,6 +245,7 @@ async fn a_cash_order_is_asked_for_its_balance_and_gets_no_copy_of_its_text() {
         amount: domain::Money::zero(it.0.total.currency()),
         balance_due: Some(it.0.total),
         test: false,
+        held: None,
     };
     for event in [it.initiated(), it.reserved(), events::Draft::new(&accepted, 1, it.0.correlation_id, "payments")] {
         shop.deliver_events(vec![event]).await;

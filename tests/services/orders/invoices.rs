@@ -562,8 +562,14 @@ async fn the_invoice_of_an_unpaid_order_states_what_is_due() {
     let fields = vec![FieldDefinition { buyer_reference: true, ..field }];
     f.settings.set(shop_settings::Shop { fields, ..(*f.settings.get()).clone() });
     let (order_id, payment_id) = (it.id(), domain::PaymentId::new());
-    let event =
-        events::PaymentProcessed { order_id, payment_id, amount: eur("0"), balance_due: Some(eur("11")), test: false };
+    let event = events::PaymentProcessed {
+        order_id,
+        payment_id,
+        amount: eur("0"),
+        balance_due: Some(eur("11")),
+        test: false,
+        held: None,
+    };
     for event in [it.initiated(), it.reserved(), events::Draft::new(&event, 1, it.0.correlation_id, "payments")] {
         f.shop.deliver_events(vec![event]).await;
     }

@@ -184,6 +184,7 @@ impl FakePayments {
             refund_due: order.total.minus(refunded).ok().filter(|left| is_due && !left.is_zero()),
             created_at: order.created_at,
             updated_at: Utc::now(),
+            hold: None,
         })
     }
 }

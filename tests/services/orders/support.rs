@@ -625,6 +625,7 @@ impl Checkout {
             amount: self.0.total,
             test: false,
             balance_due: None,
+            held: None,
         }
     }
 

@@ -170,6 +170,7 @@ impl<'a> Fixtures<'a> {
             "stalled" => self.stalled().await,
             "transfer" => self.transfer().await,
             "reserved" => self.reserved().await,
+            "charged_hold" => self.charged_hold().await,
             "owing" => self.owing().await,
             "fulfillment" => self.fulfillment().await,
             "label" => self.label().await,
@@ -569,6 +570,15 @@ impl<'a> Fixtures<'a> {
         );
         self.world.database.batch_execute(&sql).await.expect("make a transfer");
         self.post_to_order("edits", add).await;
+        order
+    }
+
+    /// An order whose card hold was captured, which a repeated capture confirms.
+    async fn charged_hold(&mut self) -> String {
+        self.order().await;
+        let order = self.made["order"].clone();
+        let sql = "UPDATE payments.payments SET held = 0, hold_expires_at = now(), capture_at = now() WHERE order_id::text = $1";
+        self.world.database.execute(sql, &[&order]).await.expect("make a hold");
         order
     }
 

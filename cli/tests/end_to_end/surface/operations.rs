@@ -740,6 +740,7 @@ fn orders() -> Vec<Rule> {
             .at("/orders/$order/refunds")
             .body(json!({"items": [{"item_id": "$order_item", "quantity": 1}], "reason": "damaged"}))
             .responds(201),
+        post("orders", "/orders/{id}/capture", staff(OrdersWrite)).at("/orders/$charged_hold/capture"),
         post("orders", "/orders/{id}/mark-as-test", staff(RefundsWrite)).at("/orders/$order/mark-as-test"),
         post("orders", "/orders/{id}/waive-balance", staff(RefundsWrite))
             .at("/orders/$owing/waive-balance")
@@ -800,6 +801,7 @@ fn payments() -> Vec<Rule> {
             .body(json!({"resolution": "abandon", "reason": "not at Stripe"})),
         get("payments", "/payment-provider", PUBLIC),
         get("payments", "/payment-provider/minimum-charges", PUBLIC),
+        post("payments", "/order-payments/{order_id}/capture", staff(OrdersWrite)).at("/order-payments/$charged_hold/capture").body(json!({})),
         post("payments", "/order-payments/{order_id}/mark-as-test", staff(RefundsWrite))
             .at("/order-payments/$transfer/mark-as-test"),
         // This shop has no Stripe key.

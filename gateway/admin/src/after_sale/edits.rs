@@ -57,7 +57,7 @@ async fn await_billing(scope: &Scope, order: &orders_client::Order) {
     let read = || async {
         let payments = scope.clients.payments.payments_of_orders(&scope.caller, &[order.id]).await?;
         let is_billed = account_of(&payments).is_some_and(|account| {
-            account.billed.minor() >= order.total.minor() && account.balance_due.minor() <= order.amount_due().minor()
+            account.billed.minor() >= order.total.minor() && account.balance_due.minor() <= order.unpaid().minor()
         });
         Ok((is_billed && !payments.iter().any(lacks_page)).then_some(()))
     };

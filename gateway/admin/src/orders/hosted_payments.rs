@@ -1,4 +1,4 @@
-//! Money that staff settle by hand: transfers and cash, waived balances, trial orders, and the refunds that are due.
+//! Money that staff settle by hand: transfers and cash, card holds, waived balances, trial orders, and the refunds that are due.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use gateway_shop::scope::Scope;
 use graphql::{Context, Object, Result};
 use orders_client::refunds::{RefundsApi, WaiveBalance};
 use orders_client::test_orders::TestOrdersApi;
-use orders_client::{OrdersApi, OrdersClient};
+use orders_client::{CaptureApi, OrdersApi, OrdersClient};
 use payments_client::accounts::account_of;
 use payments_client::hosted::{HostedPaymentsApi, MarkPaid};
 use payments_client::protection::ProtectionApi;
@@ -28,7 +28,7 @@ pub struct TransferQueries;
 
 #[Object]
 impl TransferQueries {
-    /// The oldest 20 payments that have an undecided dispute, or wait for the merchant at the provider (ORDERS_READ).
+    /// The oldest 20 payments that have an undecided dispute or a lost hold, or wait for the merchant at the provider (ORDERS_READ).
     #[graphql(complexity = "5 + 20 * child_complexity")]
     async fn payments_to_review(&self, ctx: &Context<'_>) -> Result<Vec<Payment>> {
         let scope = Scope::of(ctx);
@@ -63,6 +63,18 @@ impl TransferMutations {
     ) -> Result<Order, Error> {
         let waived = scope.clients.orders.waive_balance(caller, order_id, input).await?;
         Ok(Order::new(waived.order, scope.caller.clone()))
+    }
+
+    /// Charges an order's `amountHeld` now (ORDERS_WRITE). Shipping does this by itself, and repeating it charges nothing
+    /// more. The userError is PAYMENT_NOT_HELD for an order without a hold, PAYMENT_HOLD_LOST if the hold has expired or
+    /// was released, and CAPTURE_UNCONFIRMED if the provider has not responded; the shop then keeps trying.
+    #[mutation(OrdersClient::CAPTURE_PAYMENT, key = unneeded, returns(order = "The order after the charge"))]
+    async fn capture_payment(
+        scope: &Scope,
+        caller: &Caller,
+        #[graphql(desc = "The order's id.")] order_id: OrderId,
+    ) -> Result<Order, Error> {
+        Ok(Order::new(scope.clients.orders.capture_payment(caller, order_id).await?, scope.caller.clone()))
     }
 
     /// Marks a trial order as a test, permanently (REFUNDS_WRITE). It leaves a live shop's books and reports, a credit note
@@ -105,12 +117,14 @@ async fn with_new_balance(scope: &Scope, id: OrderId) -> Result<orders_client::O
     let read = || scope.clients.orders.order(&scope.caller, id);
     if let Some(due) = due
         && let Some(order) =
-            poll(COPY_TIMEOUT, || async { Ok(Some(read().await?).filter(|it| it.amount_due() == due)) }).await
+            poll(COPY_TIMEOUT, || async { Ok(Some(read().await?).filter(|it| it.unpaid() == due)) }).await
     {
         return Ok(order);
     }
     let mut order = read().await?;
-    let due = due.unwrap_or(domain::Money::zero(order.total.currency()));
+    let zero = domain::Money::zero(order.total.currency());
+    let held = payments.first().and_then(|payment| payment.open_hold()).map_or(zero, |hold| hold.amount);
+    let due = due.unwrap_or(zero).minus(held).map_err(Error::internal)?;
     if let Some(current) = order.current.as_mut().filter(|current| due.minor() < current.due.minor()) {
         let paid = current.due.minus(due).and_then(|received| current.paid.plus(received));
         (current.paid, current.due) = (paid.map_err(Error::internal)?, due);

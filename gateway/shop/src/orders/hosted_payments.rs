@@ -37,6 +37,8 @@ pub struct PaymentOptions {
     bank_transfer: bool,
     /// Whether the hosted page offers more than cards.
     other_methods: bool,
+    /// Whether the hosted page only authorises a card, if all the order's items are shipped.
+    holds_cards: bool,
     /// Whether the payment method `paypal` works: the shopper pays on the page at `Order.paymentUrl`.
     #[graphql(deprecation = "Use `pages`, which also lists payment apps.")]
     paypal: bool,
@@ -80,6 +82,7 @@ impl PaymentOptions {
             hosted: provider.stripe.is_some() || test_cards,
             bank_transfer: shop.bank_transfer.enabled,
             other_methods: provider.stripe.is_some() && shop.stripe_dashboard_methods,
+            holds_cards: shop.charge_at_shipping,
             paypal: provider.paypal.is_some(),
             cash_on_delivery: shop.cash_on_delivery.enabled,
             pay_at_pickup: shop.pay_at_pickup,

@@ -147,7 +147,8 @@ impl LinkedOrder {
         self.0.tax_lines.iter().cloned().map(Into::into).collect()
     }
 
-    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
+    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled. It excludes
+    /// `amountHeld`.
     fn balance_due(&self) -> Money {
         or_zero(self.0.balance_due, self.0.total.currency())
     }

@@ -201,7 +201,8 @@ impl Order {
         self.order.included_tax.unwrap_or_else(|| Money::zero(self.order.total.currency()))
     }
 
-    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled.
+    /// The amount that the customer has yet to pay; zero once the order is paid, has failed or is cancelled. It excludes
+    /// `amountHeld`.
     fn balance_due(&self) -> Money {
         self.order.amount_due()
     }

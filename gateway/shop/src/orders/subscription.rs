@@ -109,8 +109,9 @@ impl Subscriber {
         if let Change::Moved(moved) = change
             && self.view.can_follow(&moved)
         {
-            if self.view.lacks_balance(&moved) {
-                self.view.order.balance_due = retry(|| orders.order(caller, id)).await?.balance_due;
+            if self.view.lacks_balance(&moved, self.scope.shop().ok().as_deref()) {
+                let read = retry(|| orders.order(caller, id)).await?;
+                (self.view.order.balance_due, self.view.order.amount_held) = (read.balance_due, read.amount_held);
             }
             self.view.moved(&moved);
             return Ok(());

@@ -140,6 +140,12 @@ impl ShopType {
         self.0.stripe_dashboard_methods
     }
 
+    /// Whether cards on the hosted page are only authorised at checkout, and charged when the order ships. Orders with
+    /// downloads, services or gift cards are always charged at once.
+    fn charge_at_shipping(&self) -> bool {
+        self.0.charge_at_shipping
+    }
+
     /// Whether the storefront offers the withdrawal form.
     fn withdrawal_form(&self) -> bool {
         self.0.withdrawal_form

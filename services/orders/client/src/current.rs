@@ -39,7 +39,7 @@ pub struct CurrentOrder {
     /// One line per tax and rate, after `adjustment`. Empty if no rate was recorded.
     #[graphql(skip)]
     pub tax_lines: Vec<TaxLine>,
-    /// Subtotal + shipping - adjustment + added tax. It equals paid - refunded - pending refunds + due.
+    /// Subtotal + shipping - adjustment + added tax. It equals paid - refunded - pending refunds + due + held.
     pub total: Money,
     /// Money received, including gift cards. Zero for an order that ended before it was confirmed; its payments show
     /// any charge and refund.
@@ -50,6 +50,9 @@ pub struct CurrentOrder {
     pub refund_pending: Money,
     /// Money that the customer has yet to pay.
     pub due: Money,
+    /// Money that is reserved on the customer's card; null if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub held: Option<Money>,
     /// The amount to collect on delivery or at pickup for a parcel with all unshipped units; null if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub amount_to_collect: Option<Money>,
@@ -130,10 +133,11 @@ macro_rules! unchanged {
             included_tax: amount($included_tax),
             tax_lines: if stands { $order.tax_lines.clone() } else { Vec::new() },
             total: amount(Some($order.total)),
-            paid: amount($order.total.minus(due).ok()),
+            paid: amount($order.total.minus(due).and_then(|rest| rest.minus(amount($order.amount_held))).ok()),
             refunded: zero,
             refund_pending: zero,
             due,
+            held: $order.amount_held.filter(|_| stands),
             amount_to_collect: (collects && !due.is_zero()).then_some(due),
             exchanged: false,
         }

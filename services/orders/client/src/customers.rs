@@ -37,7 +37,7 @@ pub struct Customer {
     pub newsletter_consent_at: Option<DateTime<Utc>>,
     /// The id of the user who logs in with this address; null if there is none.
     pub account_id: Option<UserId>,
-    /// The number of paid orders that are not cancelled, including imported ones.
+    /// The number of confirmed orders that are not cancelled, including imported ones.
     pub order_count: i32,
     /// Money received less money paid back, for the confirmed orders that are not cancelled. One amount per currency.
     pub total_spent: Vec<Money>,

@@ -37,7 +37,7 @@ pub mod withdrawals;
 use domain::{OrderId, UserId};
 pub use links::{LinkedOrder, OpenLink, OrderLinksApi};
 pub use number::OrderNumber;
-pub use payment::{BankTransferInstructions, OrderCount, PaymentMethodKind};
+pub use payment::{BankTransferInstructions, CaptureApi, OrderCount, PaymentMethodKind};
 use service::{Caller, Error, Page, PageQuery};
 pub use types::*;
 

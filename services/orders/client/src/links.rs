@@ -100,6 +100,10 @@ pub struct LinkedOrder {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]
     pub balance_due: Option<Money>,
+    /// The amount that is reserved on the customer's card, to be charged when the order ships; null if there is none.
+    /// It is not part of the balance due.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount_held: Option<Money>,
     /// Amount that gift cards pay; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]

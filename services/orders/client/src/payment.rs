@@ -1,9 +1,22 @@
 //! How an order is paid.
 
 use chrono::{DateTime, Utc};
-use domain::{Money, payment_method};
+use domain::{Money, OrderId, payment_method};
 use openapi::ToSchema;
 use serde::{Deserialize, Serialize};
+use service::{Caller, Error};
+
+use crate::{Order, OrdersClient};
+
+/// Operations on an order's card hold.
+#[service::api(client = OrdersClient)]
+pub trait CaptureApi: Send + Sync {
+    /// Charge the amount that is held on the customer's card for an order ({access}). Shipping does this by itself.
+    /// Repeating it charges nothing more.
+    #[post("/orders/{id}/capture", staff(OrdersWrite), ignores_key, idempotent,
+        errors(409 = "`payment_not_held`, `payment_hold_lost` or `capture_unconfirmed`"))]
+    async fn capture_payment(&self, caller: &Caller, id: OrderId) -> Result<Order, Error>;
+}
 
 /// The kind of payment method that the shopper chose at checkout.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::Enum)]

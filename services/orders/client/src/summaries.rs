@@ -49,6 +49,8 @@ pub enum OrderPaymentStatus {
     Refunded,
     /// The order ended before it was paid.
     Voided,
+    /// Confirmed, and all that is not paid is held on a card.
+    Authorized,
 }
 
 /// An order's payment status, and the facts that only staff see.
@@ -73,7 +75,7 @@ pub struct CustomerSummary {
     pub name: Option<String>,
     /// The email address.
     pub email: String,
-    /// The number of paid orders that are not cancelled.
+    /// The number of confirmed orders that are not cancelled.
     pub order_count: i32,
 }
 

@@ -113,8 +113,8 @@ pub struct ShipOrder {
     #[garde(skip)]
     #[schema(example = "5D41402A")]
     pub expected_address_stamp: Option<String>,
-    /// Confirms the shipment of an order whose payment is disputed. Without it, the request fails with
-    /// `payment_disputed`.
+    /// Confirms the shipment of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
+    /// the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[garde(skip)]
     pub ship_anyway: bool,
@@ -128,8 +128,8 @@ pub struct ShipOrder {
 /// Request to mark an order as delivered or picked up.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema, InputObject)]
 pub struct DeliverOrder {
-    /// Confirms the pickup of an order whose payment is disputed. Without it, the request fails with
-    /// `payment_disputed`.
+    /// Confirms the pickup of an order whose payment is disputed, or whose card hold is lost or not captured. Without it,
+    /// the request fails with `payment_disputed`, `payment_hold_lost` or `unavailable`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub ship_anyway: bool,
 }
@@ -280,6 +280,13 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]
     pub balance_due: Option<Money>,
+    /// The amount that is reserved on the customer's card, to be charged when the order ships; null if there is none.
+    /// It is not part of the balance due.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount_held: Option<Money>,
+    /// Whether a card hold has ended without a charge, and its amount is still due.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hold_lost: bool,
     /// Amount that gift cards pay; absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[graphql(skip)]
@@ -438,6 +445,12 @@ impl Order {
             matches!(self.status, OrderStatus::Pending | OrderStatus::CartValidated | OrderStatus::InventoryReserved);
         let rest = self.total.minus(self.gift_card_total.unwrap_or(zero)).ok();
         self.balance_due.or(rest.filter(|rest| is_open && !rest.is_negative())).unwrap_or(zero)
+    }
+
+    /// Returns the amount that is not paid yet: that which is due, and that which is held on a card.
+    pub fn unpaid(&self) -> Money {
+        let due = self.amount_due();
+        self.amount_held.map_or(due, |held| due.plus(held).expect("at most the order's total"))
     }
 
     /// Returns whether staff can add and remove units. An exchange is possible later, too.

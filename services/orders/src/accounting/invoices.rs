@@ -123,6 +123,9 @@ async fn request(tx: &Transaction, shop: &Shop, operator: &Operator, order_id: O
     if !matches!(order.status, OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered) {
         return Err(Error::conflict("order_not_invoiceable", "only a confirmed order can get an invoice"));
     }
+    if order.amount_held.is_some() {
+        return Err(Error::conflict("order_not_invoiceable", "charge the amount that is held on the card first"));
+    }
     if order.shipping_address.is_none() {
         return Err(Error::conflict(
             "invoice_address_erased",

@@ -35,7 +35,7 @@ const MOST_DIFFERING: usize = 1_000;
 enum Difference {
     /// The order is confirmed, but its total is neither captured nor due.
     ConfirmedWithoutCapture,
-    /// The order failed or was cancelled, but was not fully refunded.
+    /// The order failed or was cancelled, but was not fully refunded, or still has a card hold.
     CapturedThoughCompensated,
 }
 
@@ -51,7 +51,7 @@ impl Difference {
 
     /// Returns the mismatch between an order and its payments, if any.
     fn between(order: OrderStatus, payments: &[Payment]) -> Option<Difference> {
-        let is_kept = payments.iter().any(keeps_money);
+        let is_kept = payments.iter().any(|it| keeps_money(it) || it.status == PaymentStatus::Authorized);
         match order {
             OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered if !is_covered(payments) => {
                 Some(Difference::ConfirmedWithoutCapture)
@@ -265,6 +265,7 @@ mod tests {
             provider_reason: None,
             app_name: None,
             rounding: None,
+            hold: None,
             processing: false,
             account: None,
             created_at: long_ago,
@@ -291,6 +292,7 @@ mod tests {
             (vec![payment(Pending, "0", "0")], unpaid, None),
             (vec![payment(Declined, "0", "0")], unpaid, None),
             (vec![with_balance("30", payment(Pending, "0", "0"))], None, None),
+            (vec![with_balance("30", payment(PaymentStatus::Authorized, "0", "0"))], None, kept),
             (vec![with_balance("0", payment(Refunded, "20", "20")), payment(Captured, "10", "0")], None, kept),
             (vec![with_balance("0", payment(Declined, "0", "0")), payment(Captured, "10", "0")], unpaid, kept),
         ] {

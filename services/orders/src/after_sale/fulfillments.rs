@@ -10,17 +10,18 @@ use std::sync::Arc;
 
 use database::Transaction;
 use database::audit::Action;
-use domain::{FulfillmentId, OrderId, OrderStatus, Tracking};
+use domain::{FulfillmentId, LocationId, OrderId, OrderStatus, Tracking};
 use mail::Due;
 use orders_client::fulfillments::{
     CreateFulfillment, CreatedFulfillment, Fulfillment, FulfillmentsApi, MAX_FULFILLMENTS, OrderToShip, ShipOrders,
     ShipResult, ShippedOrders, UpdateFulfillment,
 };
-use orders_client::{Order, OrdersClient, ShipOrder};
+use orders_client::{Order, OrdersClient};
 use serde_json::Value;
 use service::idempotency::{self, Operation};
 use service::{Caller, Error, Permission, async_methods, validate};
 
+use super::holds;
 use super::sale::Sale;
 use super::stockroom::Origins;
 use crate::checkout::model::Step;
@@ -49,6 +50,34 @@ impl Fulfillments {
 pub(crate) struct Checks {
     pub disputed: Vec<OrderId>,
     pub origins: Origins,
+    pub captured: holds::Captures,
+}
+
+impl Orders {
+    /// Asks the other services about one parcel per order. Captures the holds of those that nothing else stops.
+    pub(crate) async fn check_parcels(
+        &self,
+        caller: &Caller,
+        operation: &Operation,
+        parcels: &[(OrderId, CreateFulfillment)],
+        location: Option<LocationId>,
+    ) -> Result<Checks, Error> {
+        let ids = Vec::from_iter(parcels.iter().map(|(id, _)| *id));
+        let unconfirmed = Vec::from_iter(parcels.iter().filter(|(_, it)| !it.ship_anyway).map(|(id, _)| *id));
+        let disputed = self.disputed(caller, &unconfirmed).await?;
+        let origins = self.origins(&ids, parcels.first().and_then(|(_, it)| it.items.as_deref()), location).await?;
+        let (db, mut ready) = (self.database.read().await?, Vec::new());
+        let held = holds::held_among(&db, &ids).await?;
+        for (id, parcel) in parcels.iter().filter(|(id, _)| held.contains(id) && !disputed.contains(id)) {
+            // Only a trial: the sale is not saved.
+            let mut sale = Sale::read(&db, *id).await?;
+            if model::ship(&mut sale, 0, parcel.clone()).is_ok() && origins.of(*id).is_ok() {
+                ready.push(sale.order);
+            }
+        }
+        drop(db);
+        Ok(Checks { disputed, origins, captured: self.capture_each(caller, operation, ready).await? })
+    }
 }
 
 #[async_methods]
@@ -68,14 +97,16 @@ impl FulfillmentsApi for Fulfillments {
     ) -> Result<CreatedFulfillment, Error> {
         validate(&input)?;
         let operation = Operation::new(OrdersClient::CREATE_FULFILLMENT, caller, None, &(order, &input))?;
-        let disputed = self.orders.disputed(caller, (!input.ship_anyway).then_some(order).as_slice()).await?;
-        let origins = Box::pin(self.orders.origins(&[order], input.items.as_deref(), input.location_id)).await;
+        let checks =
+            Box::pin(self.orders.check_parcels(caller, &operation, &[(order, input.clone())], input.location_id)).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         let created = idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move {
                 // A refusal goes through the transaction, so that a retry gets its stored response.
-                let checks = Checks { disputed, origins: origins? };
-                create(tx, &config, &caller, Sale::lock(tx, order).await?, input, &checks).await
+                let checks = checks?;
+                create(tx, &config, &caller, Sale::lock(tx, order).await?, input, &checks)
+                    .await
+                    .map_err(holds::retryable)
             })
         })
         .await?;
@@ -115,14 +146,17 @@ impl FulfillmentsApi for Fulfillments {
         let ids = Vec::from_iter(input.orders.iter().map(|it| it.order_id));
         model::check_distinct(&ids)?;
         let operation = Operation::new(OrdersClient::SHIP_ORDERS, caller, None, &input)?;
-        let unconfirmed = Vec::from_iter(input.orders.iter().filter(|it| !it.ship_anyway).map(|it| it.order_id));
-        let disputed = self.orders.disputed(caller, &unconfirmed).await?;
-        let origins = Box::pin(self.orders.origins(&ids, None, input.location_id)).await;
+        let parcel = |OrderToShip { order_id, tracking, expected_address_stamp, ship_anyway }| {
+            (
+                order_id,
+                CreateFulfillment { tracking, expected_address_stamp, ship_anyway, ..CreateFulfillment::default() },
+            )
+        };
+        let parcels = Vec::from_iter(input.orders.into_iter().map(parcel));
+        let checks = Box::pin(self.orders.check_parcels(caller, &operation, &parcels, input.location_id)).await;
         let (caller, config) = (caller.clone(), self.orders.config.clone());
         let shipped = idempotency::write(&self.orders.database, operation, move |tx| {
-            Box::pin(async move {
-                ship_each(tx, &config, &caller, input.orders, &Checks { disputed, origins: origins? }).await
-            })
+            Box::pin(async move { ship_each(tx, &config, &caller, parcels, &checks?).await })
         })
         .await?;
         self.orders.report_units(&ids).await;
@@ -136,16 +170,14 @@ pub(crate) async fn ship_order(
     config: &OrdersConfig,
     caller: &Caller,
     id: OrderId,
-    input: ShipOrder,
+    parcel: CreateFulfillment,
     checks: &Checks,
 ) -> Result<Order, Error> {
     let sale = Sale::lock(tx, id).await?;
-    let ShipOrder { tracking, expected_address_stamp, ship_anyway, location_id } = input;
-    let Some(new) = tracking.as_ref().filter(|_| sale.order.status == OrderStatus::Shipped) else {
-        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway, location_id };
+    let Some(new) = parcel.tracking.as_ref().filter(|_| sale.order.status == OrderStatus::Shipped) else {
         return Ok(create(tx, config, caller, sale, parcel, checks).await?.order);
     };
-    model::check_label(&sale.order, expected_address_stamp.as_deref())?;
+    model::check_label(&sale.order, parcel.expected_address_stamp.as_deref())?;
     if sale.order.tracking.as_ref() == Some(new) {
         return Ok(sale.order);
     }
@@ -171,10 +203,13 @@ pub(crate) async fn create(
 ) -> Result<CreatedFulfillment, Error> {
     let id = sale.order.id;
     let earlier = repository::of_orders(tx, &[id], None).await?;
-    let has_new_tracking = sale.order.tracking != input.tracking;
+    let (has_new_tracking, ship_anyway) = (sale.order.tracking != input.tracking, input.ship_anyway);
     let mut fulfillment = model::ship(&mut sale, earlier.len(), input)?;
     model::check_undisputed(id, &checks.disputed)?;
     fulfillment.location_id = checks.origins.of(id)?;
+    if !ship_anyway {
+        holds::check_captured(&sale.order, &checks.captured)?;
+    }
     let email = config.sends_email.get().then(|| model::email(&sale, &fulfillment, &config.shop.get()));
     repository::insert(tx, &sale.order, &fulfillment).await?;
     Box::pin(sale.save(tx, config)).await?;
@@ -222,16 +257,14 @@ async fn ship_each(
     tx: &Transaction,
     config: &OrdersConfig,
     caller: &Caller,
-    orders: Vec<OrderToShip>,
+    parcels: Vec<(OrderId, CreateFulfillment)>,
     checks: &Checks,
 ) -> Result<ShippedOrders, Error> {
     // All locks are taken at once and in key order, so that concurrent batches cannot deadlock.
-    let ids: Vec<OrderId> = orders.iter().map(|order| order.order_id).collect();
+    let ids: Vec<OrderId> = parcels.iter().map(|(id, _)| *id).collect();
     let locked = checkout::repository::lock(tx, &ids).await?;
-    let mut results = Vec::with_capacity(orders.len());
-    for OrderToShip { order_id, tracking, expected_address_stamp, ship_anyway } in orders {
-        let parcel =
-            CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway, location_id: None };
+    let mut results = Vec::with_capacity(parcels.len());
+    for (order_id, parcel) in parcels {
         let shipped = match locked.get(&order_id) {
             Some(Ok(_)) => Box::pin(create(tx, config, caller, Sale::read(tx, order_id).await?, parcel, checks)).await,
             Some(Err(_)) => Err(Error::conflict("order_not_shippable", "the saga of this order cannot be read")),

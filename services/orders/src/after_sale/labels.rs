@@ -35,6 +35,7 @@ pub(crate) use worker::deliver_if_arrived;
 use self::model::Stored;
 use self::purchase::{Facts, Intent};
 use super::fulfillments::{self, Checks};
+use super::holds;
 use super::sale::Sale;
 use crate::record::model::check_batch;
 use crate::record::updates::record_audit_entry;
@@ -104,7 +105,31 @@ impl Labels {
         let buyers = Vec::from_iter(orders.values().map(|order| order.user_id));
         let buyers = if buyers.is_empty() { Vec::new() } else { self.users.users_by_ids(&caller, &buyers).await? };
         let emails = buyers.into_iter().map(|user| (user.id, user.email)).collect();
-        Ok(Facts { app, checks: Checks { disputed, origins }, sender, language: shop.language(None), products, emails })
+        // A quote takes every capture for granted.
+        let checks = Checks { disputed, origins, captured: ids.iter().map(|id| (*id, true)).collect() };
+        Ok(Facts { app, checks, sender, language: shop.language(None), products, emails })
+    }
+
+    /// Returns the facts of a purchase, after capturing the holds of the orders that nothing else stops.
+    async fn prepare_purchase(
+        &self,
+        caller: &Caller,
+        operation: &Operation,
+        ids: &[OrderId],
+        input: &BuyLabels,
+    ) -> Result<Facts, Error> {
+        let mut facts = Box::pin(self.facts(ids, input)).await?;
+        let (db, mut ready) = (self.orders.database.read().await?, Vec::new());
+        let held = holds::held_among(&db, ids).await?;
+        for order in input.orders.iter().filter(|order| held.contains(&order.order_id)) {
+            match Box::pin(plan(&db, order.clone(), &facts)).await {
+                Err(error) if !error.is_domain() => return Err(error),
+                planned => ready.extend(planned.ok().map(|(sale, _)| sale.order)),
+            }
+        }
+        drop(db);
+        facts.checks.captured = self.orders.capture_each(caller, operation, ready).await?;
+        Ok(facts)
     }
 }
 
@@ -129,7 +154,7 @@ impl LabelsApi for Labels {
         validate(&input)?;
         let ids = distinct_orders(&input)?;
         let operation = Operation::new(OrdersClient::BUY_LABELS, caller, None, &input)?;
-        let (facts, caller) = (Box::pin(self.facts(&ids, &input)).await, caller.clone());
+        let (facts, caller) = (Box::pin(self.prepare_purchase(caller, &operation, &ids, &input)).await, caller.clone());
         let results = idempotency::write(&self.orders.database, operation, move |tx| {
             Box::pin(async move {
                 // A refusal goes through the transaction, so that a retry gets its stored response.
@@ -214,7 +239,11 @@ async fn plan(db: &Connection, input: OrderToLabel, facts: &Facts) -> Result<(Sa
     let mut sale = Sale::read(db, input.order_id).await?;
     let earlier = repository::of_orders(db, &[input.order_id]).await?;
     let parcels = fulfillments::repository::of_orders(db, &[input.order_id], None).await?;
+    let ship_anyway = input.ship_anyway;
     let intent = purchase::plan(&mut sale, input, parcels.len(), &earlier, facts)?;
+    if !ship_anyway {
+        holds::check_captured(&sale.order, &facts.checks.captured)?;
+    }
     Ok((sale, intent))
 }
 

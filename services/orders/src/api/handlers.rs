@@ -7,6 +7,7 @@ use database::audit::{Action, Subject};
 use database::{Connection, Transaction};
 use domain::{Address, CartId, OrderId, OrderStatus, UserId};
 use events::{CartCheckoutInitiated, OrderDeleted};
+use orders_client::fulfillments::CreateFulfillment;
 use orders_client::summaries::is_tag;
 use orders_client::{
     CancelOrder, CorrectAddress, DeliverOrder, MAX_TIMELINES, MAX_USERS, Order, OrderCount, OrderFilter, OrdersApi,
@@ -18,7 +19,7 @@ use uuid::Uuid;
 
 use crate::after_sale::gift_cards::has_issued_gift_cards;
 use crate::after_sale::sale::Sale;
-use crate::after_sale::{addresses, fulfillments};
+use crate::after_sale::{addresses, fulfillments, holds};
 use crate::checkout::model::Step;
 use crate::checkout::runner::{self, Outcome};
 use crate::checkout::saga::Input;
@@ -188,13 +189,13 @@ impl OrdersApi for Orders {
             (Some(tracking), None, None) => Operation::new(OrdersClient::SHIP, caller, None, &(id, tracking)),
             _ => Operation::new(OrdersClient::SHIP, caller, None, &(id, &input)),
         }?;
-        let disputed = self.disputed(caller, (!input.ship_anyway).then_some(id).as_slice()).await?;
-        let origins = Box::pin(self.origins(&[id], None, input.location_id)).await;
+        let ShipOrder { tracking, expected_address_stamp, ship_anyway, location_id } = input;
+        let parcel = CreateFulfillment { items: None, tracking, expected_address_stamp, ship_anyway, location_id };
+        let checks = Box::pin(self.check_parcels(caller, &operation, &[(id, parcel.clone())], location_id)).await;
         let (caller, config) = (caller.clone(), self.config.clone());
         let order = idempotency::write(&self.database, operation, move |tx| {
             Box::pin(async move {
-                let checks = fulfillments::Checks { disputed, origins: origins? };
-                fulfillments::ship_order(tx, &config, &caller, id, input, &checks).await
+                fulfillments::ship_order(tx, &config, &caller, id, parcel, &checks?).await.map_err(holds::retryable)
             })
         })
         .await?;
@@ -205,9 +206,11 @@ impl OrdersApi for Orders {
     async fn deliver(&self, caller: &Caller, id: OrderId, input: DeliverOrder) -> Result<Order, Error> {
         // A pickup order's goods leave the shop only now.
         let is_waiting =
-            |it: Order| it.status == OrderStatus::Shipped && it.shipping_method.is_some_and(|it| it.pickup);
-        if !input.ship_anyway && self.by_id.find(id).await?.is_some_and(is_waiting) {
+            |it: &Order| it.status == OrderStatus::Shipped && it.shipping_method.as_ref().is_some_and(|it| it.pickup);
+        if let Some(order) = self.by_id.find(id).await?.filter(|it| is_waiting(it) && !input.ship_anyway) {
             fulfillments::model::check_undisputed(id, &self.disputed(caller, &[id]).await?)?;
+            // A hold that is still open is being captured, because the order was made ready with `ship_anyway`.
+            holds::check_captured(&order, &holds::Captures::new()).map_err(holds::retryable)?;
         }
         let refusal = Error::conflict("order_not_deliverable", "only a shipped order can be marked as delivered");
         self.step(caller, DELIVER_ORDER, OrdersClient::DELIVER, id, Step::of(id, Input::Deliver), refusal).await

@@ -35,6 +35,7 @@ fn linked(order: Order) -> LinkedOrder {
         number: order.number_or_short(),
         status: order.status,
         balance_due: Some(order.amount_due()).filter(|due| !due.is_zero()),
+        amount_held: order.amount_held,
         gift_card_total: order.gift_card_total,
         payment_method: order.payment_method_name().to_owned(),
         payment_processing: order.payment_processing,

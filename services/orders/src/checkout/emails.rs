@@ -8,7 +8,7 @@ use mail::Mail;
 use serde_json::json;
 use shop_settings::Shop;
 
-use super::model::{CART_CHANGED, Stored, ships_at_confirmation};
+use super::model::{CART_CHANGED, PaymentUpdate, Step, Stored, ships_at_confirmation};
 use super::saga::{Command, Compensation, State};
 use crate::record::invoicing::Reason;
 use crate::record::occasions::{self, Occasion};
@@ -28,9 +28,9 @@ pub const GIFT: &str = "gift_card_gift";
 pub const DOWNLOADS: &str = "order_downloads";
 
 /// Returns the emails for a saga command, to the shopper and to staff. `saga` is still in the state before the command.
-pub fn for_command(saga: &Stored, command: &Command, shop: &Shop) -> Vec<Mail> {
+pub fn for_command(saga: &Stored, step: &Step, command: &Command, shop: &Shop) -> Vec<Mail> {
     let is_transfer = saga.snapshot.waits_for_shopper() && saga.snapshot.payment_method == BANK_TRANSFER;
-    let mut emails = Vec::from_iter(to_shopper(saga, command, shop, is_transfer));
+    let mut emails = Vec::from_iter(to_shopper(saga, step, command, shop, is_transfer));
     // Staff must know of a transfer before it is paid, to look for it in their account.
     let announces = if is_transfer { Command::RequestPayment } else { Command::Confirm };
     if *command == announces {
@@ -77,10 +77,13 @@ fn about(template: &'static str, saga: &Stored, shop: &Shop) -> Mail {
 }
 
 /// Failure and cancellation emails are sent only after all compensations complete.
-fn to_shopper(saga: &Stored, command: &Command, shop: &Shop, is_transfer: bool) -> Option<Mail> {
+fn to_shopper(saga: &Stored, step: &Step, command: &Command, shop: &Shop, is_transfer: bool) -> Option<Mail> {
     let email = |template| about(template, saga, shop);
     let is_by_staff = saga.snapshot.is_by_staff();
+    let is_held = matches!(step.payment, Some(PaymentUpdate::Accepted { held: Some(_), .. }));
     match command {
+        // The invoice follows the capture.
+        Command::Confirm if is_held => Some(email(CONFIRMED)),
         Command::RequestPayment if is_transfer => Some(email(INSTRUCTIONS)),
         Command::RequestPayment => (is_by_staff && saga.snapshot.waits_for_shopper()).then(|| email(PAYMENT_LINK)),
         Command::ExtendReservation => Some(email(PROCESSING)),

@@ -5,6 +5,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 use domain::{CorrelationId, EventId, GiftCardLine, Money, OrderId, OrderStatus, StockLine, StockRefusal, Tracking};
 use events::{CartCheckoutInitiated, Envelope, GiftCardIssued, StockReservationFailed, StockReserved};
+use shop_settings::Shop;
 
 use super::saga::{Compensating, Compensation, Ending, Input, State};
 use crate::OrdersConfig;
@@ -47,8 +48,8 @@ pub struct Step {
 /// Details that the payments service reports with a saga input.
 #[derive(Debug, Clone)]
 pub enum PaymentUpdate {
-    /// The order may be confirmed with a balance.
-    Accepted { paid: Money, due: Money },
+    /// The order may be confirmed with a balance, of which a part may be `held` on a card.
+    Accepted { paid: Money, due: Money, held: Option<Money> },
     /// The result will be known by this time.
     Delayed(DateTime<Utc>),
     /// Money towards the balance has arrived.
@@ -236,6 +237,17 @@ pub fn gift_cards_sold(checkout: &CartCheckoutInitiated) -> Vec<GiftCardLine> {
             value: line.unit_price,
         })
         .collect()
+}
+
+/// Returns whether an order's card is only authorised. Whatever is delivered without a parcel must be paid at once.
+pub fn holds_card(checkout: &CartCheckoutInitiated, shop: &Shop) -> bool {
+    let mut priced = checkout.breakdown.iter().flat_map(|breakdown| &breakdown.lines);
+    shop.charge_at_shipping
+        && checkout.payment_method == domain::payment_method::HOSTED
+        && checkout.waits_for_shopper()
+        && !priced.any(|line| line.needs_no_shipping)
+        && !checkout.lines.iter().any(|line| line.download)
+        && gift_cards_sold(checkout).is_empty()
 }
 
 /// Returns whether an order has nothing to ship, such as one of downloads and gift cards.

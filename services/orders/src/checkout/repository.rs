@@ -75,7 +75,8 @@ database::statements! {
             delivered_at = CASE WHEN m.status = 'DELIVERED' THEN coalesce(o.delivered_at, now()) ELSE o.delivered_at END,
             cancelled_at = CASE WHEN m.status = 'CANCELLED' THEN coalesce(o.cancelled_at, now()) ELSE o.cancelled_at END
         FROM moved m WHERE o.id = m.order_id";
-    SET_BALANCE = "UPDATE orders SET balance_due = $2 WHERE id = $1 AND status IN ('CONFIRMED', 'DELIVERED')";
+    SET_BALANCE = "UPDATE orders SET balance_due = $2, hold = $3, was_held = $3::numeric IS NOT NULL
+        WHERE id = $1 AND status IN ('CONFIRMED', 'DELIVERED')";
     /// The payment's result may have arrived in the same batch.
     DELAY = "WITH saga AS (
              UPDATE saga_states SET expires_at = greatest(expires_at, $2) WHERE order_id = $1 AND status = 'INVENTORY_RESERVED')
@@ -184,9 +185,9 @@ pub fn save<'a>(config: &OrdersConfig, moved: &[&'a Stored], happened: &'a [NewT
         .set_column("test", moved, |saga| saga.test)
 }
 
-/// Builds the command that gives a newly confirmed order its balance.
-pub fn set_balance(id: OrderId, due: Money) -> Command<'static> {
-    Command::new(SET_BALANCE).with(id).with(due.decimal())
+/// Builds the command that gives a newly confirmed order its balance, and the card hold that is to pay it.
+pub fn set_balance(id: OrderId, due: Money, hold: Option<Money>) -> Command<'static> {
+    Command::new(SET_BALANCE).with(id).with(due.decimal()).with(hold.map(Money::decimal))
 }
 
 /// Builds the command that lets an order wait for its delayed payment.

@@ -52,7 +52,7 @@ struct Changes {
     shipped_at_confirmation: Vec<OrderId>,
     shipped_or_delivered: Vec<OrderId>,
     released: Vec<OrderId>,
-    balances: Vec<(OrderId, Money)>,
+    balances: Vec<(OrderId, Money, Option<Money>)>,
     delayed: Vec<(OrderId, DateTime<Utc>)>,
     holds: Vec<StockReserved>,
     repriced: Vec<CartCheckoutInitiated>,
@@ -158,7 +158,7 @@ impl Decided {
         // Saving a failure clears the order's network.
         commands.extend(declines::record(config, &moved));
         commands.push(repository::save(config, &moved, &changes.happened));
-        commands.extend(changes.balances.iter().map(|&(id, due)| repository::set_balance(id, due)));
+        commands.extend(changes.balances.iter().map(|&(id, due, hold)| repository::set_balance(id, due, hold)));
         commands.extend(changes.delayed.iter().map(|&(id, due_at)| repository::delay(id, due_at)));
         commands.extend(repository::begin_compensations(&changes.requested));
         commands.extend(repository::end_compensations(&changes.completed));
@@ -166,7 +166,10 @@ impl Decided {
         commands.extend(changes.holds.iter().filter_map(|it| repository::store_bundles(it.order_id, &it.bundles)));
         commands.extend(repository::commit_reservations(&changes.confirmed));
         commands.extend(repository::release_reservations(&changes.released));
-        commands.extend(invoice_queue::queue(config, &changes.confirmed, Reason::Confirmation));
+        // An order with a card hold is invoiced when that ends.
+        let is_held = |id: &OrderId| changes.balances.iter().any(|(order, _, hold)| order == id && hold.is_some());
+        let invoiced = Vec::from_iter(changes.confirmed.iter().copied().filter(|id| !is_held(id)));
+        commands.extend(invoice_queue::queue(config, &invoiced, Reason::Confirmation));
         commands.extend(invoice_queue::queue(config, &changes.shipped_at_confirmation, Reason::Shipment));
         commands.extend(mail::recording(&changes.emails));
         let reviews = config.shop.get().reviews;
@@ -216,7 +219,7 @@ impl Changes {
         }
         if config.sends_email.get() {
             let shop = config.shop.get();
-            self.emails.extend(commands.iter().flat_map(|command| emails::for_command(saga, command, &shop)));
+            self.emails.extend(commands.iter().flat_map(|command| emails::for_command(saga, step, command, &shop)));
             let (checkout, has_balance) =
                 (&saga.snapshot, matches!(step.payment, Some(PaymentUpdate::Accepted { .. })));
             if commands.contains(&Command::Confirm) && !has_balance && checkout.lines.iter().any(|line| line.download) {
@@ -263,7 +266,7 @@ impl Changes {
     fn follow_payment(&mut self, config: &OrdersConfig, saga: &Stored, update: &PaymentUpdate) {
         let (order_id, is_waiting) = (saga.order_id, saga.state == State::InventoryReserved);
         match *update {
-            PaymentUpdate::Accepted { due, .. } if is_waiting => self.balances.push((order_id, due)),
+            PaymentUpdate::Accepted { due, held, .. } if is_waiting => self.balances.push((order_id, due, held)),
             PaymentUpdate::Delayed(due_at) if is_waiting => {
                 self.delayed.push((order_id, due_at));
             }

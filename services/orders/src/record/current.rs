@@ -112,7 +112,7 @@ fn add_up(current: &mut CurrentOrder, order: &Order, lines: &[Kept<'_>], shippin
 
 /// Sets the amounts that were paid and are open.
 fn settle(current: &mut CurrentOrder, order: &Order, ledger: &Ledger) {
-    let (due, refunds) = (current.due.minor(), || ledger.refunds.iter());
+    let (due, refunds) = (current.due.minor() + current.held.map_or(0, Money::minor), || ledger.refunds.iter());
     let paid_out = |refund: &Credit| refund.amount() - refund.offset.minor();
     let refunded: i64 = refunds().filter(|refund| refund.succeeded).map(paid_out).sum();
     let mut paid = order.total.minor() - due - refunds().map(|refund| refund.offset.minor()).sum::<i64>();

@@ -1,7 +1,7 @@
 //! An order's derived fields, and the checks that several features share. No I/O.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta, TimeZone, Utc};
-use domain::{Address, OrderId, UserId};
+use domain::{Address, Money, OrderId, UserId};
 use orders_client::fulfillments::MAX_ORDERS;
 use orders_client::{BankTransferInstructions, Order, PaymentMethodKind};
 use service::{Caller, Error, Permission};
@@ -38,6 +38,13 @@ pub fn add_shop_texts(order: &mut Order, shop: &Shop) {
         amount: order.amount_due(),
         due_at,
     });
+}
+
+/// Divides an order's `unpaid` amount into its `balance_due`, and the `amount_held` by a card hold of `hold`.
+pub fn divide_balance(unpaid: Money, hold: Option<Money>) -> (Option<Money>, Option<Money>) {
+    let held = hold.map(|hold| std::cmp::min_by_key(hold, unpaid, |amount| amount.minor()));
+    let due = held.map_or(Some(unpaid), |held| unpaid.minus(held).ok());
+    (due.filter(|due| !due.is_zero()), held)
 }
 
 /// Returns [`Order::payment_method`].

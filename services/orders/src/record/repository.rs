@@ -45,7 +45,7 @@ macro_rules! order_columns {
          billing_address, terms_version, (SELECT number FROM order_keys WHERE order_id = orders.id) AS number, \
          priced_subtotal IS NOT DISTINCT FROM subtotal AS is_priced, price_details, metadata, customer_note, \
          (SELECT payload ->> 'language' FROM saga_states WHERE order_id = orders.id) AS language, \
-         download_consent_at, newsletter_consent_at, balance_due, gift_card_total, payment_processing, edited, has_store_credit, vat_id_check")
+         download_consent_at, newsletter_consent_at, balance_due, hold, hold_lost, gift_card_total, payment_processing, edited, has_store_credit, vat_id_check")
     };
 }
 
@@ -90,6 +90,7 @@ macro_rules! payment_status {
                   WHEN sum(r.amount) FILTER (WHERE r.status = 'succeeded') >= orders.total THEN 'REFUNDED'
                   WHEN bool_or(r.status = 'pending' AND r.amount > r.offset_amount)
                       OR orders.status IN ('CANCELLING', 'CANCELLED') THEN 'REFUND_PENDING'
+                  WHEN orders.hold >= orders.balance_due THEN 'AUTHORIZED'
                   WHEN orders.balance_due + coalesce(sum(r.offset_amount) FILTER (WHERE r.status <> 'failed'), 0) >= orders.total
                       THEN 'UNPAID'
                   WHEN orders.balance_due IS NOT NULL THEN 'PARTIALLY_PAID'
@@ -231,6 +232,8 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
     let payment_due_at: Option<DateTime<Utc>> = row.try_get("payment_due_at")?;
     let optional =
         |column: &str| row.try_get::<_, Option<rust_decimal::Decimal>>(column)?.map(|_| money(column)).transpose();
+    let (unpaid, hold) = (optional("balance_due")?, optional("hold")?);
+    let (balance_due, amount_held) = unpaid.map_or((None, None), |unpaid| model::divide_balance(unpaid, hold));
     let mut order = Order {
         id,
         number: row.try_get("number")?,
@@ -244,7 +247,9 @@ fn order_from(row: &Row, items: &[&Row]) -> Result<Order, Error> {
         paid_to_staff: row.try_get::<_, &str>("payment_method")? == domain::payment_method::PAID,
         payment_method: model::method_beyond_kind(row.try_get("payment_method")?),
         payment_processing: row.try_get("payment_processing")?,
-        balance_due: optional("balance_due")?,
+        balance_due,
+        amount_held,
+        hold_lost: unpaid.is_some() && row.try_get("hold_lost")?,
         gift_card_total: optional("gift_card_total")?,
         edited: row.try_get("edited")?,
         has_store_credit: row.try_get("has_store_credit")?,

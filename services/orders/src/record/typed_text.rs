@@ -11,10 +11,12 @@ use shop_settings::Shop;
 /// Stands for the text of an input that is left out.
 const WITHHELD: &str = "…";
 
-/// Returns whether the shop has received money for an order. Gift cards count only if they pay for all of it.
+/// Returns whether the shop has received or holds money for an order. Gift cards count only if they pay for all of it.
 pub fn is_paid(order: &Order) -> bool {
     let (paid, gift_cards) = (order.current().paid.minor(), order.gift_card_total.map_or(0, Money::minor));
-    paid > gift_cards || paid > 0 && order.payment_method_name() == payment_method::GIFT_CARD
+    order.amount_held.is_some()
+        || paid > gift_cards
+        || paid > 0 && order.payment_method_name() == payment_method::GIFT_CARD
 }
 
 /// Removes an order's free text. Choices, numbers, dates, ticked boxes and ordinary addresses stay. Returns whether the

@@ -25,7 +25,7 @@ pub fn check_open(order: &Order, shop: &Shop) -> Result<(), Error> {
 fn received<'a>(order: &'a Order, found: &FoundReviews) -> Vec<(&'a OrderItem, ProductGroupId)> {
     let is_sold = matches!(order.status, OrderStatus::Confirmed | OrderStatus::Shipped | OrderStatus::Delivered);
     let is_received = |item: &OrderItem| {
-        let is_provided = !item.requires_shipping && order.balance_due.is_none();
+        let is_provided = !item.requires_shipping && order.unpaid().is_zero();
         item.units.as_ref().is_some_and(|units| units.shipped > 0 || is_provided && units.cancelled < item.quantity)
     };
     let lines = order.items.iter().zip(&found.group_ids).filter(|(item, _)| is_sold && is_received(item));

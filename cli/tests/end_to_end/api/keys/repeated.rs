@@ -62,6 +62,9 @@ const WITHOUT_KEY: &[(&str, Method, &str)] = &[
     ("payments", Method::POST, "/order-payments/{order_id}/check"),
     ("payments", Method::POST, "/app-payments/{id}/callback"),
     ("payments", Method::POST, "/test-payments/{token}"),
+    // A hold is captured at most once.
+    ("orders", Method::POST, "/orders/{id}/capture"),
+    ("payments", Method::POST, "/order-payments/{order_id}/capture"),
     // A page closes once, and a repeated block must last its full time.
     ("payments", Method::POST, "/order-payments/{order_id}/close-page"),
     ("payments", Method::POST, "/order-payments/{order_id}/block-gift-cards"),

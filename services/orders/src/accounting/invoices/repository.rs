@@ -37,7 +37,7 @@ database::statements! {
             s.payload #> '{vat,exchange_rate}' AS exchange_rate,
             o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced,
             coalesce((o.price_details -> 'tax_included')::boolean, o.included_tax > 0) AS tax_included,
-            (SELECT min(at) FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS paid_at
+            (SELECT min(at) FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed' AND NOT o.was_held) AS paid_at
         FROM orders o JOIN saga_states s ON s.order_id = o.id WHERE o.id = ANY ($1)";
     ISSUED_DOCUMENTS = "SELECT order_id, kind, refund_id, number, issued_on,
             CASE WHEN kind = 'invoice' THEN document END AS document

@@ -92,6 +92,8 @@ impl Stored {
             items: Some(self.plan.items.clone()),
             tracking: self.tracking.clone(),
             expected_address_stamp: self.plan.address_stamp.clone().filter(|_| !self.is_restored),
+            // The purchase has checked the card hold.
+            ship_anyway: true,
             ..CreateFulfillment::default()
         }
     }

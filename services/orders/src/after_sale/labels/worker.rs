@@ -123,7 +123,7 @@ impl Labels {
         let disputed = self.orders.disputed(&self.caller()?, unconfirmed).await?;
         let checks = match Box::pin(self.orders.origins(&ids, Some(&plan.items), plan.location_id)).await {
             Err(error) if !error.is_domain() => return Err(error),
-            origins => origins.map(|origins| Checks { disputed, origins }),
+            origins => origins.map(|origins| Checks { disputed, origins, captured: Default::default() }),
         };
         self.apply(label, Finding::Parcel(checks)).await.map(|_| Release::Done)
     }

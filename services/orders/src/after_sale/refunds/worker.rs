@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use database::{BoxFuture, Transaction};
 use domain::OrderId;
+use orders_client::Order;
 use service::jobs::Jobs;
 use service::{Caller, Error};
 
@@ -62,15 +63,27 @@ impl Refunds {
 
     async fn check(&self, check: Check, view: PaymentView) -> Result<(), Error> {
         let config = self.orders.config.clone();
-        self.orders.database.write(move |tx| Box::pin(async move { apply(tx, &config, &check, &view).await })).await
+        let applied =
+            self.orders.database.write(move |tx| Box::pin(async move { apply(tx, &config, &check, &view).await }));
+        match applied.await? {
+            Some(order) => Box::pin(self.orders.capture(&Caller::of_service(SERVICE, &self.keys)?, &order)).await,
+            None => Ok(()),
+        }
     }
 }
 
-async fn apply(tx: &Transaction, config: &OrdersConfig, check: &Check, view: &PaymentView) -> Result<(), Error> {
+/// Returns the order if it has shipped without a request to capture its hold.
+async fn apply(
+    tx: &Transaction,
+    config: &OrdersConfig,
+    check: &Check,
+    view: &PaymentView,
+) -> Result<Option<Order>, Error> {
     let mut sale = Box::pin(Sale::lock(tx, check.order_id)).await?;
     if sale.sync(view) && check.attempts >= REPEAT_FROM_ATTEMPT && sale.has_pending_requests() {
         tracing::warn!(order_id = %check.order_id, "an edit, refund or restock request is unanswered; repeating it");
         sale.ask_again();
     }
-    Box::pin(sale.save(tx, config)).await
+    let uncaptured = sale.awaits_capture(view).then(|| sale.order.clone());
+    Box::pin(sale.save(tx, config)).await.map(|()| uncaptured)
 }

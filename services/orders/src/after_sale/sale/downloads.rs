@@ -54,7 +54,7 @@ impl Sale {
     /// Returns whether all money that arrived has gone back, other than by edits. A chargeback names no units.
     fn is_repaid(&self) -> bool {
         let left: i64 = self.balances().iter().map(|balance| balance.rest().gross.minor()).sum();
-        left <= self.order.amount_due().minor()
+        left <= self.order.unpaid().minor()
             && self.standing_refunds().any(|it| it.edit_id.is_none() && !it.paid_out().is_zero())
     }
 

@@ -214,7 +214,7 @@ impl Sale {
         parts.filter(|part| part.product_id.is_none()).for_each(|shipping| shipping.position += lines.len());
         self.changes.has_new_units = true;
         self.changes.has_new_lines |= !lines.is_empty();
-        self.set_balance(self.order.amount_due().plus(event.added)?);
+        self.set_balance(self.order.unpaid().plus(event.added)?);
         Ok(())
     }
 

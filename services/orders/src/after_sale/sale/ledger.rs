@@ -219,7 +219,7 @@ impl Sale {
 
     /// Returns the part of a new refund that would be deducted from the balance due.
     pub fn offset_of(&self, amount: Money) -> Money {
-        std::cmp::min_by_key(amount, self.order.amount_due(), |amount| amount.minor())
+        std::cmp::min_by_key(amount, self.order.unpaid(), |amount| amount.minor())
     }
 
     /// Returns the discounts of an edit's lines beyond those of the units that they replace, without tax.
@@ -408,7 +408,7 @@ impl Sale {
             return Err(Error::conflict("refund_amount_changed", message));
         }
         refund.offset = self.offset_of(refund.amount);
-        self.set_balance(self.order.amount_due().minus(refund.offset).map_err(Error::internal)?);
+        self.set_balance(self.order.unpaid().minus(refund.offset).map_err(Error::internal)?);
         if refund.amount.is_zero() {
             (refund.status, refund.succeeded_at) = (RefundStatus::Succeeded, Some(self.now));
             self.publish(&self.items_refunded(&refund));

@@ -15,6 +15,7 @@ use super::Refund;
 use crate::SERVICE;
 use crate::checkout::model::{Cause, Step};
 use crate::checkout::saga::{self, Input, State};
+use crate::record::model::divide_balance;
 use crate::record::units::{Shortage, Units};
 
 /// The counts of one line item.
@@ -59,6 +60,8 @@ pub struct Sale {
     /// The time of the transaction, by the database's clock.
     pub now: DateTime<Utc>,
     pub(super) refunds_revision: i64,
+    /// The most of the balance that an open card hold pays.
+    pub(super) hold: Option<Money>,
     /// When the sale was entered in the books, if an older release made it.
     pub(super) copied_at: Option<DateTime<Utc>>,
     /// The balance of the gift cards that the order sold, if [`Sale::sync`] was given it.
@@ -72,6 +75,8 @@ pub(super) struct Changes {
     pub has_new_units: bool,
     pub has_new_lines: bool,
     pub has_new_balance: bool,
+    /// Whether the card hold was captured, is lost, or is no longer needed.
+    pub has_ended_hold: bool,
     /// Whether a refund has changed the amounts of the current order.
     pub has_new_amounts: bool,
     /// Whether [`Sale::sync`] found that payments lacks the lines of an edit.
@@ -160,6 +165,8 @@ impl Sale {
         }
         require_items(items)?;
         self.changes.has_first_parcel = self.state == State::Confirmed;
+        // The check captures a hold that is still open.
+        self.changes.needs_check |= self.hold.is_some();
         self.changes.tracking = tracking;
         self.change(items, "shipped", Units::ship)
     }
@@ -265,10 +272,16 @@ impl Sale {
         Ok(())
     }
 
-    /// Sets the order's copy of its balance. A later check compares it with the payments service.
-    pub(super) fn set_balance(&mut self, due: Money) {
-        let due = Some(due).filter(|due| !due.is_zero());
-        if std::mem::replace(&mut self.order.balance_due, due) != due {
+    /// Sets the order's copy of its balance, of which a card hold pays what it can. A later check compares it with the
+    /// payments service.
+    pub(super) fn set_balance(&mut self, unpaid: Money) {
+        if unpaid.is_zero() {
+            (self.hold, self.order.hold_lost) = (None, false);
+        }
+        let (order, new) = (&mut self.order, divide_balance(unpaid, self.hold));
+        self.changes.has_ended_hold |= order.amount_held.is_some() && self.hold.is_none();
+        if (order.balance_due, order.amount_held) != new {
+            (order.balance_due, order.amount_held) = new;
             (self.changes.has_new_balance, self.changes.needs_check) = (true, true);
         }
     }

@@ -28,7 +28,7 @@ use crate::{OrdersConfig, checkout, record};
 database::statements! {
     HAS_INVOICE = "SELECT FROM invoices WHERE order_id = $1 LIMIT 1";
     SALE = "SELECT s.status, s.ending, s.compensation_log, s.asked, s.payload -> 'language' AS language, o.has_parcels,
-                   o.refunds_revision, o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced, o.price_details,
+                   o.refunds_revision, o.hold, o.currency, o.priced_subtotal IS NOT DISTINCT FROM o.subtotal AS is_priced, o.price_details,
                    EXISTS (SELECT FROM timeline WHERE order_id = o.id AND event = 'OrderConfirmed') AS was_confirmed,
                    (SELECT copied_at FROM sales WHERE order_id = o.id) AS copied_at, now() AS now,
                    edits_of_shipping(o.id) AS shipping_edits
@@ -50,7 +50,7 @@ database::statements! {
             has_parcels = $3, refunds_revision = $4,
             shipped_at = CASE WHEN status <> 'CONFIRMED' THEN shipped_at END,
             delivered_at = CASE WHEN status <> 'CONFIRMED' THEN delivered_at END,
-            balance_due = $5, has_store_credit = has_store_credit OR $6
+            balance_due = $5, has_store_credit = has_store_credit OR $6, hold = $7, hold_lost = $8
         WHERE id = $1";
     SAVE_UNITS = "UPDATE order_items i
         SET shipped = u.shipped, cancelled = u.cancelled, in_return = u.in_return, returned = u.returned,
@@ -132,6 +132,7 @@ impl Sale {
             has_implicit_parcel: is_shipped && !has_parcels,
             now: row.get("now"),
             refunds_revision: row.get("refunds_revision"),
+            hold: order.amount_held.map(|_| money(row, "hold")).transpose()?,
             copied_at: row.get("copied_at"),
             unspent_gift_cards: None,
             changes: Changes::default(),
@@ -162,15 +163,23 @@ impl Sale {
             let version = self.order.version + i64::from(is_changed);
             let has_parcels = !self.has_implicit_parcel && self.lines.iter().any(|line| line.units.shipped > 0);
             let revision = self.refunds_revision + i64::from(changes.is_revision());
-            let balance = self.order.balance_due.filter(|_| !changes.cancels_order).map(Money::decimal);
+            let has_balance = self.order.balance_due.or(self.order.amount_held).is_some() && !changes.cancels_order;
+            let balance = has_balance.then(|| self.order.unpaid().decimal());
             let touch = Command::new(TOUCH).with(order_id).with(version).with(has_parcels).with(revision);
-            commands.push(touch.with(balance).with(self.refunds.iter().any(Refund::is_store_credit)));
+            let touch = touch.with(balance).with(self.refunds.iter().any(Refund::is_store_credit));
+            commands.push(touch.with(self.hold.map(Money::decimal)).with(self.order.hold_lost));
         }
         commands.extend(changes.has_new_units.then(|| self.save_units()));
         commands.extend(stockroom::repository::locate_restocks(order_id, &changes.restock_locations));
         let refunds = self.refunds.iter().filter(|refund| changes.refunds.contains(&refund.id));
         commands.extend(refunds.map(|refund| self.save_refund(refund)));
-        if self.has_first_parcel() {
+        // An invoice waits for the end of a card hold, which decides whether it asks for money.
+        let has_ended_hold = changes.has_ended_hold && !changes.cancels_order;
+        if has_ended_hold {
+            commands.extend(invoice_queue::queue(config, &[order_id], Reason::Confirmation));
+        }
+        let has_shipped = self.lines.iter().any(|line| line.units.shipped > 0);
+        if self.has_first_parcel() && self.hold.is_none() || has_ended_hold && has_shipped {
             commands.extend(invoice_queue::queue(config, &[order_id], Reason::Shipment));
         }
         if self.has_settled_refunds() {

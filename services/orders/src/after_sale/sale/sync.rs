@@ -27,6 +27,11 @@ pub struct PaymentView {
     /// Each refund of the sale, with its offset.
     pub(super) refunds: Vec<(payments_client::Refund, Money)>,
     pub(super) account: Option<OrderAccount>,
+    /// The most that an open card hold pays.
+    pub(super) hold: Option<Money>,
+    /// Whether the capture of that hold has begun.
+    pub(super) is_capturing: bool,
+    pub(super) hold_lost: bool,
     /// Whether staff must send a pending refund.
     pub(super) has_refund_due: bool,
     /// The balance of the gift cards that the order sold, if it was read.
@@ -56,6 +61,13 @@ impl PaymentView {
             let manual = own.iter().filter(|payment| payment_method::is_manual(&payment.payment_method));
             view.has_refund_due = manual.flat_map(|it| &it.refunds).any(|it| it.status == RefundStatus::Pending);
             (view.refunds, view.account) = (refunds_of_sale(&own), account_of(&own).cloned());
+            let Some((checkout, account)) = own.first().zip(view.account.as_ref()) else { continue };
+            view.hold_lost = checkout.has_lost_hold();
+            if let Some(hold) = checkout.open_hold() {
+                let can_grow = !hold.capturing && hold.amount == account.balance_due;
+                (view.hold, view.is_capturing) =
+                    (Some(if can_grow { checkout.amount } else { hold.amount }), hold.capturing);
+            }
         }
         Ok(views)
     }
@@ -87,7 +99,7 @@ impl Sale {
             return false;
         }
         // A refund that is new to the ledger may be older than the payment of the balance.
-        let due = self.order.amount_due();
+        let due = self.order.unpaid();
         self.follow_account(view);
         if !self.was_confirmed {
             // After a short transfer, the order can wait for days.
@@ -98,7 +110,7 @@ impl Sale {
         }
         // Known refunds first: one that failed makes room for others.
         view.refunds.iter().for_each(|(actual, offset)| self.follow(actual, *offset));
-        let mut is_complete = true;
+        let mut is_complete = !self.awaits_capture(view);
         for (actual, offset) in view.refunds.iter().filter(|(actual, _)| actual.status != RefundStatus::Failed) {
             is_complete &= self.refunds.iter().any(|refund| refund.id == actual.id) || self.adopt(actual, *offset, due);
         }
@@ -120,6 +132,11 @@ impl Sale {
         self.changes.has_unknown_edit
             || !self.changes.unknown_refunds.is_empty()
             || !self.unconfirmed_restocks().is_empty()
+    }
+
+    /// Returns whether goods have left while the payments service knows of no reason to capture the order's hold.
+    pub fn awaits_capture(&self, view: &PaymentView) -> bool {
+        view.hold.is_some() && !view.is_capturing && self.state.is_sold() && self.state != State::Confirmed
     }
 
     /// Publishes the unanswered requests again. Call it after [`Sale::sync`].
@@ -151,6 +168,12 @@ impl Sale {
         else {
             return;
         };
+        if self.state.is_sold() {
+            self.hold = view.hold;
+            if !std::mem::replace(&mut self.order.hold_lost, view.hold_lost) && view.hold_lost {
+                self.note("HoldLost", None);
+            }
+        }
         // The saga clears the balance when it confirms a paid order, or ends one.
         if self.state.is_sold() || self.state == State::InventoryReserved && !account.balance_due.is_zero() {
             self.set_balance(account.balance_due);

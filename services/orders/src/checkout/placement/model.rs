@@ -47,6 +47,8 @@ pub fn placed(checkout: CartCheckoutInitiated, number: Option<String>, at: DateT
         payment_method: method_beyond_kind(&checkout.payment_method),
         payment_processing: false,
         balance_due: None,
+        amount_held: None,
+        hold_lost: false,
         gift_card_total,
         edited: false,
         has_store_credit: false,

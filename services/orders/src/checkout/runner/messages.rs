@@ -8,7 +8,9 @@ use events::{
     ReopenRequested, ReservationExtensionRequested,
 };
 
-use crate::checkout::model::{Failure, PaymentUpdate, Step, Stored, failure_of, gift_cards_sold, payment_timeout};
+use crate::checkout::model::{
+    Failure, PaymentUpdate, Step, Stored, failure_of, gift_cards_sold, holds_card, payment_timeout,
+};
 use crate::checkout::saga::{Command, Compensation, Ending, State};
 use crate::record::prices;
 use crate::{OrdersConfig, SERVICE};
@@ -48,6 +50,7 @@ pub fn drafts(saga: &Stored, step: &Step, to: &State, commands: &[Command], conf
                     amount: total,
                     payment_method: if is_paid { BANK_TRANSFER } else { payment_method }.to_owned(),
                     received: is_paid && !total.is_zero(),
+                    hold: holds_card(&saga.snapshot, &config.shop.get()),
                     due_at: saga.locked_at + timeout,
                     order_number: saga.number.clone(),
                     email: saga.snapshot.email.clone(),

@@ -37,7 +37,8 @@ const ALL_WORDS: Words = Words { column: "words", queries: &["code_query", "word
 const FAILED: &str = "status IN ('FAILED', 'COMPENSATED')";
 const CANCELLED: &str = "status IN ('CANCELLING', 'CANCELLED')";
 const IN_CHECKOUT: &str = "status IN ('PENDING', 'CART_VALIDATED', 'INVENTORY_RESERVED')";
-const HAS_BALANCE: &str = "(balance_due IS NOT NULL AND status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))";
+const HAS_BALANCE: &str =
+    "(balance_due IS NOT NULL AND balance_due > coalesce(hold, 0) AND status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))";
 /// A failed order that staff have known of.
 const LAPSED: &str = "(entered_by IS NOT NULL OR payment_method = 'bank_transfer' AND failure_code = 'EXPIRED')";
 /// A provider's refund is complete when its order is cancelled, unless it fails later or has yet to be booked.
@@ -136,6 +137,7 @@ fn paid(status: OrderPaymentStatus) -> String {
         OrderPaymentStatus::Pending => (IN_CHECKOUT.to_owned(), "PENDING"),
         OrderPaymentStatus::Unpaid => (HAS_BALANCE.to_owned(), "UNPAID"),
         OrderPaymentStatus::PartiallyPaid => ("balance_due IS NOT NULL".to_owned(), "PARTIALLY_PAID"),
+        OrderPaymentStatus::Authorized => ("balance_due IS NOT NULL".to_owned(), "AUTHORIZED"),
         OrderPaymentStatus::Paid => (format!("NOT {FAILED}"), "PAID"),
         OrderPaymentStatus::RefundPending => (MAY_OWE_REFUND.to_owned(), "REFUND_PENDING"),
         OrderPaymentStatus::PartiallyRefunded => (refunded, "PARTIALLY_REFUNDED"),

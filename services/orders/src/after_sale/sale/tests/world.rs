@@ -155,6 +155,7 @@ impl World {
             copied_at: None,
             unspent_gift_cards: None,
             changes: Changes::default(),
+            hold: None,
         };
         let (refund_requests, restock_requests, payment, edits, offsets, stock) = Default::default();
         let (billed, captured) = (price.total.minor(), price.total.minor());
