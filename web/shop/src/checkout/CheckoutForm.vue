@@ -45,6 +45,10 @@ const { methodId, options, chosen, isUnavailable } = props.checkout.shipping
 const { saved, canSave } = props.checkout.addresses
 const hasBackorder = computed(() => cart.value?.items.some((line, _, lines) => isBackordered(line, lines)))
 
+const shipsAll = computed(() =>
+  cart.value?.items.every(({ product }) => product?.requiresShipping && !product.download),
+)
+
 const errorAt = (name: string) => errors.value.filter(({ field }) => field?.[0] === name).map(errorText)[0]
 const unavailableText = computed(() => {
   if (props.checkout.unserved.value === 'notHere') return t('checkout.delivery.notHere')
@@ -168,6 +172,7 @@ const preventSubmit = (event: KeyboardEvent) =>
       <PaymentChoice
         v-model="paymentMethod"
         :digital="form.isDigital"
+        :ships-all="shipsAll"
         :payment="payment"
         :error="errorAt('paymentMethod')"
       />

@@ -205,6 +205,7 @@ const PaymentFields = graphql(`
   fragment PaymentFields on PaymentOptions @_unmask {
     pages { paymentMethod name test }
     otherMethods
+    holdsCards
     bankTransfer
     cashOnDelivery
     payAtPickup

@@ -77,6 +77,9 @@ function pay(url: string) {
       >
         {{ $t(outcomeText(outcome, order)) }}
       </p>
+      <p v-if="order?.amountHeld" class="mt-3 max-w-prose">
+        {{ $t('orders.held', { amount: money(order.amountHeld) }) }}
+      </p>
     </div>
 
     <OrderTracking v-if="order" :order="order" />

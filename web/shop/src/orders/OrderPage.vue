@@ -46,7 +46,7 @@ const KeepAccountOffer = defineAsyncComponent(async () => {
 const { t } = useI18n()
 const route = useRoute()
 const { shop } = useShop()
-const { dateTime } = useFormat()
+const { dateTime, money } = useFormat()
 const { order, isInCart, error, fetching, read, isCutOff, cancellation, returnText, isChecking } = useOrder(() =>
   String(route.params.id),
 )
@@ -95,6 +95,9 @@ usePageTitle(() => (headline.value ? t(`orders.outcome.${headline.value}.title`)
         {{ headline ? $t(`orders.outcome.${headline}.title`) : $t('orders.one') }}
       </h1>
       <p v-if="headline" class="mt-3 max-w-prose text-lg text-muted">{{ $t(outcomeText(headline, order)) }}</p>
+      <p v-if="order?.amountHeld" class="mt-3 max-w-prose">
+        {{ $t('orders.held', { amount: money(order.amountHeld) }) }}
+      </p>
       <p v-if="order && declineMessageOf(order)" class="mt-3 max-w-prose wrap-anywhere whitespace-pre-line">
         {{ declineMessageOf(order) }}
       </p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useFormat } from '@/ui/useFormat'
+import { amountOf, isReleased } from './holds'
 import type { OrderProgress } from './progress'
 import { usePaymentName } from './usePaymentName'
 
@@ -12,6 +13,9 @@ const props = defineProps<{
 }>()
 const { money, date } = useFormat()
 const nameOf = usePaymentName()
+
+const statusOf = (payment: Payment) =>
+  payment.processing ? 'processing' : isReleased(payment) ? 'FAILED' : payment.status
 
 /** Refunds by line have a section of their own, which is enough if there is only one payment. */
 const isListed = (id: string) =>
@@ -28,9 +32,7 @@ const refundsOf = ({ status, refunds }: Payment) =>
     <div v-for="payment in payments" :key="payment.id">
       <p>{{ nameOf(payment) }}</p>
       <p class="text-muted">
-        {{
-          $t(`orders.payment.${payment.processing ? 'processing' : payment.status}`, { amount: money(payment.amount) })
-        }}
+        {{ $t(`orders.payment.${statusOf(payment)}`, { amount: money(amountOf(payment)) }) }}
       </p>
       <ul v-if="refundsOf(payment).length > 0" class="mt-2 space-y-1">
         <li v-for="refund in refundsOf(payment)" :key="refund.id" class="flex gap-2">

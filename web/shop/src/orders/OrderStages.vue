@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useFormat } from '@/ui/useFormat'
+import { isReleased } from './holds'
 import { hasBalanceDue, stagesOf } from './progress'
 import type { OrderProgress, StageState } from './progress'
 
@@ -8,6 +9,12 @@ import type { OrderProgress, StageState } from './progress'
 const props = defineProps<{ order: OrderProgress; startedAt: string }>()
 
 const stages = computed(() => stagesOf(props.order))
+const unpaidKey = computed(() => {
+  const { order } = props
+  if (hasBalanceDue(order)) return 'orders.balance.title'
+  if (order.amountHeld) return 'checkout.charges.held'
+  return order.payments?.length === 1 && order.payments.every(isReleased) && 'orders.stage.payment.never'
+})
 
 const LOOKS: Record<StageState, { line: string; icon: string; tint: string }> = {
   waiting: { line: 'border-default', icon: 'i-lucide-circle-dashed', tint: 'text-dimmed' },
@@ -40,9 +47,7 @@ const after = (at: string) => seconds(Math.max(0, Date.parse(at) - Date.parse(pr
       <UIcon :name="LOOKS[state].icon" class="mt-0.5 size-5 shrink-0" :class="LOOKS[state].tint" />
       <div>
         <p class="font-medium" :class="state === 'waiting' || state === 'never' ? 'text-muted' : 'text-highlighted'">
-          {{
-            $t(name === 'payment' && hasBalanceDue(order) ? 'orders.balance.title' : `orders.stage.${name}.${state}`)
-          }}
+          {{ $t((name === 'payment' && unpaidKey) || `orders.stage.${name}.${state}`) }}
         </p>
         <p class="mt-0.5 text-sm text-muted">
           {{ $t(`orders.service.${service}`) }}

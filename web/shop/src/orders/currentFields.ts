@@ -40,6 +40,7 @@ export const CurrentOrderFields = graphql(
       refunded { ...MoneyFields }
       refundPending { ...MoneyFields }
       due { ...MoneyFields }
+      held { ...MoneyFields }
       amountToCollect { ...MoneyFields }
     }
   `,

@@ -21,6 +21,7 @@ const OrderPaymentsFields = graphql(`
     processing
     amount { ...MoneyFields }
     captured { ...MoneyFields }
+    hold { amount { ...MoneyFields } }
     refunds {
       id
       status
@@ -43,6 +44,7 @@ export const OrderProgressFields = graphql(
       paymentMethodKind
       paymentProcessing
       balanceDue { ...MoneyFields }
+      amountHeld { ...MoneyFields }
       awaitingPayment
       paymentDueAt
       bankTransfer {
@@ -192,6 +194,7 @@ export const LinkedOrderQuery = graphql(
         paymentMethodName
         paymentProcessing
         balanceDue { ...MoneyFields }
+        amountHeld { ...MoneyFields }
         payments {
           ...OrderPaymentsFields
         }

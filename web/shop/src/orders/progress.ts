@@ -198,7 +198,7 @@ type Parcel = { cancelledAt: string | null; deliveryStatus?: string | null }
 const isUndelivered = ({ cancelledAt, deliveryStatus }: Parcel) => !cancelledAt && (deliveryStatus === 'PROBLEM' || deliveryStatus === 'RETURNED')
 
 type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
-  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentMethodKind' | 'paymentProcessing' | 'balanceDue' | 'payments'>> &
+  Partial<Pick<OrderProgress, 'awaitingPayment' | 'paymentMethod' | 'paymentMethodKind' | 'paymentProcessing' | 'balanceDue' | 'amountHeld' | 'payments'>> &
   { paymentMethodName?: string | null; downloadConsentAt?: string | null; fulfillments?: readonly Parcel[] } &
   Shippable &
   Bought
@@ -206,7 +206,7 @@ type Concluded = Pick<OrderProgress, 'status' | 'failureCode'> &
 const hasPage = (order: Concluded) => order.paymentMethodKind === 'HOSTED' || order.paymentMethod === 'hosted' || Boolean(order.paymentMethodName)
 
 function confirmationOf(order: Concluded): Outcome {
-  if (hasBalanceDue(order)) return 'confirmedDue'
+  if (hasBalanceDue(order) || order.amountHeld) return 'confirmedDue'
   if (order.items?.some(({ giftCard }) => giftCard)) return 'confirmedGiftCards'
   if (isDigital(order) || order.downloadConsentAt) return 'confirmedDue'
   return order.paymentMethod === 'none' ? 'confirmedFree' : 'confirmed'

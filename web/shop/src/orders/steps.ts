@@ -3,7 +3,7 @@ import { afterSaleState, hasBalanceDue, isDigital, isForward, partialState } fro
 import type { Bought, OrderProgress, Shippable } from './progress'
 
 export type SteppedOrder = Pick<OrderProgress, 'status' | 'timeline' | 'shippedAt' | 'deliveredAt'> &
-  Partial<Pick<OrderProgress, 'paymentMethod' | 'balanceDue'>> &
+  Partial<Pick<OrderProgress, 'paymentMethod' | 'balanceDue' | 'amountHeld'>> &
   Bought &
   Shippable & { createdAt: string }
 
@@ -18,7 +18,7 @@ export function stepsOf(order: SteppedOrder) {
   if (doneCount === 0 || afterSale === 'closed' || isDigital(order)) return []
   const acceptedAt = timeline.find(({ event }) => event === 'PaymentProcessed')?.at
   const [sent, arrived] = shippingMethod?.pickup ? (['readyForPickup', 'pickedUp'] as const) : (['shipped', 'delivered'] as const)
-  const accepted = isPayLater(order.paymentMethod) || hasBalanceDue(order) ? 'confirmed' : 'paid'
+  const accepted = isPayLater(order.paymentMethod) || hasBalanceDue(order) || order.amountHeld ? 'confirmed' : 'paid'
   const times = { placed: createdAt, [accepted]: acceptedAt, [partial ?? sent]: shippedAt, [arrived]: deliveredAt }
   return Object.entries(times).map(([name, at], index) => ({ name, isDone: index < doneCount, at: (index < doneCount && at) || null }))
 }

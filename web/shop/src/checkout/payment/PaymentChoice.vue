@@ -7,7 +7,7 @@ import { isBuiltIn } from './paymentMethods'
 import type { Checkout } from '../useCheckout'
 
 /** The payment methods, and why this order cannot use the shop's other ones. */
-const props = defineProps<{ payment: Checkout['payment']; error?: string; digital?: boolean }>()
+const props = defineProps<{ payment: Checkout['payment']; error?: string; digital?: boolean; shipsAll?: boolean }>()
 const chosen = defineModel<string>()
 const { methods, unavailable, options, pageOf, cashLimits } = props.payment
 const { shop, testMode } = useShop()
@@ -54,6 +54,7 @@ const textKeyOf = (method: string) =>
             </span>
             <span class="block text-sm text-muted">
               {{ $t(textKeyOf(method), { n: shop.bankTransfer.days }, shop.bankTransfer.days) }}
+              {{ method === 'hosted' && options?.holdsCards && shipsAll ? $t('checkout.payment.hold') : '' }}
             </span>
           </span>
         </label>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '@/graphql/useAction'
 import { lineName } from '@/orders/lineName'
+import { sumOf } from '@/ui/money'
 import SelectField from '@/ui/SelectField.vue'
 import { isPaidDirectly } from '../orders/outcomes'
 import type { ConsoleOrder } from '../orders/useOrders'
@@ -26,6 +27,10 @@ const typed = ref('')
 const destination = ref<Destination>('')
 const reason = ref('')
 const amount = computed(() => readPositiveMoney(typed.value, currencyCode))
+const unpaid = computed(() => ({
+  currencyCode,
+  amount: sumOf([props.order.balanceDue.amount, props.order.amountHeld?.amount ?? '0']),
+}))
 
 function confirm() {
   if (!amount.value) return
@@ -62,6 +67,6 @@ function confirm() {
     <UFormField :label="$t('consoleOrders.reason')" :hint="$t('consoleOrders.optional')">
       <UInput v-model="reason" maxlength="500" class="w-full" />
     </UFormField>
-    <PayoutNote v-if="amount" :order="order" :amount="amount" :offset="order.balanceDue" :destination="destination" />
+    <PayoutNote v-if="amount" :order="order" :amount="amount" :offset="unpaid" :destination="destination" />
   </ActionForm>
 </template>

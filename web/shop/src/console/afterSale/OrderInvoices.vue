@@ -44,6 +44,7 @@ const missing = computed(() => {
   if (props.order.invoices.length > 0) return awaitsCreditNote(props.order) ? 'crediting' : null
   if (isRequested.value) return 'issuing'
   if (invoicing.value?.active === false) return 'inactive'
+  if (props.order.amountHeld) return 'onCapture'
   return invoicing.value?.timing === 'SHIPMENT' && props.order.fulfillments.length === 0 ? 'onShipment' : 'none'
 })
 

@@ -177,6 +177,9 @@ async function confirm() {
     <div v-else-if="errors.length === 0" role="status" class="min-h-28 space-y-2 rounded bg-muted p-3 text-sm">
       <template v-if="preview">
         <EditLines :edit="preview" :items="order.items" />
+        <p v-if="order.amountHeld" class="text-muted">
+          {{ $t('consoleEdits.held', { amount: money(order.amountHeld) }) }}
+        </p>
         <p v-if="hasBalance(order)" class="flex justify-between gap-4">
           {{ $t('consoleEdits.dueBefore') }}
           <MoneyText :value="order.balanceDue" class="figures" />

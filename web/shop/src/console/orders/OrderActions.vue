@@ -82,13 +82,17 @@ const toCollect = computed(() => {
 })
 const shipsAnyway = ref(false)
 const isHandover = computed(() => isParcel.value || (asked.value === 'deliver' && isPickup.value))
-const needsConsent = computed(() => isHandover.value && shippingFlagsOf(props.order).length > 0)
+/** Stays set while the dialog is open, because the next attempt clears the errors. */
+const isUncaptured = ref(false)
+const flags = computed(() => [...shippingFlagsOf(props.order), ...(isUncaptured.value ? ['CAPTURE_UNCONFIRMED'] : [])])
+const needsConsent = computed(() => isHandover.value && flags.value.length > 0)
 
 /** Cancelling moves no money for an order that is unpaid, or was paid to staff. */
 function textOf(act: Act) {
   if (act !== 'cancel') return 'text'
   const { awaitingPayment, paymentProcessing, payments, balanceDue } = props.order
   if (paymentProcessing) return 'processing'
+  if (props.order.amountHeld) return 'held'
   const received = payments?.filter(({ captured }) => !isZero(captured.amount))
   if (received ? received.length === 0 && !isZero(balanceDue.amount) : awaitingPayment) return 'unpaid'
   return (received?.some(({ manual }) => manual) ?? isPaidDirectly(props.order)) ? 'manual' : 'text'
@@ -102,7 +106,7 @@ function ask(act: Act) {
   quantities.value = {}
   typedWeight.value = null
   serviceId.value = undefined
-  shipsAnyway.value = false
+  shipsAnyway.value = isUncaptured.value = false
   asked.value = act
   // A dispute or refund may have arrived since the last poll.
   emit('opened')
@@ -126,7 +130,12 @@ async function confirm(act: Act) {
     shipAnyway: shipsAnyway.value,
   }
   // A refusal may be due to a flag that the page does not show yet.
-  if (!(await acts[act](props.order, details))) return emit('opened')
+  if (!(await acts[act](props.order, details))) {
+    const isUnconfirmed =
+      action.fault.value || action.userErrors.value.some(({ code }) => code === 'CAPTURE_UNCONFIRMED')
+    isUncaptured.value ||= Boolean(props.order.amountHeld && isUnconfirmed)
+    return emit('opened')
+  }
   toast.add({ title: t(`${keyOf(act)}.${items && act === 'ship' ? 'partlyDone' : 'done'}`), icon: 'i-lucide-check' })
   emit('done')
   return true
@@ -150,7 +159,7 @@ async function confirm(act: Act) {
     :text="$t(`${keyOf(asked)}.${textOf(asked)}`)"
     :confirm="$t(`${keyOf(asked)}.action`)"
     :destructive="LOOKS[asked].destructive"
-    :disabled="isIncomplete || (needsConsent && !shipsAnyway)"
+    :disabled="isIncomplete || (needsConsent && !shipsAnyway && !isUncaptured)"
     :action="action"
     :submit="() => asked && confirm(asked)"
     @close="asked = null"
@@ -161,8 +170,11 @@ async function confirm(act: Act) {
     <p v-else-if="toCollect" class="border-l-2 border-warning pl-3 text-sm">
       {{ $t(`consoleOrders.balance.${isPartial ? 'collectShare' : 'collect'}`, { amount: money(toCollect) }) }}
     </p>
+    <p v-else-if="isParcel && order.amountHeld" class="text-sm">
+      {{ $t('consoleOrders.hold.atShipping', { amount: money(order.amountHeld) }) }}
+    </p>
     <template v-if="needsConsent">
-      <PaymentFlags :flags="shippingFlagsOf(order)" :shortages="order.stockShortages" />
+      <PaymentFlags :flags="flags" :shortages="order.stockShortages" />
       <UCheckbox
         v-model="shipsAnyway"
         :label="$t(`consoleOrders.flags.${isPickup ? 'handOverAnyway' : 'shipAnyway'}`)"

@@ -50,6 +50,7 @@ const paid = (refunded: string): ConsolePayment => ({
   notices: [],
   providerReason: null,
   rounding: null,
+  hold: null,
   disputes: [],
   refunds: [],
 })

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { amountOf } from '@/orders/holds'
 import MoneyText from '@/ui/MoneyText.vue'
 import { useSession } from '@/account/useSession'
 import PaymentRefundForm from '../afterSale/PaymentRefundForm.vue'
@@ -28,8 +29,10 @@ const { nameOf, detailOf, refundReasonOf } = useFailures()
 const recording = shallowRef<ConsolePayment | null>(null)
 /** The recorded refund that is about to be reversed. */
 const takingBack = shallowRef<{ paymentId: string; refund: ConsoleRefund } | null>(null)
-const statusOf = ({ status, processing }: ConsolePayment) =>
-  processing && status === 'PENDING' ? 'PROCESSING' : status
+function statusOf(payment: ConsolePayment) {
+  if (payment.failureCode === 'HOLD_RELEASED') return 'VOIDED'
+  return payment.processing && payment.status === 'PENDING' ? 'PROCESSING' : payment.status
+}
 
 function reasonOf({ overpayment, origin, reason }: ConsoleRefund) {
   if (overpayment) return t('consoleOrders.refund.overpayment')
@@ -57,7 +60,7 @@ function resolutionsOf(payment: ConsolePayment, refund: ConsoleRefund): Resoluti
             :text="$t(`consoleOrders.payments.status.${statusOf(payment)}`)"
             v-bind="lookOfPayment(statusOf(payment))"
           />
-          <MoneyText :value="payment.amount" class="text-highlighted" />
+          <MoneyText :value="amountOf(payment)" class="text-highlighted" />
           <span class="text-muted">{{ methodOf(payment, orderMethod) }}</span>
           <TimeText :at="payment.createdAt" class="text-muted" />
           <SecondaryButton

@@ -4,6 +4,7 @@ import { useSession } from '@/account/useSession'
 import { isZero, sumOf } from '@/ui/money'
 import { useFormat } from '@/ui/useFormat'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
+import HoldNotice from './HoldNotice.vue'
 import { hasBalance, isToCollect } from './outcomes'
 import PaymentLink from './PaymentLink.vue'
 import type { ConsoleOrder } from './useOrders'
@@ -37,6 +38,7 @@ const awaited = computed(() => {
     </strong>
     {{ $t('consoleOrders.refundDue.text') }}
   </p>
+  <HoldNotice v-if="order.amountHeld" :order="order" :held="order.amountHeld" @tried="emit('tried')" />
   <div v-if="awaited" class="flex flex-wrap items-center gap-3 rounded border border-default p-3 text-sm">
     <p class="mr-auto">
       <strong v-if="hasBalance(order)" class="block font-medium text-highlighted">

@@ -27,6 +27,7 @@ export const OrderRowFields = graphql(`
     paymentStatus
     tags
     balanceDue { ...MoneyFields }
+    amountHeld { ...MoneyFields }
     current {
       total { ...MoneyFields }
     }
@@ -193,6 +194,12 @@ export const PaymentFields = graphql(`
     notices
     providerReason
     rounding { ...MoneyFields }
+    hold {
+      amount { ...MoneyFields }
+      expiresAt
+      captureAt
+      capturing
+    }
     disputes {
       reference
       status

@@ -4,7 +4,7 @@ import { ORDER_STATUSES } from './outcomes'
 
 export const TABS = ['ALL', 'TO_SHIP', 'SHIPPING_PROBLEMS', 'UNPAID', 'CANCELLED'] as const
 const VIEWS = [...TABS, 'RETURNS', 'FAILED_CHECKOUTS'] as const
-export const PAYMENT_STATUSES = ['UNPAID', 'PARTIALLY_PAID', 'PAID', 'REFUND_PENDING', 'PARTIALLY_REFUNDED', 'REFUNDED', 'VOIDED'] as const
+export const PAYMENT_STATUSES = ['UNPAID', 'PARTIALLY_PAID', 'AUTHORIZED', 'PAID', 'REFUND_PENDING', 'PARTIALLY_REFUNDED', 'REFUNDED', 'VOIDED'] as const
 export const FULFILLMENT_STATUSES = ['UNFULFILLED', 'PARTIALLY_FULFILLED', 'FULFILLED', 'NOTHING_TO_SHIP'] as const
 
 /** The list's URL parameters. Only older links have `awaitingPayment`, the view `BALANCE_DUE` or the payment `PENDING`. */

@@ -81,7 +81,8 @@ export function useOrder(id: MaybeRefOrGetter<string>, { withEvents = false } = 
     if (order.value && (!areDecided(order.value.refunds) || awaitsCreditNote(order.value))) return false
     // The shopper may take days.
     if (order.value?.awaitingPayment) return order.value.payments?.every(({ status }) => status !== 'AUTHORIZED') ?? false
-    const isOwed = order.value && hasBalance(order.value)
+    const isCapturing = order.value?.payments?.some(({ hold }) => hold?.capturing)
+    const isOwed = order.value && !isCapturing && (hasBalance(order.value) || order.value.amountHeld)
     const deliveries = data.value?.saga?.events?.flatMap((event) => event.deliveries) ?? []
     return (
       isAtRest(order.value?.status ?? '') &&

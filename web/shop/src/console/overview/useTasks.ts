@@ -9,6 +9,8 @@ import { OrderTasksQuery, PaymentTasksQuery, ReviewTasksQuery } from './taskDocu
 const EVERY_MS = 15_000
 /** The server returns only this many, oldest first. */
 const MAX_TO_REVIEW = 20
+/** The task for a payment to review, by its status. Any other has a dispute. */
+const PAYMENT_TASKS: Record<string, string> = { PENDING: 'accept', FAILED: 'lostHolds' }
 
 export interface Task {
   name: string
@@ -35,8 +37,8 @@ export function useTasks() {
   /** Each task opens the order that has waited longest. */
   const paymentTasks = computed(() => {
     const all = review.data.value?.paymentsToReview ?? []
-    return ['accept', 'disputes'].flatMap((name) => {
-      const own = all.filter(({ status }) => (status === 'PENDING' ? 'accept' : 'disputes') === name)
+    return ['accept', 'lostHolds', 'disputes'].flatMap((name) => {
+      const own = all.filter(({ status }) => (PAYMENT_TASKS[status] ?? 'disputes') === name)
       return own[0] ? [{ name, count: own.length, hasMore: all.length === MAX_TO_REVIEW, hasFailed: false, to: `/console/orders/${own[0].orderId}` }] : []
     })
   })

@@ -10,6 +10,8 @@ export const TakeBackRefundMutation = mutation('takeBackRefund', 'payment { ...P
 
 export const MarkOrderPaidMutation = mutation('markOrderPaid')
 
+export const CapturePaymentMutation = mutation('capturePayment')
+
 export const MarkOrderAsTestMutation = mutation('markOrderAsTest')
 
 export const WaiveOrderBalanceMutation = mutation('waiveOrderBalance')

@@ -120,6 +120,9 @@ onBeforeRouteUpdate(mayLeave)
       <TextAreaField v-bind="field('passwordPage.message')" :rows="3" />
     </SettingsSection>
 
+    <SettingsSection v-if="shows('capture')" id="capture">
+      <CheckField v-bind="field('chargeAtShipping')" />
+    </SettingsSection>
     <SettingsSection v-if="shows('stripe')" id="stripe">
       <CheckField v-bind="field('stripeDashboardMethods')" />
     </SettingsSection>

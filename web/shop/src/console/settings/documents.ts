@@ -58,6 +58,7 @@ export const SettingsFields = graphql(`
     }
     payAtPickup
     stripeDashboardMethods
+    chargeAtShipping
     invoices {
       timing
       invoicePrefix

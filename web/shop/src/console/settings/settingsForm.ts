@@ -46,6 +46,7 @@ export function formOf({ seller, home, passwordPage, bankTransfer, cashOnDeliver
     'cashOnDelivery.maxTotal': cashOnDelivery.maxTotal?.amount ?? '',
     payAtPickup: shop.payAtPickup,
     stripeDashboardMethods: shop.stripeDashboardMethods,
+    chargeAtShipping: shop.chargeAtShipping,
     minimumOrderValue: shop.minimumOrderValue?.amount ?? '',
     maxOpenOrders: String(shop.maxOpenOrders),
     'invoices.timing': invoices.timing as string,

@@ -23,7 +23,7 @@ export const GROUPS: Record<string, Topic[]> = {
     { id: 'login', icon: 'i-lucide-log-in', page: ['settings/login', 'consoleLogin.title'] },
   ],
   selling: [
-    { id: 'payments', icon: 'i-lucide-credit-card', sections: ['providers', 'stripe', 'manual'] },
+    { id: 'payments', icon: 'i-lucide-credit-card', sections: ['providers', 'capture', 'stripe', 'manual'] },
     { id: 'checkout', icon: 'i-lucide-shopping-cart', sections: ['limits', 'business'] },
     { id: 'shipping', icon: 'i-lucide-truck', page: ['destinations', 'console.destinations'] },
     { id: 'taxes', icon: 'i-lucide-percent', page: ['taxes', 'consoleTaxes.title'] },

@@ -89,6 +89,9 @@ export const OrderExportQuery = graphql(
               includedTax {
                 amount
               }
+              held {
+                amount
+              }
               paid {
                 amount
               }

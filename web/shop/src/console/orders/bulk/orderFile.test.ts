@@ -15,11 +15,11 @@ it('each item has a row, and only the first has the order’s amounts', () => {
     total: { amount: '3.00', currencyCode: 'EUR' },
     current: {
       items: [{ item: { id: 'B' }, quantity: 1, total: { amount: '1.50' } }],
-      ...amounts('total taxTotal includedTax paid refunded due', '1.80'),
+      ...amounts('total taxTotal includedTax paid refunded due held', '1.80'),
     },
   } as unknown as ExportedOrder
   const rows = orderRows(order, 'de-DE', 'Europe/Berlin').map((row) => Object.fromEntries(ORDER_COLUMNS.map((name, index) => [name, row[index]])))
   const both = { date: '2026-11-21 00:30:00', customer: 'Anna Ohm', billing_city: 'Bonn', item_total: '1,50' }
   expect(rows).toMatchObject([{ ...both, item_sku: 'A', total: '3,00', refunded: '1,20' }, { ...both, item_sku: 'B', total: '', refunded: '' }])
-  expect(rows).toMatchObject([{ current_total: '1,80', item_current_quantity: '0' }, { current_total: '', item_current_quantity: '1' }])
+  expect(rows).toMatchObject([{ current_total: '1,80', held: '1,80', item_current_quantity: '0' }, { current_total: '', item_current_quantity: '1' }])
 })

@@ -31,7 +31,7 @@ export const ORDER_COLUMNS = [
   'shipping_method',
   ...['shipping', 'billing'].flatMap((kind) => ADDRESS_COLUMNS.map((column) => `${kind}_${column}`)),
   ...Object.keys(CURRENT_AMOUNTS),
-  ...['item_current_quantity', 'item_current_total', 'item_metadata'],
+  ...['item_current_quantity', 'item_current_total', 'item_metadata', 'held'],
 ]
 
 function refundedOf({ refunds, total }: ExportedOrder): string {
@@ -70,5 +70,6 @@ export function orderRows(order: ExportedOrder, region: string, timeZone: string
     String(currentOf(item.id)?.quantity ?? 0),
     csvDecimal(currentOf(item.id)?.total.amount ?? '0', region),
     item.metadata.map(({ key, value }) => `${key}: ${value}`).join(', '),
+    index === 0 ? csvDecimal(order.current.held?.amount ?? fromMinor(0n, digitsOfCurrency(order.total.currencyCode)), region) : '',
   ])
 }
