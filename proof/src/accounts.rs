@@ -1,6 +1,8 @@
-//! Model of one order's account: gift cards, payment on delivery, short transfers, edits and late money. Decisions are
-//! made by `payments::accounts::model`. Requests arrive in any order, and a review can lag behind its payments.
+//! Model of one order's account: gift cards, payment on delivery, short transfers, card holds, edits and late
+//! money. Decisions are made by `payments::accounts::model`. Requests arrive in any order, and a review can lag
+//! behind its payments.
 
+mod holds;
 mod invariants;
 
 use std::collections::BTreeSet;
@@ -15,6 +17,7 @@ use payments::{ChargeOutcome, ReversalOutcome};
 use payments_client::{PaymentStatus, RefundStatus};
 use stateright::{Model, Property};
 
+use self::holds::{Card, HoldStep};
 use crate::oracle::Violation;
 use crate::rules::id;
 use crate::rules::payments::{money, outcome_of, requested};
@@ -27,20 +30,23 @@ pub struct Scenario {
     pub name: &'static str,
     method: &'static str,
     gift_card: u8,
-    /// Its faults are duplicate requests, refused refunds and late money.
+    /// Whether the checkout's page only authorises a card.
+    holds: bool,
+    /// Its faults are duplicate requests, refused refunds, late money, and holds that end at the provider.
     budget: Budget,
 }
 
 /// Returns the scenarios to explore, each with one fault and this many user commands.
-pub fn scenarios(commands: u8) -> [Scenario; 4] {
+pub fn scenarios(commands: u8) -> [Scenario; 5] {
     let budget = Budget { faults: 1, deadlines: 0, commands };
     [
-        ("an account with a gift card and a payment page", HOSTED, 8),
-        ("an account with only a gift card", GIFT_CARD, PRICE),
-        ("an account with a gift card and cash on delivery", CASH_ON_DELIVERY, 8),
-        ("an account with a bank transfer", BANK_TRANSFER, 0),
+        ("an account with a gift card and a payment page", HOSTED, 8, false),
+        ("an account with a gift card and a card hold", HOSTED, 8, true),
+        ("an account with only a gift card", GIFT_CARD, PRICE, false),
+        ("an account with a gift card and cash on delivery", CASH_ON_DELIVERY, 8, false),
+        ("an account with a bank transfer", BANK_TRANSFER, 0, false),
     ]
-    .map(|(name, method, gift_card)| Scenario { name, method, gift_card, budget })
+    .map(|(name, method, gift_card, holds)| Scenario { name, method, gift_card, holds, budget })
 }
 
 /// A request from the orders service.
@@ -79,6 +85,8 @@ pub enum Step {
     PayBalance,
     /// The order is cancelled, or its saga repeats the request for the refund.
     Cancel,
+    /// Something happens to the card hold.
+    Hold(HoldStep),
 }
 
 /// The account and its surroundings at one moment.
@@ -87,6 +95,8 @@ pub struct State {
     account: Account,
     needs_review: bool,
     order: Order,
+    /// `None` in a scenario without a hold.
+    card: Option<Card>,
     requests: BTreeSet<Request>,
     /// The refunds that the account has made or refused.
     handled: BTreeSet<u8>,
@@ -112,15 +122,15 @@ struct Order {
 /// Leaves out what no decision reads, such as the ids and order of refunds, so that equivalent states count once.
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let State { account, needs_review, order, requests, handled, cash, left, broken } = self;
-        (needs_review, order, requests, handled, cash, left, broken).hash(hasher);
+        let State { account, needs_review, order, card, requests, handled, cash, left, broken } = self;
+        (needs_review, order, card, requests, handled, cash, left, broken).hash(hasher);
         (account.stage, account.billed.minor(), account.offset.minor(), account.replied_to).hash(hasher);
         for it in &account.payments {
             let amounts =
                 it.bill.as_ref().map(|it| [it.amount, it.captured, it.promised, it.refunded].map(domain::Money::minor));
             let request = it.refund_request.as_ref().map(|request| request.requested_by);
             let wait = (!it.is_settled()).then_some((it.is_overdue && !it.processing, it.processing));
-            (it.status, it.method(), amounts, request, wait).hash(hasher);
+            (it.status, it.method(), amounts, request, wait, it.hold).hash(hasher);
         }
         let mut open = Vec::new();
         for it in account.refunds.iter().filter(|it| it.status != RefundStatus::Succeeded) {
@@ -153,6 +163,7 @@ impl Model for Scenario {
             account,
             needs_review: true,
             order: Order { total: PRICE, may_ship_unpaid: self.method == CASH_ON_DELIVERY, ..Order::default() },
+            card: self.holds.then(Card::default),
             requests: BTreeSet::new(),
             handled: BTreeSet::new(),
             cash: self.gift_card.into(),
@@ -163,6 +174,7 @@ impl Model for Scenario {
 
     fn actions(&self, state: &State, steps: &mut Vec<Step>) {
         state.work(steps);
+        steps.extend(state.hold_steps().into_iter().map(Step::Hold));
         if state.left.faults > 0 {
             state.faults(steps);
         }
@@ -187,6 +199,10 @@ impl State {
         u8::try_from(self.account.due().expect("small amounts").minor()).expect("small and not negative")
     }
 
+    fn payable(&self) -> u8 {
+        self.due().saturating_sub(u8::try_from(self.account.held().minor()).expect("small and not negative"))
+    }
+
     fn payment_of(&self, refund: usize) -> usize {
         let id = self.account.refunds[refund].payment_id;
         self.account.payments.iter().position(|payment| payment.id == id).expect("a refund has a payment")
@@ -202,6 +218,7 @@ impl State {
             |it: &Payment| !it.is_settled() && !it.processing && (it.is_overdue || it.refund_request.is_some());
         !self.needs_review
             && self.requests.is_empty()
+            && self.is_hold_quiet()
             && self.pending_refunds().next().is_none()
             && !self.account.payments.iter().any(is_closing)
     }
@@ -210,7 +227,8 @@ impl State {
         use ChargeEntry::{Captured, Declined, Processing, Voided};
         for (position, payment) in self.account.payments.iter().enumerate() {
             let outcomes: &[ChargeEntry] = match payment {
-                it if it.is_settled() || it.is_manual() => &[],
+                it if it.is_settled() || it.is_manual() || it.hold.is_some() => &[],
+                _ if position == 0 && self.card.is_some() => &[Voided],
                 it if it.processing => &[Captured, Declined],
                 it if it.is_hosted() => &[Captured, Processing, Voided],
                 _ => &[Captured, Voided],
@@ -228,8 +246,8 @@ impl State {
 
     fn faults(&self, steps: &mut Vec<Step>) {
         let payments = &self.account.payments;
-        let is_closed = |it: &usize| payments[*it].is_hosted() && payments[*it].status == PaymentStatus::Failed;
-        steps.extend((0..payments.len()).filter(is_closed).map(Step::PayLate));
+        let is_closed = |it: &Payment| it.is_hosted() && it.status == PaymentStatus::Failed && it.hold.is_none();
+        steps.extend((0..payments.len()).filter(|it| is_closed(&payments[*it])).map(Step::PayLate));
         steps.extend(self.pending_refunds().filter(|it| payments[self.payment_of(*it)].is_hosted()).map(Step::Refuse));
         steps.extend(self.requests.iter().copied().map(Step::Duplicate));
     }
@@ -243,10 +261,10 @@ impl State {
                 steps.extend(is_possible.then_some(Step::Edit { add, remove, store_credit }));
             }
         }
-        let has_balance = account.stage == Stage::Accepted && self.due() > 0;
+        let has_balance = account.stage == Stage::Accepted && self.payable() > 0;
         steps.extend(has_balance.then_some(Step::PayBalance));
         if has_balance || account.unrecorded().is_some() {
-            let amounts = [1, self.due(), PRICE + 1].into_iter().filter(|amount| *amount > 0);
+            let amounts = [1, self.payable(), PRICE + 1].into_iter().filter(|amount| *amount > 0);
             steps.extend(amounts.map(|amount| Step::Record { amount, confirm: false }));
             steps.extend((!order.accepted).then_some(Step::Record { amount: 1, confirm: true }));
         }
@@ -257,7 +275,7 @@ impl State {
             Step::PayLate(_) | Step::Refuse(_) | Step::Duplicate(_) => self.left.faults -= 1,
             Step::Edit { .. } | Step::Record { .. } | Step::PayBalance => self.left.commands -= 1,
             Step::Cancel if self.order.refund_requests == 0 => self.left.commands -= 1,
-            Step::Cancel | Step::Charge(..) | Step::Reverse(_) | Step::Review | Step::Deliver(_) => {}
+            Step::Cancel | Step::Charge(..) | Step::Reverse(_) | Step::Review | Step::Deliver(_) | Step::Hold(_) => {}
         }
         match step {
             Step::Charge(payment, outcome) => self.settle(payment, outcome_of(outcome)),
@@ -268,6 +286,7 @@ impl State {
             }
             Step::Refuse(refund) => self.settle_refund(refund, ReversalOutcome::Refused { reason: String::new() })?,
             Step::Review => self.review()?,
+            Step::Hold(step) => self.take_hold_step(step)?,
             Step::Deliver(request) => {
                 self.requests.remove(&request);
                 self.apply(request)?;
@@ -323,9 +342,9 @@ impl State {
     }
 
     fn open_page(&mut self) -> Result<(), MoneyError> {
-        if self.due() > 0 && !self.account.payments.iter().any(|it| it.processing && !it.is_settled()) {
+        if self.payable() > 0 && !self.account.payments.iter().any(|it| it.processing && !it.is_settled()) {
             self.account.close_page();
-            self.account.add(self.next_payment(), HOSTED, money(self.due()));
+            self.account.add(self.next_payment(), HOSTED, money(self.payable()));
         }
         self.review()
     }

@@ -2,6 +2,7 @@
 
 mod connections;
 mod gift_card_emails;
+mod holds;
 mod mixed_payments;
 pub mod paypal;
 mod settling;

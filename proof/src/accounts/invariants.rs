@@ -24,7 +24,9 @@ impl State {
                 return Some("a second review changes the account");
             }
         }
-        self.broken.or_else(|| self.is_quiet().then(|| self.wrong_at_rest()).flatten())
+        self.broken.or_else(|| {
+            self.is_quiet().then(|| self.wrong_with_resting_hold().or_else(|| self.wrong_at_rest())).flatten()
+        })
     }
 
     pub(super) fn wrong_with_effect(&self, effect: Effect) -> Option<Violation> {
@@ -33,12 +35,15 @@ impl State {
             Effect::Accept | Effect::Fail if order.accepted || order.failed => {
                 Some("the payment request got two replies")
             }
-            Effect::Accept if !order.may_ship_unpaid && self.cash < order.total.into() => {
+            Effect::Accept
+                if !order.may_ship_unpaid && self.cash + self.account.held().minor() < order.total.into() =>
+            {
                 Some("an order was accepted without its money")
             }
             Effect::Fail | Effect::AllRefunded(_) if self.unflagged() != 0 => {
                 Some("an order ended before its money was refunded or flagged")
             }
+            Effect::Fail | Effect::AllRefunded(_) if self.is_card_held() => Some("an order ended with an open hold"),
             _ => None,
         }
     }
@@ -71,7 +76,11 @@ impl State {
         if order.accepted && paid + account.offset.minor() + due != total {
             return Some("paid + offset + due differs from the order's total");
         }
-        if account.open_page().and_then(|page| page.bill.as_ref()).is_some_and(|bill| bill.amount.minor() != due) {
+        if account
+            .open_page()
+            .and_then(|page| page.bill.as_ref())
+            .is_some_and(|bill| bill.amount.minor() != i64::from(self.payable()))
+        {
             return Some("an open page asks for another amount than the balance");
         }
         if order.failed || order.cancelled {

@@ -118,7 +118,7 @@ fn carry_out(row: &mut PaymentRow, order: u8, verdict: Verdict) -> Vec<Kind> {
             row.page = Page::Waiting;
             Vec::new()
         }
-        Verdict::AskAgain | Verdict::Keep | Verdict::Contradiction => Vec::new(),
+        Verdict::AskAgain | Verdict::Hold | Verdict::Keep | Verdict::Contradiction => Vec::new(),
     }
 }
 
@@ -262,6 +262,7 @@ fn payment(row: &PaymentRow, order: u8) -> Payment {
         bill,
         provider_ref: None,
         failure: None,
+        hold: None,
         correlation_id: CorrelationId(id(order)),
         requested_by: row.billed.then(|| EventId(id(order))),
         refund_request,

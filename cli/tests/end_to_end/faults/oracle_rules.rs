@@ -166,6 +166,20 @@ const CORRUPTIONS: &[(&str, &str)] = &[
            WHERE price_details ? 'discounts'"#,
     ),
     (
+        "a hold is open exactly while it covers the balance of an unshipped order, in payments, orders and the provider's books",
+        "INSERT INTO payments.test_provider_charges (key, order_id, amount, currency, payment_method, status)
+         SELECT gen_random_uuid(), id, total, 'EUR', 'hosted', 'held' FROM orders.orders WHERE status = 'CONFIRMED'",
+    ),
+    (
+        "a hold is open exactly while it covers the balance of an unshipped order, in payments, orders and the provider's books",
+        "UPDATE orders.orders SET hold = total WHERE status = 'CONFIRMED'",
+    ),
+    (
+        "an order that is not confirmed holds nothing on a card",
+        "INSERT INTO payments.test_provider_charges (key, order_id, amount, currency, payment_method, status)
+         SELECT gen_random_uuid(), id, total, 'EUR', 'hosted', 'held' FROM orders.orders WHERE status = 'CANCELLED'",
+    ),
+    (
         "no payment page takes money that is not due",
         "INSERT INTO payments.test_provider_pages (key, token, order_id, amount, currency)
          VALUES (gen_random_uuid(), 'left open', gen_random_uuid(), 1, 'EUR')",

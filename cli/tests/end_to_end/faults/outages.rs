@@ -7,12 +7,14 @@ use service::Role;
 use testkit::eventually;
 
 use crate::support::after_sale::one_unit;
+use crate::support::hosted::Pages;
 use crate::support::shop::SERVICES;
 use crate::support::{Client, Shop, Transport, oracle};
 
 const MANUAL: &str = include_str!("../../../../docs/operators/reliability.md");
 const SOON: Duration = Duration::from_secs(60);
-const TASKS: [&str; 7] = ["Browse", "Fill a cart", "Check out", "Read an order", "Ship", "Refund", "Count stock"];
+const TASKS: [&str; 8] =
+    ["Browse", "Fill a cart", "Check out", "Read an order", "Ship", "Ship with a card hold", "Refund", "Count stock"];
 /// Orders follows products, so that a parcel's report is still due when its product is counted.
 const STOPPED: [&str; 7] = ["Products", "Orders", "Payments", "Users", "Analytics", "Cart", "Cart and payments"];
 
@@ -27,6 +29,7 @@ fn row(name: &str) -> Vec<&'static str> {
 struct Goods {
     product: String,
     to_ship: String,
+    held: String,
     cart: String,
     refund: Value,
 }
@@ -34,6 +37,7 @@ struct Goods {
 struct Tasks {
     admin: Client,
     shopper: Client,
+    pages: Pages,
     /// A product that every row reads, and that the other orders contain.
     tea: String,
     /// A delivered order, and one that waits for a bank transfer.
@@ -45,6 +49,7 @@ impl Tasks {
     async fn prepare(shop: &Shop) -> Tasks {
         let (admin, guest) = (shop.client().signed_in(Role::Admin), shop.client().as_guest("ada@example.com").await);
         let settings = json!({"name": "Teahouse", "currency": "EUR", "returns": {"days": 14}, "maxOpenOrders": 20,
+            "chargeAtShipping": true,
             "bankTransfer": {"enabled": true, "instructions": "IBAN DE02 1203 0000 0000 2020 51"},
             "passwordPage": {"password": "open sesame"}});
         admin.mutate("UpdateShop", "", settings).await;
@@ -64,7 +69,7 @@ impl Tasks {
         admin.mutate("CreatePriceList", "", trade).await;
 
         let tea = admin.create_product("Tea", "100.00", 1000).await;
-        let mut tasks = Tasks { admin, shopper: guest, tea, orders: Value::Null };
+        let mut tasks = Tasks { admin, shopper: guest, pages: Pages::of(shop), tea, orders: Value::Null };
         let delivered = tasks.buy(&tasks.tea, 1).await;
         for step in ["ShipOrder", "DeliverOrder"] {
             tasks.admin.mutate(step, "", json!({"id": delivered})).await;
@@ -83,12 +88,19 @@ impl Tasks {
         order
     }
 
+    async fn hold(&self) -> String {
+        let order = self.shopper.checkout(&self.shopper.without_token().cart_with(&self.tea, 1).await, "hosted").await;
+        self.pages.open(&self.shopper, &order).await.expect("a page").pay().await;
+        self.shopper.order_in(&order, &["CONFIRMED"], SOON).await;
+        order
+    }
+
     async fn goods(&self) -> Goods {
         let product = self.admin.create_product("Teapot", "30.00", 20).await;
-        let (to_ship, to_refund) = tokio::join!(self.buy(&product, 5), self.buy(&self.tea, 2));
+        let (to_ship, to_refund, held) = tokio::join!(self.buy(&product, 5), self.buy(&self.tea, 2), self.hold());
         self.admin.wait_for_stock(&product, [20, 5, 15]).await;
         let refund = json!({"orderId": to_refund, "items": one_unit(&self.admin.items_of(&to_refund).await[0]["id"])});
-        Goods { cart: self.shopper.without_token().cart_with(&self.tea, 1).await, product, to_ship, refund }
+        Goods { cart: self.shopper.without_token().cart_with(&self.tea, 1).await, product, to_ship, held, refund }
     }
 
     /// Runs a task. Returns its result without ids, and the order that it placed.
@@ -115,6 +127,9 @@ impl Tasks {
                 self.shopper.try_graphql(orders, self.orders.clone()).await?
             }
             "Ship" => admin.try_mutate("ShipOrder", "order { status }", json!({"id": goods.to_ship})).await?,
+            "Ship with a card hold" => {
+                admin.try_mutate("ShipOrder", "order { status paymentStatus }", json!({"id": goods.held})).await?
+            }
             "Refund" => {
                 admin.try_mutate("RefundOrderItems", "refund { amount { amount } }", goods.refund.clone()).await?
             }

@@ -42,6 +42,7 @@ async fn random_payments_edits_and_refunds_keep_the_invariants() {
     for reached in [
         "payments.account_credits WHERE offset_amount > 0",
         "payments.payments WHERE provider = 'gift_card' AND refunded > 0",
+        "payments.payments WHERE held IS NOT NULL AND captured > 0",
         "orders.order_edits WHERE edit ->> 'return_id' IS NOT NULL",
     ] {
         assert_ne!(oracle::count(&owner, &format!("SELECT count(*) FROM {reached}")).await, 0, "{reached}");

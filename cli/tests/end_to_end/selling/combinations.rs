@@ -109,6 +109,11 @@ fn minor(money: &Value) -> i64 {
     text(&money["amount"]).replace('.', "").parse().expect("a decimal")
 }
 
+/// Returns a held amount, which is null without a hold.
+fn held(money: &Value) -> i64 {
+    if money.is_null() { 0 } else { minor(money) }
+}
+
 /// Returns the tax of a price, whether it is added or included.
 fn tax(price: &Value) -> i64 {
     minor(&price["taxTotal"]) + minor(&price["includedTax"])

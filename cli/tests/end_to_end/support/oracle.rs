@@ -155,10 +155,29 @@ const RULES: &[(&str, &str)] = &[
            AND (o.id IS NULL OR o.status NOT IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))",
     ),
     (
+        "a hold is open exactly while it covers the balance of an unshipped order, in payments, orders and the provider's books",
+        "WITH theirs AS (SELECT key AS id, order_id, amount FROM payments.test_provider_charges WHERE status = 'held'),
+         ours AS (SELECT id, order_id, amount, held FROM payments.payments WHERE status = 'authorized' AND provider = 'test')
+         SELECT concat_ws(' ', o.id, o.status, o.balance_due, o.hold, ours.held, theirs.amount)
+         FROM ours FULL JOIN theirs USING (id, order_id) RIGHT JOIN orders.orders o ON o.id = order_id
+         WHERE o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED') AND coalesce(ours.amount, theirs.amount, o.hold) IS NOT NULL
+           AND (o.status = 'CONFIRMED' AND NOT o.has_parcels AND ours.amount = theirs.amount AND ours.amount = o.hold
+                AND ours.held = least(ours.amount, coalesce(o.balance_due, 0)) AND ours.held > 0
+                AND (o.edited OR ours.held = o.balance_due)) IS NOT TRUE",
+    ),
+    (
+        "an order that is not confirmed holds nothing on a card",
+        "SELECT order_id::text FROM (
+             SELECT order_id FROM payments.test_provider_charges WHERE status = 'held'
+             UNION SELECT order_id FROM payments.payments WHERE status = 'authorized' OR held > 0) AS holds
+         WHERE order_id NOT IN (SELECT id FROM orders.orders WHERE status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED'))",
+    ),
+    (
         "no payment page takes money that is not due",
         "SELECT page.order_id::text FROM payments.test_provider_pages page
          WHERE NOT EXISTS (SELECT FROM payments.test_provider_charges c WHERE c.key = page.key)
-           AND NOT EXISTS (SELECT FROM payments.accounts a WHERE a.order_id = page.order_id AND a.balance_due = page.amount)",
+           AND NOT EXISTS (SELECT FROM payments.accounts a JOIN payments.payments checkout USING (order_id)
+               WHERE a.order_id = page.order_id AND a.balance_due - coalesce(checkout.held, 0) = page.amount)",
     ),
     (
         "an app's payment has only the stored page, in its mode, and is open only for money that is due",
@@ -168,7 +187,8 @@ const RULES: &[(&str, &str)] = &[
              p.payment_url IS NOT NULL AND p.payment_url IS DISTINCT FROM page.url
              OR p.captured > 0 AND (p.provider_ref, p.test, false) IS DISTINCT FROM (page.reference, page.test, page.ended)
              OR p.status = 'pending' AND NOT p.processing AND NOT EXISTS (
-                 SELECT FROM payments.accounts a WHERE a.order_id = p.added_to AND a.balance_due = p.amount)
+                 SELECT FROM payments.accounts a JOIN payments.payments checkout USING (order_id)
+                 WHERE a.order_id = p.added_to AND a.balance_due - coalesce(checkout.held, 0) = p.amount)
              OR p.status = 'failed' AND p.payment_url IS NOT NULL AND NOT page.ended
                  AND NOT EXISTS (SELECT FROM payments.payment_checks WHERE payment_id = p.id))",
     ),

@@ -19,6 +19,9 @@ const FEATURES: &[(&str, usize, &str)] = &[
         "catalog.order_holds JOIN orders.orders o ON o.id = order_id
          WHERE bundles IS NOT NULL AND o.status IN ('CONFIRMED', 'SHIPPED', 'DELIVERED')",
     ),
+    ("card holds", VARIED_ORDERS, "payments.payments WHERE held IS NOT NULL"),
+    ("of these captured", MANY_ORDERS, "payments.payments WHERE held IS NOT NULL AND captured > 0"),
+    ("of these released", MANY_ORDERS, "payments.payments WHERE held IS NOT NULL AND status = 'failed'"),
     ("labels bought", VARIED_ORDERS, "orders.labels WHERE reference IS NOT NULL"),
     ("of these on a parcel", MANY_ORDERS, "orders.labels WHERE status = 'BOUGHT'"),
     ("of these voided", MANY_ORDERS, "orders.labels WHERE status = 'VOIDED'"),

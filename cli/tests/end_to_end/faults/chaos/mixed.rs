@@ -1,4 +1,4 @@
-//! Random orders with gift cards, pay later, edits and exchanges.
+//! Random orders with gift cards, pay later, card holds, edits and exchanges.
 
 use rand::RngExt;
 use rand::rngs::SmallRng;
@@ -41,18 +41,35 @@ impl Market {
     pub async fn trade(&self, shopper: &Client, steps: usize, random: &mut SmallRng) -> String {
         let line = json!({"productId": self.products.choose(random), "quantity": 3});
         let cart = mutate(shopper, "AddToCart", "cart { id }", line, random).await["cart"]["id"].take();
-        let methods =
-            ["pm_card_visa", "pm_test_timeout", "pm_card_chargeDeclined", "cash_on_delivery", "cash_on_delivery"];
+        let methods = [
+            "pm_card_visa",
+            "pm_test_timeout",
+            "pm_card_chargeDeclined",
+            "cash_on_delivery",
+            "cash_on_delivery",
+            "hosted",
+            "hosted",
+        ];
         let (method, cards) = (methods.choose(random).expect("a method"), random.random_range(0..=2));
         let codes: Vec<&Value> = self.codes.sample(random, cards).collect();
+        if *method == "hosted" {
+            // This also changes the hosted payments of other shoppers, and must not affect open holds.
+            let setting = json!({"chargeAtShipping": random.random_bool(0.8)});
+            mutate(&self.admin, "UpdateShop", "", setting, random).await;
+        }
         let mut placed =
-            mutate(shopper, "Checkout", "order { id }", checkout_input(&cart, method, &codes), random).await;
+            mutate(shopper, "Checkout", "order { id paymentMethod }", checkout_input(&cart, method, &codes), random)
+                .await;
+        let has_page = placed["order"]["paymentMethod"] == "hosted";
         // A card may be empty by now.
         if placed["order"].is_null() {
             placed =
                 mutate(shopper, "Checkout", "order { id }", checkout_input(&cart, "pm_card_visa", &[]), random).await;
         }
         let id = placed["order"]["id"].as_str().unwrap_or_else(|| panic!("{placed}"));
+        if has_page && let Some(visit) = self.pages.open(shopper, id).await {
+            visit.pay().await;
+        }
         for _ in 0..steps {
             let order = self.read_decided(id).await;
             if order["status"] != "CONFIRMED" && order["status"] != "SHIPPED" {
@@ -84,7 +101,7 @@ impl Market {
             let pay = http().post(format!("{}{path}", self.pages.gateway)).form(&[("outcome", "pay")]);
             drop(pay.timeout(std::time::Duration::from_secs(20)).send().await);
         }
-        let (name, input) = match random.random_range(0..11_u8) {
+        let (name, input) = match random.random_range(0..12_u8) {
             0 => ("EditOrder", json!({"orderId": id, "add": add})),
             1 | 2 => ("EditOrder", json!({"orderId": id, "add": add, "remove": unit})),
             3 => ("EditOrder", json!({"orderId": id, "remove": unit, "destination": destination})),
@@ -93,6 +110,7 @@ impl Market {
             }
             6 => ("MarkOrderPaid", json!({"orderId": id, "amount": random.random_bool(0.5).then(|| eur("1.50"))})),
             7 => ("CancelOrder", json!({"id": id})),
+            8 => ("CapturePayment", json!({"orderId": id})),
             _ => {
                 mutate(admin, "CreateFulfillment", "", json!({"orderId": id, "items": unit}), random).await;
                 let request = json!({"orderId": id, "items": unit, "reason": "CHANGED_MIND"});

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::cases::{Afterwards, Book, Discount, Payment};
 use super::order::Order;
 use super::store::{FILE, Store};
-use super::{amounts, get, list, minor, sum, tax, text, until};
+use super::{amounts, get, held, list, minor, sum, tax, text, until};
 
 fn same<T: PartialEq + std::fmt::Debug>(source: &str, stated: T, current: T) -> Result<(), String> {
     if stated == current { Ok(()) } else { Err(format!("{source}: {stated:?}, but the current order has {current:?}")) }
@@ -18,7 +18,7 @@ fn same<T: PartialEq + std::fmt::Debug>(source: &str, stated: T, current: T) -> 
 pub async fn of_order(order: &Order<'_>) {
     let current = &order.settled().await["current"];
     let (total, kept) = (minor(&current["total"]), minor(&current["paid"]) - minor(&current["refunded"]));
-    assert_eq!(total, kept + minor(&current["due"]), "{current}");
+    assert_eq!(total, kept + minor(&current["due"]) + held(&current["held"]), "{current}");
     assert_eq!(total, ["subtotal", "shippingTotal", "taxTotal"].iter().map(|part| minor(&current[part])).sum::<i64>());
     of_downloads(order, current).await;
 
@@ -31,7 +31,9 @@ pub async fn of_order(order: &Order<'_>) {
 
         let sign = |document: &Value| if document["kind"] == "INVOICE" { 1 } else { -1 };
         let invoiced = |field: &str| list(&read["invoices"]).iter().map(|it| sign(it) * minor(&it[field])).sum::<i64>();
-        same("the invoices", [invoiced("total"), invoiced("tax")], [total, tax(current)])?;
+        // The invoice follows the capture.
+        let to_invoice = if current["held"].is_null() { [total, tax(current)] } else { [0, 0] };
+        same("the invoices", [invoiced("total"), invoiced("tax")], to_invoice)?;
 
         let id = read["customerRecord"].get("id").ok_or("the order has no customer")?;
         let customer = get(&order.store.admin, &format!("customer(id: {id}) {{ totalSpent {{ amount }} }}")).await;
@@ -45,7 +47,9 @@ pub async fn of_order(order: &Order<'_>) {
         let newest = webhooks.iter().max_by_key(|data| data["version"].as_i64()).ok_or("no webhook has arrived")?;
         let of_apps = if order.case.discount == Discount::ByApp { 2 } else { 0 };
         same("the webhook's discounts", newest["appDiscounts"].as_array().map_or(0, Vec::len), of_apps)?;
-        let figures = |it: &Value| (["total", "paid", "refunded", "due"].map(|field| minor(&it[field])), tax(it));
+        let figures = |it: &Value| {
+            (["total", "paid", "refunded", "due"].map(|field| minor(&it[field])), held(&it["held"]), tax(it))
+        };
         same("the webhook", figures(&newest["current"]), figures(current))
     })
     .await;

@@ -45,13 +45,18 @@ dimensions! {
     currency: Currency { Own, AtRateOne, Converted, WithoutDecimals }
     tax: Tax { Included, Added, ReverseCharge, Export }
     shipping: Shipping { Flat, FreeOver, ByItemAndClass, ByPostalCode, Pickup, ByApp }
-    payment: Payment { AtOnce, Transfer, Later, PartlyGiftCard, ByApp }
+    payment: Payment { AtOnce, Transfer, Later, PartlyGiftCard, ByApp, Held }
     rules: Rules { Own, TaxAndChecksByApp }
     fixed: Fixed { GrossPrices, NetPricesAndShipping }
     afterwards: Afterwards { Parcels, EvenEdits, UnevenEdit, Exchange, Return, Cancellation }
 }
 
 impl Case {
+    /// Every second hold stands beside a gift card.
+    pub fn has_gift_card(&self) -> bool {
+        self.payment == Payment::PartlyGiftCard || self.payment == Payment::Held && self.number.is_multiple_of(2)
+    }
+
     /// Only accounts are in customer groups.
     fn is_possible(&self) -> bool {
         (self.placed, self.price) != (Placed::ByGuest, Price::Group)

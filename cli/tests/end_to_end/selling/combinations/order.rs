@@ -49,7 +49,7 @@ impl Order<'_> {
              current {{ {} {} items {{ quantity item {{ id productId metadata {{ value }} }} }} }}",
             amounts("captured refunded"),
             amounts(TOTALS),
-            amounts("paid refunded refundPending due"),
+            amounts("paid refunded refundPending due held"),
         );
         until(|| async {
             let order = self.read(&fields).await;
@@ -179,10 +179,9 @@ impl Order<'_> {
         if order["status"] == "CONFIRMED" {
             self.ship(None).await;
         }
-        if minor(&order["current"]["due"]) == 0 {
-            return order;
+        if minor(&order["current"]["due"]) > 0 {
+            self.store.admin.mutate("MarkOrderPaid", "", json!({"orderId": self.id})).await;
         }
-        self.store.admin.mutate("MarkOrderPaid", "", json!({"orderId": self.id})).await;
         self.settled().await
     }
 

@@ -5,10 +5,11 @@ use serde_json::{Value, json};
 use super::cases::{Book, Case, Currency, Discount, Fixed, Payment, Placed, Price, Print, Rules, Shipping, Shirt, Tax};
 use super::order::Order;
 use super::store::{Shelf, Store};
-use super::{SOON, amounts, get, list, minor, tax, text, until, with};
+use super::{SOON, amounts, get, held, list, minor, tax, text, until, with};
 use crate::paying::paypal::control;
 use crate::support::Client;
 use crate::support::drafts::eur;
+use crate::support::hosted::Pages;
 
 /// The amounts that a cart, a draft and an order have in common.
 pub const TOTALS: &str = "itemsTotal subtotal shippingTotal taxTotal includedTax total";
@@ -146,12 +147,13 @@ impl<'a> Purchase<'a> {
             Payment::AtOnce | Payment::PartlyGiftCard if case.placed == Placed::AsDraft => "paid",
             Payment::AtOnce | Payment::PartlyGiftCard => "pm_card_visa",
             Payment::ByApp => text(&self.store.app_method),
+            Payment::Held => "hosted",
             Payment::Transfer => "bank_transfer",
             Payment::Later if case.shipping == Shipping::Pickup => "pay_at_pickup",
             Payment::Later => "cash_on_delivery",
         };
         let (mut payment, mut gift_card) = (json!({"paymentMethod": method}), None);
-        if case.payment == Payment::PartlyGiftCard {
+        if case.has_gift_card() {
             let card = admin.mutate("CreateGiftCard", "code giftCard { id }", json!({"amount": eur("10.01")})).await;
             (payment["giftCardCodes"], gift_card) = (json!([card["code"]]), Some(card["giftCard"]["id"].clone()));
         }
@@ -164,6 +166,9 @@ impl<'a> Purchase<'a> {
         let id = client.mutate(mutation, "order { id }", with(input, payment)).await["order"]["id"].take();
         if case.payment == Payment::Transfer {
             until(|| admin.try_mutate("MarkOrderPaid", "", json!({"orderId": id}))).await;
+        }
+        if case.payment == Payment::Held {
+            Pages::of(&self.store.shop).open(client, text(&id)).await.expect("a page").pay().await;
         }
         if case.payment == Payment::ByApp {
             let field = format!("order(id: {id}) {{ paymentUrl }}");
@@ -184,6 +189,7 @@ impl<'a> Purchase<'a> {
     async fn assert_features_apply(&self, id: &Value, price: &Value) {
         let (case, admin) = (self.case, &self.store.admin);
         let fields = "reverseCharge taxLines { name } discounts { target } giftCardTotal { amount currencyCode }
+            amountHeld { amount }
             items { taxPercent unitPrice { amount } components { quantity } product { inStock quantityRule { max } } }";
         let order = get(admin, &format!("order(id: {id}) {{ {fields} }}")).await;
         let [printed, book, plain] = list(&order["items"]) else { panic!("not three items: {order}") };
@@ -193,7 +199,10 @@ impl<'a> Purchase<'a> {
         let surcharge = minor(&printed["unitPrice"]) - minor(&plain["unitPrice"]);
         assert_eq!(surcharge.signum(), i64::from(case.print == Print::InputWithSurcharge), "{order}");
         assert_eq!(order["giftCardTotal"]["currencyCode"], case.currency.code());
-        assert_eq!(minor(&order["giftCardTotal"]) > 0, case.payment == Payment::PartlyGiftCard);
+        assert_eq!(minor(&order["giftCardTotal"]) > 0, case.has_gift_card());
+        let is_held = (case.payment, case.book) == (Payment::Held, Book::Paper);
+        let rest = minor(&price["total"]) - minor(&order["giftCardTotal"]);
+        assert_eq!(held(&order["amountHeld"]), if is_held { rest } else { 0 });
         let applied = list(&order["discounts"]).len();
         match case.discount {
             Discount::None => assert_eq!(applied, 0),

@@ -153,7 +153,7 @@ impl Store {
         let shop = Shop::with_settings(&settings, None).await;
         let admin = shop.client().signed_in(Role::Admin);
         admin.turn_invoices_on().await;
-        let terms = json!({"reverseCharge": true, "payAtPickup": true,
+        let terms = json!({"reverseCharge": true, "payAtPickup": true, "chargeAtShipping": true,
             "cashOnDelivery": {"enabled": true, "maxTotal": eur("200.00")},
             "bankTransfer": {"enabled": true, "instructions": "IBAN DE02 1203 0000 0000 2020 51"}});
         admin.mutate("UpdateShop", "", terms).await;
