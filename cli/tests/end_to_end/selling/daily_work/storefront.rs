@@ -106,8 +106,13 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     assert_eq!(kept.get::<_, Value>(0)["page_images"], json!([upload]));
     let html = eventually(SOON, || async {
         let html = browser.open("/", &[]).await.text().await.unwrap();
-        let expected =
-            ["<summary>&lt;i&gt;Why?", "<strong>Fresh", r#"<a href="/products/assam">&lt;i&gt;Best"#, "first-data"];
+        let expected = [
+            "<summary>&lt;i&gt;Why?",
+            "<strong>Fresh",
+            r#"<a href="/products/assam""#,
+            ">&lt;i&gt;Best<",
+            "first-data",
+        ];
         if expected.iter().all(|text| html.contains(text)) { Ok(html) } else { Err(html) }
     })
     .await;
@@ -150,7 +155,7 @@ async fn surrounds_products_with_sections(desk: &Desk, browser: &Browser) {
         if html.contains(r#"alt="&lt;i&gt;Leaves""#) { Ok(html) } else { Err(html) }
     })
     .await;
-    assert!(html.contains("<h1>Assam</h1>") && html.contains("<h2>Fresh</h2>"), "{html}");
+    assert!(html.contains(">Assam</h1>") && html.contains(">Fresh</h2>"), "{html}");
 }
 
 async fn serves_posts_and_custom_css(desk: &Desk, browser: &Browser) {
@@ -214,7 +219,7 @@ async fn only_the_url_selects_the_language_and_prices_of_pages_and_feeds() {
     }
     let swiss = "/fr/products/assam?country=CH&currency=CHF";
     for (path, expected) in [
-        (swiss, ["<h1>Thé noir", "66,00 CHF", r#""amount":"77.00""#]),
+        (swiss, [">Thé noir</h1>", "66,00 CHF", r#""amount":"77.00""#]),
         ("/fr/feeds/google.xml?country=CH", ["<g:title>Thé noir", "<g:price>77.00 CHF", "<g:sale_price>66.00 CHF"]),
     ] {
         let found = text(path).await;

@@ -37,7 +37,7 @@ test('two tabs share a login, which storage and scripts cannot read, and log out
   await other.getByRole('heading', { name: 'Your account' }).waitFor()
   const stored = await other.evaluate(() => JSON.stringify({ ...globalThis.localStorage, ...globalThis.sessionStorage }))
   assert.doesNotMatch(stored, /eyJ|token/)
-  assert.equal(await other.evaluate(() => globalThis.document.cookie), '')
+  assert.equal(await other.evaluate(() => globalThis.document.cookie), 'prost_account=1')
   await account(page).click()
   await page.getByRole('menuitem', { name: 'Log out' }).click()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
