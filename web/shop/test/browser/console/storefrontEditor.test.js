@@ -143,8 +143,8 @@ for (const [index, [name, header, lookIndex]] of sample(THEMES, 2, 3).entries())
         await assertAccessible(shopper)
         if (path === paths[0]) assert.ok((await downloadSize([...scripts])) <= FIRST_VISIT_BYTES, `${await downloadSize([...scripts])} bytes`)
       }
-      if (IS_EXHAUSTIVE) await beginAsGuest(shopper).then(() => assertAccessible(shopper))
       if (look.device === 'desktop') assert.equal(await shopper.getByRole('button', { name: /dark/i }).count(), name === 'Volt' ? 0 : 1)
+      if (IS_EXHAUSTIVE) await beginAsGuest(shopper).then(() => assertAccessible(shopper))
       await leave()
       assert.deepEqual(complaints, [])
     }
