@@ -78,8 +78,9 @@ fn statement(first: &Search, searches: &[Search], members: &Members) -> Statemen
     let categorised = samples.add_counted(Search { categories: Vec::new(), ..first.clone() });
     let counts: Vec<String> = searches.iter().map(|search| total_and_stock(&mut samples, search)).collect();
     let unpriced = searches.iter().map(|search| Search { min_price: None, max_price: None, ..search.clone() });
+    let is_narrow = |search: &Search| search.words.as_ref().is_some_and(|words| !words.is_broad);
     let unpriced: Vec<_> =
-        unpriced.map(|search| (search.words.is_some().then(|| samples.add(search.clone())), search)).collect();
+        unpriced.map(|search| (is_narrow(&search).then(|| samples.add(search.clone())), search)).collect();
     let mut sql = samples.begin(&format!(
         "p.other_category_ids || p.category_id AS ids, {priced}.price, {priced}.currency, {} AS is_in_stock{}",
         CAN_BE_BOUGHT,
@@ -132,8 +133,8 @@ fn categories(sample: &str, members: &Members) -> String {
     )
 }
 
-/// The price range of all matches, so that it never hides a cheaper product. A search by words passes its sample, which
-/// usually has them all.
+/// The price range of all matches, so that it never hides a cheaper product. A narrow search by words passes its sample,
+/// which usually has them all. Any other soon finds a match at each end of the price index.
 fn prices(sql: &mut Statement, search: &Search, sample: Option<String>) {
     let priced = priced(search);
     let select = |sql: &mut Statement| {
