@@ -1222,7 +1222,7 @@ RETURN string_to_array(fold_text(array_to_string(labels, '
 '::text);
 
 -- Lower case without accents; compared in the C collation it is the order of names
--- Last defined in migration 0014_search_in_any_script
+-- Last defined in migration 0061_quicker_folding
 CREATE FUNCTION fold_text(text text)
  RETURNS text
  LANGUAGE plpgsql
@@ -1232,9 +1232,11 @@ BEGIN
     IF octet_length(text) > length(text) THEN
         text := regexp_replace(normalize(translate(text, '™®©℠', '    '), NFKD),
             '[\u0300-\u036F\u0591-\u05BD\u05BF\u05C1\u05C2\u05C7\u064B-\u065F\u0670\u1AB0-\u1AFF\u1DC0-\u1DFF]', '', 'g');
-        text := normalize(text, NFC);
+        IF text IS NOT NFC NORMALIZED THEN
+            text := normalize(text, NFC);
+        END IF;
     END IF;
-    IF octet_length(text) > length(text) THEN
+    IF octet_length(text) > length(text) AND text ~ '[\u00C6-\u04FF\u1E9E]' THEN
         text := translate(text,
             'ØøŁłĐđÐðĦħŦŧıƏΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩςАБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯЂЄЅІЈЉЊЋЏҐ',
             'oollddddhhttiəαβγδεζηθικλμνξοπρστυφχψωσабвгдежзиклмнопрстуфхцчшщъыьэюяђєѕіјљњћџґ');
