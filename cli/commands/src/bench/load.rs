@@ -15,7 +15,7 @@ pub enum Scenario {
     Checkout,
     /// Checkouts at a fixed rate (open loop); measures the time from checkout to CONFIRMED
     Latency,
-    /// GraphQL query for the first 20 products, compared with a static response of the same size
+    /// GraphQL query for the first 20 products, compared with a bare GraphQL server that has them in memory
     Catalog,
     /// `catalog` for signed-in customers, who bypass the response cache
     CatalogSignedIn,

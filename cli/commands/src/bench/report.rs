@@ -191,7 +191,7 @@ impl Report {
             _ if self.against.is_some() => "–",
             Scenario::Purchase if load.size == 256 => "0.5 of checkout",
             Scenario::Checkout if load.size == 256 && self.transport == Transport::Postgres => "0.09 of pgbench",
-            Scenario::Catalog | Scenario::CatalogSignedIn => "0.5 of a static response",
+            Scenario::Catalog | Scenario::CatalogSignedIn => "0.5 of a bare GraphQL server",
             Scenario::ProductSelling => "0.7 of an idle shop",
             Scenario::CheckoutPriced | Scenario::CheckoutInvoiced => "0.7 of checkout",
             Scenario::CheckoutWebhook => "0.8 of checkout",
