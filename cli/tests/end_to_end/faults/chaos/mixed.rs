@@ -69,6 +69,7 @@ impl Market {
         let id = placed["order"]["id"].as_str().unwrap_or_else(|| panic!("{placed}"));
         if has_page && let Some(visit) = self.pages.open(shopper, id).await {
             visit.pay().await;
+            visit.come_back().await;
         }
         for _ in 0..steps {
             let order = self.read_decided(id).await;
