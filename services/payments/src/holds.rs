@@ -1,7 +1,7 @@
 //! Card holds: capturing, releasing and reading them at the provider. See ADR 92.
 //!
 //! A provider ends a hold only once, and every call returns how it ended. So calls may overlap or repeat, and a response
-//! counts whoever holds the lease.
+//! is recorded even without the lease.
 
 pub mod model;
 mod repository;
