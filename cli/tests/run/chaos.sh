@@ -187,9 +187,24 @@ prepare_servers() {
     "$binary" servers install >&2
 }
 
-# The model of the checkout: every order of events in small shops, random ones in large ones, and broken rules. And the
-# product's own code, broken on purpose.
+proof_usage() {
+    cat <<'TEXT'
+Checks in a model of the checkout that no order is lost, duplicated or oversold. The first run makes an optimised build.
+
+Usage: ./prost proof COMMAND [OPTIONS]
+
+  explore   Explore every interleaving of events in small shops
+  simulate  Simulate large shops with random events
+  seed      Replay one seed
+  mistakes  Inject each known bug into the model, and report whether the simulation detects it
+  mutants   Apply mutation patches to the production code, and report whether their tests fail
+
+Each command lists its options with --help.
+TEXT
+}
+
 run_proof() {
+    case ${1:---help} in -h | --help) proof_usage && return ;; esac
     if [ "${1:-}" = mutants ]; then
         prepare_servers
         (cd "$root" && cargo run --quiet --locked -p proof --example prost-sim -- "$@" --folder "$target/mutants")
