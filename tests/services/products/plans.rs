@@ -141,4 +141,30 @@ async fn searches_use_indexes() {
     let broad =
         service.facets(anyone, &ProductFilter { q: Some("valley".into()), ..Default::default() }).await.unwrap();
     assert_eq!((broad.total_count_is_exact, broad.min_price.unwrap().amount()), (false, "0.50".into()));
+    broad_searches_rank_as_if_every_match_were_read(&measured).await;
+}
+
+/// A price filter that every product passes turns the shortlist off.
+async fn broad_searches_rank_as_if_every_match_were_read(measured: &Measured) {
+    let changes = "UPDATE catalog.products SET name = 'Valley' || repeat(' view', price::int % 9), is_draft = price < 40
+            WHERE stock_quantity = 3;
+        UPDATE catalog.products SET group_id = md5('3')::uuid, options = jsonb_build_array(jsonb_build_object('name', 'Size', 'value', sku))
+            WHERE stock_quantity IN (3, 4) AND price BETWEEN 100 AND 130;
+        UPDATE catalog.products SET sku = 'VALLEY' WHERE sku = 'SKU-12'";
+    measured.shop.owner.batch_execute(changes).await.unwrap();
+    for (grouped, size) in [(true, 1), (true, 20), (false, 20)] {
+        let filter = ProductFilter { q: Some("valley".into()), grouped: Some(grouped), ..Default::default() };
+        let mut lists = Vec::new();
+        for filter in [ProductFilter { min_price: Some("0".into()), ..filter.clone() }, filter] {
+            let (mut page, mut skus) = (PageQuery::first(size), Vec::new());
+            for _ in 0..3 {
+                let found = measured.service.products(&measured.shop.anyone, &filter, &page).await.unwrap();
+                skus.extend(found.items.into_iter().map(|product| product.sku));
+                page.cursor = found.next_cursor;
+            }
+            lists.push(skus);
+        }
+        assert_eq!((lists[1][0].as_str(), lists[1].len()), ("VALLEY", 3 * size as usize));
+        assert_eq!(lists[0], lists[1]);
+    }
 }

@@ -148,6 +148,14 @@ impl Search {
         Search::in_category(filter, None, page, shops)
     }
 
+    /// Whether a filter can leave out most matches of the text.
+    pub fn is_filtered(&self) -> bool {
+        let has_lists = !(self.categories.is_empty() && self.options.is_empty() && self.fields.is_empty());
+        let has_limits = self.min_price.or(self.max_price).is_some() || self.max_stock.is_some();
+        let is_rare = self.visibility == Visibility::Drafts || self.in_stock == Some(false);
+        has_lists || has_limits || is_rare || self.brands.is_some() || self.tags.is_some()
+    }
+
     /// Like [`Search::parse`]. Without a sort order or search text, the category's order applies.
     pub fn in_category(
         filter: &ProductFilter,

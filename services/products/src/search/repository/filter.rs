@@ -1,6 +1,6 @@
 //! The `FROM` and `WHERE` clauses of product lists and facets.
 
-use domain::{Language, MetadataItem};
+use domain::{Language, MetadataItem, ProductGroupId};
 use json::Json;
 use sha2::{Digest, Sha256};
 
@@ -8,6 +8,7 @@ use super::statement::Statement;
 use crate::catalogue::model::variants::Visibility;
 use crate::catalogue::repository::{CAN_BE_BOUGHT, COUNTED_STOCK};
 use crate::search::model::list::{CategorySet, Membership, Search};
+use crate::search::model::words::Words;
 
 /// Joins a search document `d` with its variant. Without the fence, the planner overrates a prefix and reads all products.
 pub const VARIANT: &str = " CROSS JOIN LATERAL (SELECT * FROM products WHERE id = d.product_id OFFSET 0) p";
@@ -25,12 +26,24 @@ pub fn matches(sql: &mut Statement, search: &Search) {
             sql.add(" JOIN products p ON p.id = d.product_id");
         }
         Some(words) => {
-            // The planner overrates synonyms and forms, and would scan the table if it saw the query.
-            documents_of(sql, "(SELECT ?::text::tsquery)", words.query.clone(), search.language);
+            indexed_documents(sql, words.query.clone(), search.language);
             sql.add(VARIANT);
         }
         None => sql.add(" FROM products p"),
     }
+    conditions(sql, search);
+}
+
+/// Like [`matches`], but reads only the given groups.
+pub fn matches_in(sql: &mut Statement, search: &Search, words: &Words, groups: Vec<ProductGroupId>) {
+    sql.bind(" FROM unnest(?::uuid[]) g (id) CROSS JOIN LATERAL", groups);
+    sql.add(" (SELECT * FROM products WHERE group_id = g.id OFFSET 0) p CROSS JOIN LATERAL (SELECT labels");
+    documents(sql, words.query.clone(), search.language);
+    sql.add(" WHERE d.product_id = p.id OFFSET 0) d");
+    conditions(sql, search);
+}
+
+fn conditions(sql: &mut Statement, search: &Search) {
     if let Some(index) = search.prices {
         sql.bind(" JOIN indexed_prices shown ON shown.id = p.id AND shown.index_id = ?", index.0);
     }
@@ -41,6 +54,11 @@ pub fn matches(sql: &mut Statement, search: &Search) {
 /// `FROM …`: the search documents that match a query, as `d`. A variant has one per language.
 pub fn documents(sql: &mut Statement, query: String, language: Option<Language>) {
     documents_of(sql, "?::text::tsquery", query, language);
+}
+
+/// Like [`documents`], but hides the query. The planner overrates synonyms and forms, and would scan the table.
+pub fn indexed_documents(sql: &mut Statement, query: String, language: Option<Language>) {
+    documents_of(sql, "(SELECT ?::text::tsquery)", query, language);
 }
 
 fn documents_of(sql: &mut Statement, operand: &str, query: String, language: Option<Language>) {

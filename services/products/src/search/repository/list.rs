@@ -4,12 +4,14 @@
 use std::sync::LazyLock;
 
 use database::{Connection, Row};
-use domain::{CategoryId, Currency, Language, Money, ProductId};
+use domain::{CategoryId, Currency, Language, Money, ProductGroupId, ProductId};
 use products_client::{ProductOption, ProductSort};
 use service::Error;
 use uuid::Uuid;
 
-use super::filter::{VARIANT, documents, is_first_of_group, is_visible, matches, priced};
+use super::filter::{
+    VARIANT, documents, indexed_documents, is_first_of_group, is_visible, matches, matches_in, priced,
+};
 use super::statement::Statement;
 use crate::catalogue::model::variants::Visibility;
 use crate::catalogue::repository::{product, product_columns};
@@ -20,6 +22,10 @@ use crate::search::model::words::{Rank, Words};
 const CONSIDERED: i64 = 1000;
 /// The number of matches above which the planner may choose how to join them.
 const BROAD: i64 = 15_000;
+/// How many of a broad search's best matches are shortlisted for each row of a page.
+const SHORTLISTED: i64 = 40;
+/// Ties lengthen a shortlist. Above this number of groups, a scan is faster than looking each up.
+const MAX_SHORTLIST: usize = 5000;
 /// Maximum number of variants that are read for a cover or a rough count.
 const SAMPLED: i64 = 1000;
 
@@ -30,9 +36,44 @@ pub async fn list(db: &Connection, search: &Search) -> Result<Vec<Listed>, Error
         rows = pinned_statement(search).query(db).await?;
     }
     if (rows.len() as i64) < search.rows {
-        rows.extend(list_statement(search).query(db).await?);
+        rows.extend(match from_shortlist(db, search).await? {
+            Some(page) => page,
+            None => list_statement(search, None).query(db).await?,
+        });
     }
     rows.iter().map(listed).collect()
+}
+
+/// Ranks only the groups of a broad search's best documents, which saves joining every match with its variant. Returns
+/// `None` unless these fill the page with scores that no other group can reach.
+async fn from_shortlist(db: &Connection, search: &Search) -> Result<Option<Vec<Row>>, Error> {
+    let is_suitable = search.order == ProductSort::Relevance && !search.is_filtered();
+    let Some(words) = search.words.as_ref().filter(|words| words.is_broad && is_suitable) else { return Ok(None) };
+    let mut sql = Statement::default();
+    sql.add("WITH best AS (SELECT * FROM (SELECT d.product_id, ");
+    score(&mut sql, words);
+    indexed_documents(&mut sql, words.query.clone(), search.language);
+    sql.add(", (SELECT '' AS sku) p OFFSET 0) scored");
+    if let Some(Position::Relevance(score, _)) = search.after {
+        sql.bind(" WHERE score >= ?", score);
+    }
+    sql.bind(" ORDER BY score FETCH FIRST (?::bigint) ROWS WITH TIES)", SHORTLISTED * search.rows);
+    sql.add(&format!(" SELECT (SELECT max(score) FROM best), ARRAY(SELECT p.group_id FROM best d{VARIANT}"));
+    // A document's score lacks the points for the SKU.
+    sql.bind(
+        r#" UNION SELECT group_id FROM products
+        WHERE ltrim(lower(sku COLLATE "C"), '0') = ltrim(lower(?::text COLLATE "C"), '0'))"#,
+        words.text.clone(),
+    );
+    let found = sql.query(db).await?;
+    let Some(shortlist) = found.first() else { return Ok(None) };
+    let groups: Vec<ProductGroupId> = shortlist.get(1);
+    if groups.len() > MAX_SHORTLIST {
+        return Ok(None);
+    }
+    let page = list_statement(search, Some(groups)).query(db).await?;
+    let last = page.last().filter(|_| page.len() as i64 == search.rows).map(|row| row.get::<_, f32>("score"));
+    Ok(last.is_some_and(|score| Some(score) <= shortlist.get(0)).then_some(page))
 }
 
 fn listed(row: &Row) -> Result<Listed, Error> {
@@ -75,7 +116,7 @@ fn pinned_statement(search: &Search) -> Statement {
     sql
 }
 
-fn list_statement(search: &Search) -> Statement {
+fn list_statement(search: &Search, shortlist: Option<Vec<ProductGroupId>>) -> Statement {
     let mut sql = Statement::default();
     sql.add("SELECT * FROM (SELECT ");
     match search.order {
@@ -84,7 +125,7 @@ fn list_statement(search: &Search) -> Statement {
         ProductSort::Newest | ProductSort::Relevance => columns(&mut sql, "p", None),
     }
     match search.words.as_ref().filter(|_| search.order == ProductSort::Relevance) {
-        Some(words) => ranked(&mut sql, search, words),
+        Some(words) => ranked(&mut sql, search, words, shortlist),
         None => {
             sql.add(", 0::real AS score");
             matches(&mut sql, search);
@@ -112,14 +153,17 @@ fn list_statement(search: &Search) -> Statement {
 
 /// Appends `, score FROM …` for one page by relevance. A group is listed by its cheapest matching variant, at the rank
 /// of its best.
-fn ranked(sql: &mut Statement, search: &Search, words: &Words) {
+fn ranked(sql: &mut Statement, search: &Search, words: &Words, shortlist: Option<Vec<ProductGroupId>>) {
     sql.add(
         ", d.score FROM (SELECT id AS product_id, score FROM (
         SELECT id, row_number() OVER siblings AS nth, min(score) OVER siblings AS score",
     );
     sql.add(&format!(" FROM (SELECT {} AS key, p.id, {}.price, ", key(search.unit), priced(search)));
     score(sql, words);
-    matches(sql, search);
+    match shortlist {
+        Some(groups) => matches_in(sql, search, words, groups),
+        None => matches(sql, search),
+    }
     sql.add(
         " OFFSET 0) ranked WINDOW siblings AS (PARTITION BY key ORDER BY price, score, id
         ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING) OFFSET 0) p WHERE nth = 1",
@@ -200,15 +244,20 @@ pub async fn count_some(db: &Connection, search: &Search) -> Result<i32, Error> 
     Ok(sql.query(db).await?.first().map_or(0, |row| row.get(0)))
 }
 
-/// Whether more than [`BROAD`] variants match a query. The planner's estimate is far too high for a rare word.
+/// Whether more than about [`BROAD`] variants match a query, by a sample of a thousand documents. The planner's estimate
+/// is far too high for a rare word.
 pub async fn is_broad(db: &Connection, query: String, language: Option<Language>) -> Result<bool, Error> {
     let mut sql = Statement::default();
-    sql.add("WITH matching AS MATERIALIZED (SELECT");
-    documents(&mut sql, query, language);
-    sql.add(
-        ") SELECT true FROM matching WHERE (SELECT reltuples FROM pg_class WHERE oid = 'search_documents'::regclass)",
+    // The sample hides the table of the same name.
+    sql.bind(
+        "WITH size AS (SELECT reltuples FROM pg_class WHERE oid = 'search_documents'::regclass AND reltuples > ?::bigint),
+        search_documents AS MATERIALIZED (
+            SELECT d.* FROM size, LATERAL (SELECT * FROM search_documents TABLESAMPLE SYSTEM (1e5 / reltuples) REPEATABLE (0)) d)
+        SELECT true FROM size WHERE reltuples / 1000 * (SELECT count(*)",
+        BROAD,
     );
-    sql.bind(" > ?::bigint OFFSET ? LIMIT 1", BROAD);
+    documents(&mut sql, query, language);
+    sql.bind(") > ?::bigint", BROAD);
     Ok(!sql.query(db).await?.is_empty())
 }
 
@@ -272,7 +321,7 @@ pub fn examples() -> &'static [String] {
         for (order, place) in places() {
             for after in [None, Some(place)] {
                 for search in searches(order) {
-                    sql.push(list_statement(&Search { after: after.clone(), ..search }).into_sql());
+                    sql.push(list_statement(&Search { after: after.clone(), ..search }, None).into_sql());
                 }
             }
         }
