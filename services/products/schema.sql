@@ -858,8 +858,12 @@ CREATE INDEX products_on_sale ON products (id) WHERE compare_at_price > price;
 CREATE UNIQUE INDEX products_sku_living ON products (sku) WHERE deleted_at IS NULL;
 CREATE INDEX products_unnumbered ON products (id) WHERE change_position IS NULL;
 CREATE UNIQUE INDEX products_variant_living ON products (group_id, jsonb_hash_extended(options, 0::bigint)) WHERE deleted_at IS NULL;
--- Last defined in migration 0042_search_documents
-CREATE TRIGGER products_are_indexed AFTER INSERT OR DELETE ON products
+-- Last defined in migration 0062_index_in_batches
+CREATE TRIGGER new_products_are_indexed AFTER INSERT ON products REFERENCING NEW TABLE AS added
+    FOR EACH STATEMENT
+    EXECUTE FUNCTION index_new_variants();
+-- Last defined in migration 0062_index_in_batches
+CREATE TRIGGER products_are_indexed AFTER DELETE ON products
     FOR EACH ROW
     EXECUTE FUNCTION index_changed_variant();
 -- Last defined in migration 0022_metadata_and_changes
@@ -1327,6 +1331,17 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- Last defined in migration 0062_index_in_batches
+CREATE FUNCTION index_new_variants()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'catalog'
+AS $function$
+BEGIN
+    PERFORM index_variants(array_agg(id)) FROM added HAVING count(*) > 0;
+    RETURN NULL;
+END $function$;
+
 -- Last defined in migration 0042_search_documents
 CREATE FUNCTION index_translation()
  RETURNS trigger
@@ -1341,38 +1356,51 @@ BEGIN
     RETURN NULL;
 END $function$;
 
--- Last defined in migration 0042_search_documents
+-- Last defined in migration 0062_index_in_batches
 CREATE FUNCTION index_variant(variant uuid)
  RETURNS void
  LANGUAGE plpgsql
  SET search_path TO 'catalog'
- SET enable_seqscan TO 'off'
 AS $function$
-DECLARE
-    p record;
-    own tsvector;
 BEGIN
-    DELETE FROM search_documents WHERE product_id = variant;
-    SELECT group_id, name, category_name, brand, tags, sku, barcode, search,
-        (SELECT string_agg(option ->> 'value', ' / ') FROM jsonb_array_elements(options) AS option) AS options
-    INTO p FROM products WHERE id = variant AND num_nulls(deleted_at) = 1;
-    IF NOT FOUND THEN
-        RETURN;
-    END IF;
-    own := label_vector(replace(p.name, coalesce(' - ' || p.options, ''), ''), 'A') || label_vector(p.category_name, 'B')
-        || label_vector(concat_ws(' ', p.options, p.brand), 'C')
-        || label_vector(concat_ws(' ', array_to_string(p.tags, ' '), p.barcode, p.sku), 'D');
-    PERFORM add_to_vocabulary(own);
-    IF strpos(p.sku, ' ') = 0 THEN
-        own := own || to_tsvector('simple', replace(search_tokens(p.sku), ' ', ''));
-    END IF;
-    INSERT INTO search_documents
-    SELECT variant, language, array_agg(language) OVER (), labels, ts_delete(labels, '0x0') || setweight(search, 'A')
-    FROM (SELECT '' AS language, own AS labels, p.search
-        UNION ALL SELECT language, label_vector(name, 'A') || own, search || p.search FROM translations WHERE object_id = p.group_id) texts
-    ON CONFLICT (product_id, language) DO UPDATE SET translated = excluded.translated, labels = excluded.labels, words = excluded.words
-    -- The backfill takes no locks, so an edit at the same time must win.
-    WHERE pg_trigger_depth() > 0;
+    PERFORM index_variants(ARRAY[variant]);
+END $function$;
+
+-- Last defined in migration 0062_index_in_batches
+CREATE FUNCTION index_variants(variants uuid[])
+ RETURNS void
+ LANGUAGE plpgsql
+ SET search_path TO 'catalog'
+ SET enable_seqscan TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+BEGIN
+    DELETE FROM search_documents WHERE product_id = ANY(variants);
+    WITH shared AS MATERIALIZED (
+        SELECT array_agg(id) AS ids, array_agg(choices) AS choices, label_vector(title, 'A') || label_vector(category_name, 'B') AS labels
+        FROM products,
+            LATERAL (SELECT string_agg(option ->> 'value', ' / ') AS choices FROM jsonb_array_elements(options) AS option) o,
+            replace(name, coalesce(' - ' || choices, ''), '') AS title
+        WHERE id = ANY(variants) AND num_nulls(deleted_at) = 1 GROUP BY title, category_name),
+    labelled AS MATERIALIZED (
+        SELECT v.id, group_id, search, labels || label_vector(concat_ws(' ', v.choices, brand), 'C')
+                || label_vector(concat_ws(' ', array_to_string(tags, ' '), barcode, sku), 'D') AS labels,
+            CASE WHEN strpos(sku, ' ') = 0 THEN to_tsvector('simple', replace(search_tokens(sku), ' ', '')) ELSE '' END AS code
+        FROM shared, unnest(ids, shared.choices) v (id, choices), LATERAL (SELECT * FROM products WHERE id = v.id OFFSET 0) p),
+    written AS (
+        INSERT INTO search_documents
+        SELECT p.id, d.* FROM labelled p, LATERAL (
+            SELECT language, array_agg(language) OVER (), labels, ts_delete(labels, '0x0') || setweight(search, 'A')
+            FROM (SELECT '' AS language, p.labels || code AS labels, p.search
+                UNION ALL SELECT language, label_vector(name, 'A') || (p.labels || code), search || p.search
+                FROM translations WHERE object_id = p.group_id) texts) d
+        ON CONFLICT (product_id, language) DO UPDATE SET translated = excluded.translated, labels = excluded.labels, words = excluded.words
+        -- The backfill takes no locks, so an edit at the same time must win.
+        WHERE pg_trigger_depth() > 0)
+    -- As add_to_vocabulary, whose tsvector could not hold the words of a whole batch.
+    INSERT INTO search_vocabulary (word, letters)
+    SELECT token, letters_of(token) FROM (SELECT DISTINCT unnest(tsvector_to_array(labels)) AS token FROM labelled OFFSET 0) used
+    WHERE length(token) BETWEEN 3 AND 40 AND token !~ '[0-9]' AND NOT EXISTS (SELECT FROM search_vocabulary WHERE word = token OFFSET 0);
 END $function$;
 
 -- False if the category and its subcategories have products, but only drafts and unlisted ones, and no rules
