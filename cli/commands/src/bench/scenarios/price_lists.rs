@@ -23,7 +23,7 @@ const VARIANTS: &str = "
         INSERT INTO catalog.product_groups (id, name, slug)
         SELECT id, 'Sorted ' || n, 'sorted-' || n FROM variant WHERE id = group_id ON CONFLICT DO NOTHING)
     INSERT INTO catalog.products (id, group_id, name, sku, price, currency, stock_quantity, options)
-    SELECT id, group_id, 'Sorted ' || n, 'SORTED-' || n, 1 + n / 4 * 7919 % 89600 / 100.0 + n % 4, 'EUR', 0,
+    SELECT id, group_id, 'Sorted ' || n, 'SORTED-' || n, 1 + n / 4 * 7919 % 89600 / 100.0 + n % 4, 'EUR', 50 * (1 - n % 2),
         jsonb_build_array(jsonb_build_object('name', 'Size', 'value', (n % 4)::text))
     FROM variant ON CONFLICT DO NOTHING";
 const PAGE: &str =

@@ -20,8 +20,6 @@ pub const PAGE: &str = "query S($after: String, $at: ID) { products(first: 50, a
 pub const FILTERED: &str = "query S($after: String) { products(first: 50, after: $after, filter: {inStock: true}) {
     edges { node { id name inStock price { amount } } } pageInfo { endCursor hasNextPage } } }";
 
-const STOCK_HALF: &str =
-    "UPDATE catalog.products SET stock_quantity = 50 WHERE sku ~ '^SORTED-.*[02468]$' AND stock_quantity = 0";
 /// The default location keeps the rest of each variant's units.
 const SPREAD: &str = "
     WITH added AS (
@@ -34,14 +32,14 @@ const REMOVE_LOCATIONS: &str = "TRUNCATE catalog.stock_levels; DELETE FROM catal
 /// Lets one admin page through a list, with one location and then with five.
 pub async fn run(shop: &Shop, query: &'static str, variants: u32, length: Duration) -> Result<Outcome> {
     add_variants(shop, variants).await?;
-    let reference = read_after(STOCK_HALF, shop, query, length).await?;
-    let outcome = read_after(SPREAD, shop, query, length).await?;
+    let reference = read(shop, query, length).await?;
+    shop.execute(SPREAD).await?;
+    let outcome = read(shop, query, length).await?;
     shop.execute(REMOVE_LOCATIONS).await?;
     Ok(outcome.compared_with(reference))
 }
 
-async fn read_after(sql: &str, shop: &Shop, query: &'static str, length: Duration) -> Result<Outcome> {
-    shop.execute(sql).await?;
+async fn read(shop: &Shop, query: &'static str, length: Duration) -> Result<Outcome> {
     shop.execute("VACUUM ANALYZE catalog.products, catalog.locations, catalog.stock_levels").await?;
     let mut connection = Connection::open(&shop.gateway, Some(&admin_token(shop)?)).await.map_err(setup_failed)?;
     let at =
