@@ -47,8 +47,11 @@ pub async fn list(db: &Connection, search: &Search) -> Result<Vec<Listed>, Error
 /// Ranks only the groups of a broad search's best documents, which saves joining every match with its variant. Returns
 /// `None` unless these fill the page with scores that no other group can reach.
 async fn from_shortlist(db: &Connection, search: &Search) -> Result<Option<Vec<Row>>, Error> {
-    let is_suitable = search.order == ProductSort::Relevance && !search.is_filtered();
-    let Some(words) = search.words.as_ref().filter(|words| words.is_broad && is_suitable) else { return Ok(None) };
+    // The index of SKUs folds only the case of ASCII letters.
+    let words = search.words.as_ref().filter(|words| words.is_broad && words.text.is_ascii());
+    let Some(words) = words.filter(|_| search.order == ProductSort::Relevance && !search.is_filtered()) else {
+        return Ok(None);
+    };
     let mut sql = Statement::default();
     sql.add("WITH best AS (SELECT * FROM (SELECT d.product_id, ");
     score(&mut sql, words);
