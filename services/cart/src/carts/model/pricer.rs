@@ -108,6 +108,11 @@ impl<'a> Pricer<'a> {
         Ok(breakdown)
     }
 
+    /// Returns whether tax is added to the method's price, although the prices of goods include it.
+    pub fn has_net_shipping(&self, place: &Place, method_id: Option<ShippingMethodId>) -> Result<bool, Error> {
+        self.cart.has_net_shipping(self.delivery(&self.app_terms(place, method_id)?, place, method_id))
+    }
+
     /// Builds the snapshot of an order, with its pricing context. Errors: as [`StoredCart::snapshot`].
     pub fn snapshot(&self, user: UserId, input: CheckoutCart) -> Result<CartCheckoutInitiated, Error> {
         let (Sources { shop, rules, prices, language, .. }, offered) = (self.sources, self.discounts()?);

@@ -108,6 +108,11 @@ impl StoredCart {
         Ok(priced)
     }
 
+    /// Returns whether the method's price excludes the tax that the prices of goods include.
+    pub fn has_net_shipping(&self, delivery: Delivery<'_>) -> Result<bool, Error> {
+        Ok(self.shipping(self.route(delivery)?.as_ref())?.is_some_and(|method| method.excludes_tax))
+    }
+
     /// Returns the route's method at its price for this cart. Tax is never added to the price of staff or of an app.
     fn shipping(&self, route: Option<&Route<'_>>) -> Result<Option<pricing::ShippingMethod>, Error> {
         let by_staff = self.shipping_price.map(|price| pricing::ShippingMethod::flat(price, None));

@@ -2,6 +2,7 @@
 
 mod model;
 mod quoter;
+mod shipping;
 
 use std::collections::BTreeSet;
 use std::future::ready;
@@ -14,7 +15,7 @@ use cart_client::order_edits::{
 };
 use cart_client::taxes::Place;
 use chrono::Utc;
-use domain::{DiscountId, DiscountTarget, Money, PricingContext, ShippingMethodId, ShippingPart};
+use domain::{DiscountId, DiscountTarget, Money, PricingContext, ShippingMethodId};
 use pricing::Discount;
 use products_client::prices::{LineToPrice, PriceLookup, RegularPriceLookup};
 use service::{Caller, Error, async_methods, validate};
@@ -22,6 +23,7 @@ use shop_settings::Shop;
 
 use self::model::EditPricer;
 use self::quoter::Quoter;
+use self::shipping::QuotedShipping;
 use crate::carts::Carts;
 use crate::carts::model::Sources;
 use crate::pricing::apps::Pending;
@@ -98,18 +100,16 @@ impl EditPricesApi for Carts {
         let shipped = before.lines.iter().chain(&after.lines).filter(|line| line.requires_shipping);
         let is_known = shipped.filter_map(|line| line.product_id).all(|id| inputs.details.contains_key(&id))
             && terms.shipping_discount_ids.iter().all(|id| old.iter().chain(&new).any(|it| it.id == *id));
-        let cost = |parts: &[ShippingPart]| -> i64 {
-            parts.iter().map(|part| part.gross.minor() - if after.tax_included { 0 } else { part.tax.minor() }).sum()
-        };
-        let change = before_edit.zip(after_edit.as_ref()).filter(|_| is_known).map(|(old, new)| cost(new) - cost(&old));
+        let quotes = before_edit.zip(after_edit.as_ref()).filter(|_| is_known);
+        let change = quotes.map(|(old, new)| old.change_to(new, after.tax_included));
         let change = change.and_then(|minor| Money::from_minor(minor, after.total.currency()).ok());
         if entered.is_some() {
             after_edit = match self.shipping_of(&quoter, after, &[], method_id, *entered).await? {
                 None => self.shipping_of(&quoter, after, &[], None, *entered).await?,
-                parts => parts,
+                quoted => quoted,
             };
         }
-        Ok(EditShipping { change, parts: after_edit.unwrap_or_default() })
+        Ok(EditShipping { change, parts: after_edit.unwrap_or_default().parts })
     }
 }
 
@@ -160,11 +160,11 @@ impl Carts {
         discounts: &[Discount],
         method_id: Option<ShippingMethodId>,
         price: Option<Money>,
-    ) -> Result<Option<Vec<ShippingPart>>, Error> {
+    ) -> Result<Option<QuotedShipping>, Error> {
         let quote = |replies| ready(quoter.shipping(order, discounts, method_id, price, &replies));
         match self.pricing.apps.resolve(None, quote).await {
             Err(error) if error.status.is_client_error() && !is_from_app(&error) => Ok(None),
-            parts => parts.map(Some),
+            quoted => quoted.map(Some),
         }
     }
 }

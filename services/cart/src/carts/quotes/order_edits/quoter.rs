@@ -6,11 +6,12 @@ use cart_client::order_edits::{QuotedDiscounts, QuotedOrder, ShippingDiscount, U
 use chrono::{DateTime, Utc};
 use domain::{
     CartId, CartItemId, DiscountId, DiscountTarget, DiscountValue, Metadata, MetadataItem, Money, PriceBreakdown,
-    PricingContext, ProductId, ShippingMethodId, ShippingPart, VatIdCheck,
+    PricingContext, ProductId, ShippingMethodId, VatIdCheck,
 };
 use pricing::{Discount, tax_on};
 use service::Error;
 
+use super::shipping::QuotedShipping;
 use crate::carts::model::{Buyer, Pricer, Sources, StoredCart};
 use crate::catalogue::CatalogueProduct;
 use crate::pricing::apps::purchase::Details;
@@ -131,9 +132,9 @@ impl Quoter<'_> {
         method_id: Option<ShippingMethodId>,
         price: Option<Money>,
         replies: &Replies,
-    ) -> Result<Vec<ShippingPart>, Error> {
+    ) -> Result<QuotedShipping, Error> {
         if !order.lines.iter().any(|line| line.requires_shipping) {
-            return Ok(Vec::new());
+            return Ok(QuotedShipping::default());
         }
         let mut cart = self.for_consumer(self.at_paid_amounts(order)?, order, method_id, replies)?;
         cart.shipping_price = price;
@@ -144,7 +145,9 @@ impl Quoter<'_> {
             name: None,
             consultation_number: None,
         });
-        Ok(self.quote(&cart, order, &Vec::from_iter(discounts), method_id, replies)?.shipping_parts)
+        let parts = self.quote(&cart, order, &Vec::from_iter(discounts), method_id, replies)?.shipping_parts;
+        let pricer = Pricer::new(&cart, self.sources_for(order, replies), &[]);
+        Ok(QuotedShipping { parts, is_net: pricer.has_net_shipping(&order.shipping_address.place()?, method_id)? })
     }
 
     /// Limits and fixed amounts apply to a consumer's prices, so this adds the tax that reverse charge took off.
