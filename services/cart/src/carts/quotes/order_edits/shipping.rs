@@ -36,8 +36,8 @@ impl QuotedShipping {
         if 2 * net_change.unsigned_abs() <= parts.len() as u64 {
             return 0;
         }
-        let dearer = if net_change > 0 { new } else { self };
-        net_change.signum() * pricing::share(dearer.gross(), net_change.abs(), dearer.net())
+        let higher = if net_change > 0 { new } else { self };
+        net_change.signum() * pricing::share(higher.gross(), net_change.abs(), higher.net())
     }
 }
 
