@@ -103,17 +103,19 @@ impl IdempotencyKey {
         &self.0
     }
 
-    /// Whether two clients are unlikely to choose this same key. True for a UUID, or any key of at least 16 characters
-    /// without spaces that has both digits and letters, 7 of them distinct. False for a counter, a word or a padded
-    /// number.
+    /// Whether two clients are unlikely to choose this same key. True for a random UUID, or any key of at least 16
+    /// characters without spaces that has both digits and letters, 7 of them distinct. False for a counter, a word or a
+    /// padded number.
     pub fn is_random(&self) -> bool {
         let bytes = self.0.as_bytes();
         let different: BTreeSet<u8> = bytes.iter().copied().filter(u8::is_ascii_alphanumeric).collect();
+        let is_mixed = different.iter().any(u8::is_ascii_digit) && different.iter().any(u8::is_ascii_alphabetic);
+        // One in 2.7 million random UUIDs has no letter.
+        let is_uuid = || Uuid::try_parse(&self.0).is_ok_and(|uuid| matches!(uuid.get_version_num(), 4 | 7));
         bytes.len() >= MIN_RANDOM_BYTES
             && !bytes.contains(&b' ')
             && different.len() >= MIN_DIFFERENT
-            && different.iter().any(u8::is_ascii_digit)
-            && different.iter().any(u8::is_ascii_alphabetic)
+            && (is_mixed || is_uuid())
     }
 }
 

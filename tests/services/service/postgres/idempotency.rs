@@ -163,12 +163,16 @@ async fn a_guessable_key_is_refused_for_anonymous_callers() {
     // Two shoppers behind one router.
     let shopper = Caller { address: Some([203, 0, 113, 1].into()), ..Caller::anonymous(CorrelationId::new()) };
     let new = |key: &str, action| Operation::new(&endpoint(action), &keyed(&shopper, key), None, &"glass");
-    for key in ["1", "create-cart-for-a-shopper", "0000000000000001", "user-00000000001"] {
+    let numbers = ["0000000000000001", "00000000-0000-4000-8000-000000000001", "00000000000000000000000001234567"];
+    for key in ["1", "create-cart-for-a-shopper", "user-00000000001"].into_iter().chain(numbers) {
         let error = new(key, "POST /things").unwrap_err();
         assert_eq!((error.status.as_u16(), error.code.as_ref()), (400, "invalid_idempotency_key"), "{key}");
         assert_eq!(error.fields[0].field, "idempotency_key");
         assert!(error.message.contains("a random UUID"), "the message suggests a valid key: {}", error.message);
         assert!(operation(&keyed(&user(), key), "glass").is_keyed(), "a user's keys are their own: {key}");
+    }
+    for without_letters in ["73920418-5526-4907-8143-690275183044", "01983276-5041-7362-9058-417209638815"] {
+        assert!(new(without_letters, "POST /things").unwrap().is_keyed(), "{without_letters}");
     }
     shop.make(&keyed(&shopper, RANDOM), "glass").await.unwrap();
     let other = new(RANDOM, "POST /x").unwrap();
