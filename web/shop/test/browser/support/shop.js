@@ -33,11 +33,15 @@ export const LOOPBACK_ONLY = [
 /** A test's pages live for seconds, too short for optimising compilers and eager garbage collection to pay off. */
 const SHORT_LIVED = [
   '--js-flags=--max-optimized-bytecode-size=0 --no-maglev',
-  '--single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256 --no-flush-bytecode --no-memory-reducer',
+  '--single-threaded-gc --min-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode --no-memory-reducer',
+  '--no-incremental-marking --no-concurrent-sparkplug --no-compact',
 ].join(' ')
 
-/** Saves two processes, and their messages for each request and frame. The list replaces Playwright's, so it repeats its screenshot feature. */
-const IN_PROCESS = ['--in-process-gpu', '--disable-software-rasterizer', '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface']
+/** Replaces Playwright's list, so it repeats its screenshot feature. The last one keeps a tab's frame across page loads. */
+const FEATURES = 'NetworkServiceInProcess2,CDPScreenshotNewSurface,RenderDocument:level/crashed-frame'
+
+/** Saves two processes, and their messages for each request and frame. */
+const IN_PROCESS = ['--in-process-gpu', '--disable-software-rasterizer', `--enable-features=${FEATURES}`]
 
 const CHROMIUM = {
   executablePath: env.CHROMIUM ?? '/usr/bin/chromium',
