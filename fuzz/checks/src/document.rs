@@ -35,6 +35,7 @@ pub fn check(input: &[u8]) {
         }
         // The reference parser is recursive.
         if text.matches(['{', '(', '[']).count() <= 64
+            && !has_comment_after_on(text)
             && let Ok(reference) = parse_query(text)
             && let Some(broken) = broken_limits(&reference)
         {
@@ -48,6 +49,14 @@ pub fn check(input: &[u8]) {
             Err(_) => check_escapes(text).await,
         }
     });
+}
+
+/// The reference reads `... on #comment` as the spread of a fragment named `on`, which the specification forbids.
+fn has_comment_after_on(text: &str) -> bool {
+    let before_comments = text.split('#').rev().skip(1);
+    before_comments
+        .filter_map(|before| before.trim_end_matches([' ', ',', '\t', '\r', '\n', '\u{feff}']).strip_suffix("on"))
+        .any(|before| !before.ends_with(|sign: char| sign.is_ascii_alphanumeric()))
 }
 
 fn code_of(error: &ServerError) -> String {
