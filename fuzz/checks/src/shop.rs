@@ -41,7 +41,10 @@ pub static SHOP: LazyLock<Shop> = LazyLock::new(|| {
     let keys = TokenKeys::new("a secret for fuzzing, 32 bytes or more", None).expect("long enough");
     let token = keys.sign(&Claims::new(UserId::new(), "mira@example.com", "mira", Role::User)).expect("a token");
     let tap = Arc::new(|| stream::pending().boxed());
-    let gateway = Gateway::new(clients, tap, GatewayConfig::new(keys.clone()), Shutdown::new());
+    let config = GatewayConfig::new(keys.clone());
+    // Without settings, the gateway would ask for them instead of executing an operation.
+    config.shop.set(Default::default());
+    let gateway = Gateway::new(clients, tap, config, Shutdown::new());
     let router = app(gateway::router(gateway), AppConfig::new("gateway", keys));
     Shop { runtime, router, authorization: format!("Bearer {}", token.reveal()), _services: services }
 });
