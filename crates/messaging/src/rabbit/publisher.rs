@@ -55,7 +55,7 @@ pub(super) struct Publisher {
     lanes: Vec<Mutex<Lane>>,
     turn: AtomicUsize,
     /// A message found no queue or exchange, so the topology may need to be declared again. All lanes wait for that.
-    doubtful: Mutex<bool>,
+    doubtful: Arc<Mutex<bool>>,
 }
 
 #[derive(Default)]
@@ -82,7 +82,7 @@ impl Publisher {
     /// Creates a publisher with `lanes` channels, at least one.
     pub fn new(connection: Arc<Slot>, lanes: usize) -> Publisher {
         let lanes = (0..lanes.max(1)).map(|_| Mutex::default()).collect();
-        Publisher { connection, lanes, turn: AtomicUsize::new(0), doubtful: Mutex::new(false) }
+        Publisher { connection, lanes, turn: AtomicUsize::new(0), doubtful: Arc::default() }
     }
 
     async fn lane(&self) -> MutexGuard<'_, Lane> {
@@ -150,12 +150,7 @@ impl Publisher {
         if let Some(reason) = link.blocked().borrow().as_ref() {
             return Err(TransportError::Rabbit(format!("blocked: {reason}")));
         }
-        let mut doubtful = self.doubtful.lock().await;
-        if *doubtful {
-            link.declare_topology().await?;
-            *doubtful = false;
-        }
-        drop(doubtful);
+        self.repair_topology(&link).await?;
         if let Some(open) = kept.filter(|open| Arc::ptr_eq(&open.link, &link) && open.channel.status().connected()) {
             return Ok(open);
         }
@@ -167,6 +162,18 @@ impl Publisher {
                 Err(error)
             }
         }
+    }
+
+    /// Declares the topology again if it is in doubt. This continues if the caller is dropped, because a slow broker
+    /// can take longer than [`LIMIT`], and starting over each time would stop all publishing.
+    async fn repair_topology(&self, link: &Arc<Link>) -> Result<(), TransportError> {
+        let mut doubtful = Arc::clone(&self.doubtful).lock_owned().await;
+        if !*doubtful {
+            return Ok(());
+        }
+        let link = Arc::clone(link);
+        let repair = tokio::spawn(async move { link.declare_topology().await.map(|()| *doubtful = false) });
+        repair.await.map_err(|error| TransportError::Rabbit(format!("declaring was interrupted: {error}")))?
     }
 }
 

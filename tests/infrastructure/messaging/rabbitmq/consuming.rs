@@ -18,7 +18,7 @@ async fn a_retry_returns_to_its_own_queue_only() {
     let all = drafts(3);
     let late = id(&all[1]);
     shop.record(&all).await;
-    shop.relay_once(&transport).await;
+    shop.relay_all(&transport).await;
     // In the batch, alone, and in its second delivery.
     let orders = GatedHandler::new([(late, Behaviour::RetryUntil { attempt: 3 })]);
     let analytics = GatedHandler::new([]);
@@ -47,7 +47,7 @@ async fn the_last_message_is_acknowledged_without_waiting_for_another() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
     shop.record(&drafts(3)).await;
-    shop.relay_once(&transport).await;
+    shop.relay_all(&transport).await;
     let consumer = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
     shop.until_applied("orders", 3).await;
     drop(consumer);
@@ -63,7 +63,7 @@ async fn a_dead_letter_keeps_its_message_and_the_reason() {
     let all = drafts(2);
     let poison = id(&all[0]);
     shop.record(&all).await;
-    shop.relay_once(&transport).await;
+    shop.relay_all(&transport).await;
     let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([(poison, Behaviour::Reject)]), &transport);
     let operator = Operator::at(broker.url()).await;
     let dead = eventually(LIMIT, || async {

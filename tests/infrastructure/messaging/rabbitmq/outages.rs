@@ -26,7 +26,7 @@ async fn under_a_memory_alarm_orders_wait_in_the_outbox_and_then_drain(node: &Pr
     let transport = broker.transport();
     let _orders = shop.consuming(queue_of("orders"), GatedHandler::new([]), &transport);
     shop.record(&drafts(5)).await;
-    shop.relay_once(&transport).await;
+    shop.relay_all(&transport).await;
     shop.until_applied("orders", 5).await;
 
     node.raise_memory_alarm().await;
@@ -55,11 +55,9 @@ async fn dead_lettering_under_a_memory_alarm_blocks_no_other_message(node: &Priv
     let shop = Shop::new().await;
     let broker = node.broker().await;
     let transport = broker.transport();
-    transport.declare().await.expect("declare");
     let (batch, queue) = (drafts(10), queue_of("orders"));
     shop.record(&batch).await;
-    shop.relay_once(&transport).await;
-    shop.until_sent().await;
+    shop.relay_all(&transport).await;
 
     node.raise_memory_alarm().await;
     let _orders = shop.consuming(queue, GatedHandler::new([(id(&batch[0]), Behaviour::Reject)]), &transport);

@@ -17,7 +17,7 @@ use super::shop::{GatedHandler, LIMIT, Shop, drafts, id, queue_of};
 async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
-    eventually(LIMIT, || async { transport.check().await.map_err(|error| error.to_string()) }).await;
+    transport.declare().await.expect("declare");
     let operator = Operator::at(broker.url()).await;
     unbind_in_rabbit(broker.url(), ["orders", "analytics"].into_iter().map(queue_of)).await;
 
@@ -34,6 +34,21 @@ async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     assert!(other.unsent().await.is_empty(), "a concurrent batch waits for the bindings");
     assert_eq!(operator.ready(&queue_of("orders").name()).await, 2);
     assert_eq!(operator.ready(&queue_of("analytics").name()).await, 2);
+}
+
+/// Declaring takes dozens of round trips, and here longer than a batch waits for its channel.
+#[tokio::test]
+async fn a_slow_broker_gets_its_lost_bindings_back() {
+    let (shop, broker) = (Shop::new().await, TestBroker::new().await);
+    let proxy = FaultProxy::of_url(broker.url()).await;
+    let transport = broker.transport_through(&proxy);
+    transport.declare().await.expect("declare");
+    unbind_in_rabbit(broker.url(), [queue_of("orders")].into_iter()).await;
+
+    proxy.delay(Duration::from_millis(150));
+    shop.record(&drafts(1)).await;
+    shop.relay_all(&transport).await;
+    assert_ne!(Operator::at(broker.url()).await.ready(&queue_of("orders").name()).await, 0);
 }
 
 #[tokio::test]
@@ -98,6 +113,7 @@ async fn after_an_upgrade_each_queue_gets_the_events_of_both_releases_once() {
 async fn only_the_unroutable_messages_of_a_batch_are_refused() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
+    transport.declare().await.expect("declare");
     let all = drafts(200);
     shop.record(&all).await;
     let lost: HashSet<_> = all.iter().step_by(7).map(id).collect();
@@ -117,7 +133,7 @@ async fn only_the_unroutable_messages_of_a_batch_are_refused() {
 async fn a_full_third_party_queue_does_not_slow_the_shop() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
-    eventually(LIMIT, || async { transport.check().await.map_err(|error| error.to_string()) }).await;
+    transport.declare().await.expect("declare");
     let (operator, queue) = (Operator::at(broker.url()).await, queue_of("orders"));
     operator.bind_full(queue).await;
     let (_relay, begun) = (shop.relaying(&transport), Instant::now());
@@ -162,6 +178,7 @@ async fn a_channel_that_keeps_nacking_is_replaced() {
 async fn only_the_message_that_closes_the_channel_is_refused() {
     let (shop, broker) = (Shop::new().await, TestBroker::new().await);
     let transport = broker.transport();
+    transport.declare().await.expect("declare");
     let all = drafts(20);
     shop.record(&all).await;
     shop.tamper(&[id(&all[7])], "nowhere.events", "payment.failed").await;
@@ -172,8 +189,14 @@ async fn only_the_message_that_closes_the_channel_is_refused() {
     assert!(unsent[0].error.contains("NOT_FOUND"), "{unsent:?}");
 
     shop.record(&drafts(5)).await;
-    shop.relay_once(&transport).await;
-    assert_eq!(shop.unsent().await.len(), 1, "the channel is back");
+    let _relay = shop.relaying(&transport);
+    eventually(LIMIT, || async {
+        match shop.unsent().await.len() {
+            1 => Ok(()),
+            unsent => Err(format!("the channel is not back: {unsent} unsent")),
+        }
+    })
+    .await;
 }
 
 #[tokio::test]
@@ -190,9 +213,7 @@ async fn an_unresponsive_broker_is_not_ready_and_costs_no_attempt() {
     shop.relay_once(&transport).await;
     assert!(shop.unsent().await.iter().all(|row| row.attempts == 0 && !row.error.is_empty()));
     proxy.pass();
-    shop.fast_forward().await;
-    shop.relay_once(&transport).await;
-    assert!(shop.unsent().await.is_empty());
+    shop.relay_all(&transport).await;
 }
 
 #[tokio::test]

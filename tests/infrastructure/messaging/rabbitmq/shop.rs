@@ -46,7 +46,17 @@ impl Shop {
         recorded.expect("record");
     }
 
-    /// One pass over the outbox; the relay has ended when this returns.
+    /// Relays until the broker has confirmed every event.
+    pub async fn relay_all(&self, transport: &Transport) {
+        let end = CancellationToken::new();
+        tokio::join!(self.relay(transport).run(end.clone()), async {
+            self.until_sent().await;
+            end.cancel();
+        });
+    }
+
+    /// One pass over the outbox; the relay has ended when this returns. Declare the topology first: on a busy machine,
+    /// that takes longer than a pass waits for its channel.
     pub async fn relay_once(&self, transport: &Transport) {
         let ended = CancellationToken::new();
         ended.cancel();
