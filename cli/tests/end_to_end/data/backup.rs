@@ -145,6 +145,12 @@ async fn a_backup_under_load_opens_in_an_empty_data_folder() {
     let product = admin.create_product("Darjeeling", "8.00", 9000).await;
     admin.turn_invoices_on().await;
     let before = buy(&shopper, &product).await;
+    let owner = shop.database.owner().await;
+    eventually(SOON, || async {
+        let issued = oracle::count(&owner, "SELECT count(*) FROM orders.invoices").await;
+        if issued > 0 { Ok(()) } else { Err("the order has no invoice".to_owned()) }
+    })
+    .await;
     let file = folder.file("shop.zip");
     Box::pin(back_up_under_load(&shop, &product, &file)).await;
     let after = buy(&shopper, &product).await;
