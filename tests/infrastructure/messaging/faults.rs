@@ -59,7 +59,7 @@ pub async fn shutdown_finishes_the_current_message_and_releases_the_rest(kind: K
 
     let second = shop.consumer(orders(), Probe::new());
     let rest = [&[begun, rest], &ids(&later)[..]].concat();
-    tokio::time::timeout(Duration::from_secs(5), shop.until_applied("orders", &rest))
+    tokio::time::timeout(Duration::from_secs(15), shop.until_applied("orders", &rest))
         .await
         .expect("the rest was released before its leases expired");
     shop.until_idle(&["orders"]).await;

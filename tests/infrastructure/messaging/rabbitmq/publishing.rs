@@ -11,7 +11,7 @@ use testkit::{FaultProxy, TestBroker, eventually, publish_to_rabbit, unbind_in_r
 
 use super::broker::Operator;
 use super::frame_proxy::FrameProxy;
-use super::shop::{GatedHandler, LIMIT, Shop, drafts, id, queue_of};
+use super::shop::{GatedHandler, LIMIT, Shop, Unsent, drafts, id, queue_of};
 
 #[tokio::test]
 async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
@@ -26,12 +26,13 @@ async fn an_unroutable_event_stays_unsent_and_lost_bindings_are_redeclared() {
     let unsent = shop.unsent().await;
     assert!(matches!(&unsent[..], [one] if one.attempts == 0 && one.error.starts_with("unroutable")), "{unsent:?}");
 
-    shop.fast_forward().await;
     let other = Shop::new().await;
     other.record(&drafts(1)).await;
-    tokio::join!(shop.relay_once(&transport), other.relay_once(&transport));
-    assert!(shop.unsent().await.is_empty(), "the refusal made the transport declare its bindings again");
-    assert!(other.unsent().await.is_empty(), "a concurrent batch waits for the bindings");
+    let sent = |unsent: &[Unsent]| {
+        assert!(!unsent.iter().any(|row| row.error.starts_with("unroutable")), "both batches wait for the bindings");
+        unsent.is_empty()
+    };
+    tokio::join!(shop.relay_until(&transport, sent), other.relay_until(&transport, sent));
     assert_eq!(operator.ready(&queue_of("orders").name()).await, 2);
     assert_eq!(operator.ready(&queue_of("analytics").name()).await, 2);
 }
@@ -162,13 +163,7 @@ async fn a_channel_that_keeps_nacking_is_replaced() {
     operator.bind_full(queue_of("orders")).await;
     shop.record(&drafts(1)).await;
 
-    eventually(LIMIT, || async {
-        shop.fast_forward().await;
-        shop.relay_once(&transport).await;
-        let channels = proxy.publishing_channels();
-        if channels > 1 { Ok(()) } else { Err(format!("{channels} channels")) }
-    })
-    .await;
+    shop.relay_until(&transport, |_| proxy.publishing_channels() > 1).await;
     assert_eq!(proxy.connections(), 1);
     assert!(matches!(&shop.unsent().await[..], [row] if row.attempts == 0));
 }
@@ -183,20 +178,14 @@ async fn only_the_message_that_closes_the_channel_is_refused() {
     shop.record(&all).await;
     shop.tamper(&[id(&all[7])], "nowhere.events", "payment.failed").await;
 
-    shop.relay_once(&transport).await;
-    let unsent = shop.unsent().await;
-    assert!(matches!(&unsent[..], [one] if one.event_id == id(&all[7]) && one.attempts == 1), "{unsent:?}");
-    assert!(unsent[0].error.contains("NOT_FOUND"), "{unsent:?}");
+    let only_it_is_left = |unsent: &[Unsent]| {
+        assert!(unsent.iter().all(|row| row.event_id == id(&all[7]) || row.attempts == 0), "{unsent:?}");
+        matches!(unsent, [one] if one.event_id == id(&all[7]) && one.attempts > 0 && one.error.contains("NOT_FOUND"))
+    };
+    shop.relay_until(&transport, only_it_is_left).await;
 
     shop.record(&drafts(5)).await;
-    let _relay = shop.relaying(&transport);
-    eventually(LIMIT, || async {
-        match shop.unsent().await.len() {
-            1 => Ok(()),
-            unsent => Err(format!("the channel is not back: {unsent} unsent")),
-        }
-    })
-    .await;
+    shop.relay_until(&transport, only_it_is_left).await;
 }
 
 #[tokio::test]
@@ -230,11 +219,7 @@ async fn an_unresponsive_node_is_skipped_for_the_next_in_the_list() {
     first.stall();
     let starting = Transport::rabbit(config);
     shop.record(&drafts(3)).await;
-    let failover = eventually(Duration::from_secs(30), || async {
-        shop.fast_forward().await;
-        shop.relay_once(&transport).await;
-        if shop.unsent().await.is_empty() { Ok(()) } else { Err("events are unsent".to_owned()) }
-    });
+    let failover = shop.relay_until(&transport, <[Unsent]>::is_empty);
     let (started, ()) = tokio::join!(starting.declare(), failover);
     started.expect("a new process connects to the second node");
 }

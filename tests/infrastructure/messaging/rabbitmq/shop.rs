@@ -63,6 +63,17 @@ impl Shop {
         self.relay(transport).run(ended).await;
     }
 
+    /// Repeats passes until `done` accepts the unsent events. A pass gives up while a busy broker redeclares the topology.
+    pub async fn relay_until(&self, transport: &Transport, done: impl Fn(&[Unsent]) -> bool) {
+        eventually(LIMIT, || async {
+            self.fast_forward().await;
+            self.relay_once(transport).await;
+            let unsent = self.unsent().await;
+            if done(&unsent) { Ok(()) } else { Err(format!("{unsent:?}")) }
+        })
+        .await;
+    }
+
     /// Runs a relay until the guard is dropped.
     pub fn relaying(&self, transport: &Transport) -> DropGuard {
         let end = CancellationToken::new();

@@ -117,9 +117,10 @@ async fn a_duplicate_in_flight_does_not_block_other_requests() {
     entered.notified().await;
     let copy = submit(&things, &caller, "glass");
     let others = async {
-        let jug = tokio::time::timeout(Duration::from_secs(3), submit(&things, &other, "jug")).await;
+        // If this waited for the duplicate, the duplicate would time out first.
+        let jug = submit(&things, &other, "jug").await;
         leave.notify_one();
-        jug.expect("it does not wait")
+        jug
     };
     let (copy, jug) = tokio::join!(copy, others);
     assert_eq!(jug.unwrap().name, "jug");
