@@ -2,7 +2,7 @@
 import { print } from '@0no-co/graphql.web'
 import { initGraphQLTada } from 'gql.tada'
 import type { TadaDocumentNode } from 'gql.tada'
-import type { introspection } from './graphql-env'
+import type { introspection } from './graphql-env.d.ts'
 
 /** Parses a document. TypeScript infers the types of its variables and its result. */
 export const graphql = initGraphQLTada<{

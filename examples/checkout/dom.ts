@@ -2,7 +2,11 @@
 
 /** Markup that `html` inserts unescaped. Of the API's fields, only `html` and `descriptionHtml` are safe to wrap in it. */
 export class Markup {
-  constructor(readonly source: string) {}
+  readonly source: string
+
+  constructor(source: string) {
+    this.source = source
+  }
 }
 
 type Content = Markup | string | number | false | null | undefined | Content[]

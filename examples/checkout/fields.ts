@@ -1,7 +1,7 @@
 // The merchant's own questions: a product's inputs and the checkout's fields. The answers are sent as metadata.
-import { html } from './dom'
-import type { Values } from './dom'
-import { field, money } from './views'
+import { html } from './dom.ts'
+import type { Values } from './dom.ts'
+import { field, money } from './views.ts'
 
 type Question = {
   key: string

@@ -1,14 +1,14 @@
 // Shows the page for the current URL. Every link loads the document anew.
-import { graphql, request } from './api'
-import { html, on, render, showError } from './dom'
-import { cartPage } from './pages/cart'
-import { listPage, productPage } from './pages/catalog'
-import { checkoutPage } from './pages/checkout'
-import { contentPage } from './pages/content'
-import { forgottenPasswordPage, newsletterPage, resetPasswordPage, verifyEmailPage } from './pages/links'
-import { orderPage } from './pages/order'
-import { resumeSession, shopper } from './session'
-import { simplePage } from './views'
+import { graphql, request } from './api.ts'
+import { html, on, render, showError } from './dom.ts'
+import { cartPage } from './pages/cart.ts'
+import { listPage, productPage } from './pages/catalog.ts'
+import { checkoutPage } from './pages/checkout.ts'
+import { contentPage } from './pages/content.ts'
+import { forgottenPasswordPage, newsletterPage, resetPasswordPage, verifyEmailPage } from './pages/links.ts'
+import { orderPage } from './pages/order.ts'
+import { resumeSession, shopper } from './session.ts'
+import { simplePage } from './views.ts'
 
 const ROUTES: [RegExp, (parameter: string) => unknown][] = [
   [/^\/(?:products)?$/, listPage],

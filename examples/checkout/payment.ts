@@ -1,5 +1,5 @@
 // The payment methods on offer. A new provider or payment app appears in `pages` without a change here.
-import { graphql, request } from './api'
+import { graphql, request } from './api.ts'
 
 const Options = graphql(`
   query PaymentOptions($currencyCode: String!) {

@@ -1,5 +1,5 @@
 // The shopper and their cart. The browser stores an anonymous cart's id until a guest or a customer owns the cart.
-import { graphql, headers, mutate, request } from './api'
+import { graphql, headers, mutate, request } from './api.ts'
 
 const Refresh = graphql(`
   mutation Refresh($cartId: ID) { refreshSession(input: { cartId: $cartId }) { token user { email isGuest } } }

@@ -1,6 +1,6 @@
 // Markup that several pages use.
-import { html, render } from './dom'
-import type { Markup } from './dom'
+import { html, render } from './dom.ts'
+import type { Markup } from './dom.ts'
 
 type Money = { amount: `${number}`; currencyCode: string }
 type Totals = Record<'discountTotal' | 'shippingTotal' | 'taxTotal' | 'includedTax' | 'total', Money> & { adjustment?: Money }

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { IncomingMessage } from 'node:http'
 import { env } from 'node:process'
 import { Webhook, WebhookVerificationError } from 'standardwebhooks'
-import { connect, graphql } from '../shop'
+import { connect, graphql } from '../shop.ts'
 
 const MAX_BODY_BYTES = 5_000_000
 

@@ -101,4 +101,4 @@ const origin = `http://127.0.0.1:${port}`
 // Mollie's client requires HTTPS and trusts only its own list of authorities, so this process connects without TLS.
 https.Agent.prototype.createConnection = http.Agent.prototype.createConnection
 Object.assign(env, { MOLLIE_API_URL: `https://127.0.0.1:${port}/v2/`, MOLLIE_API_KEY: 'test_double' })
-await import('./main')
+await import('./main.ts')

@@ -3,8 +3,8 @@ import { createServer } from 'node:http'
 import { env } from 'node:process'
 import { text } from 'node:stream/consumers'
 import { Webhook, WebhookVerificationError } from 'standardwebhooks'
-import { createPayment, getPayment, refundPayment, voidPayment } from './payments'
-import type { AppRequest } from './protocol'
+import { createPayment, getPayment, refundPayment, voidPayment } from './payments.ts'
+import type { AppRequest } from './protocol.ts'
 
 const MAX_REQUEST_BYTES = 100_000
 

@@ -1,7 +1,7 @@
 // The four payment requests. The app stores nothing: the shop keeps each payment's id, and Mollie each refund's key.
 import { env } from 'node:process'
 import { createMollieClient, MollieApiError, type Payment, type Refund as MollieRefund } from '@mollie/api-client'
-import type { CreatePayment, Failure, Money, PaymentState, Refund, RefundPayment } from './protocol'
+import type { CreatePayment, Failure, Money, PaymentState, Refund, RefundPayment } from './protocol.ts'
 
 if (!env.MOLLIE_API_KEY) throw new Error('Set MOLLIE_API_KEY, or use `npm run mollie:double`')
 const mollie = createMollieClient({ apiKey: env.MOLLIE_API_KEY, apiEndpoint: env.MOLLIE_API_URL })

@@ -1,6 +1,6 @@
 // Turns `label.buy` into the body of Sendcloud's `POST /shipments/announce`. No I/O.
-import type { Address, Item, Parcel } from './protocol'
-import { splitStreet } from './street'
+import type { Address, Item, Parcel } from './protocol.ts'
+import { splitStreet } from './street.ts'
 
 /** Sendcloud has no test keys. This option, the unstamped letter, is never charged. */
 export const TEST_OPTION = 'sendcloud:letter'
@@ -9,8 +9,11 @@ const NEEDS_REGION = ['AU', 'BR', 'CA', 'IN', 'IT', 'MX', 'US']
 
 /** A request that staff must correct, with the reason in the console's languages. */
 export class Refusal extends Error {
-  constructor(english: string, readonly german: string) {
+  readonly german: string
+
+  constructor(english: string, german: string) {
     super(english)
+    this.german = german
   }
 
   textIn(language: string) {

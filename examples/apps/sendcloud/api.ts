@@ -35,7 +35,11 @@ export type ShippingOption = {
 
 /** The calls that serve one request of the shop. They share a deadline. */
 export class Sendcloud {
-  constructor(private readonly deadline: AbortSignal) {}
+  private readonly deadline: AbortSignal
+
+  constructor(deadline: AbortSignal) {
+    this.deadline = deadline
+  }
 
   /** Returns the response if it is a success or has one of the `expected` statuses. Anything else is an unknown outcome, and throws. */
   async call<Data>(method: string, path: string, expected: number[], body?: object) {

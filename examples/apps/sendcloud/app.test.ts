@@ -7,13 +7,13 @@ import type { AddressInfo } from 'node:net'
 import { env } from 'node:process'
 import { after, test } from 'node:test'
 import { Webhook } from 'standardwebhooks'
-import type { Address, BuyLabel, Quote } from './protocol'
-import { splitStreet } from './street'
+import type { Address, BuyLabel, Quote } from './protocol.ts'
+import { splitStreet } from './street.ts'
 
 const APP_SECRET = `whsec_${btoa(randomUUID())}`
 const SENDCLOUD_OPTIONS = JSON.stringify({ Standard: 'postnl:standard', 'express-id': 'dhl:express' })
 Object.assign(env, { APP_SECRET, SENDCLOUD_OPTIONS, PORT: '0', SIMULATION_PORT: '0' })
-const { app, origin, server, shipments } = await import('./double')
+const { app, origin, server, shipments } = await import('./double.ts')
 
 const callbacks: unknown[] = []
 const shop = createServer((request, response) => response.end(void callbacks.push(request.url)))

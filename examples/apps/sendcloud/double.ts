@@ -5,8 +5,8 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { env } from 'node:process'
 import { text } from 'node:stream/consumers'
-import type { announcement } from './announcement'
-import type { Parcel, Shipment, ShippingOption } from './api'
+import type { announcement } from './announcement.ts'
+import type { Parcel, Shipment, ShippingOption } from './api.ts'
 
 type Announcement = ReturnType<typeof announcement> & { external_reference_id: string }
 type Stored = Omit<Announcement, 'parcels'> & Shipment
@@ -146,4 +146,4 @@ export const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port
 console.log(`simulated parcels: ${origin}/`)
 
 Object.assign(env, KEYS, { SENDCLOUD_API_URL: origin, SENDCLOUD_OPTIONS: env.SENDCLOUD_OPTIONS ?? '{"*": "postnl:standard"}' })
-export const app = await import('./main')
+export const app = await import('./main.ts')

@@ -1,9 +1,9 @@
 // Buying and voiding. The app stores nothing: Sendcloud keeps each attempt under the `external_reference_id` KEY-1, KEY-2 and so on.
 import { env } from 'node:process'
-import { announcement, optionOf, Refusal, refuseMethod, TEST_OPTION } from './announcement'
-import type { Problem, Sendcloud, Shipment } from './api'
-import type { BuyLabel, Purchase, Void } from './protocol'
-import { CANCELLED, hasLeft, watch } from './tracking'
+import { announcement, optionOf, Refusal, refuseMethod, TEST_OPTION } from './announcement.ts'
+import type { Problem, Sendcloud, Shipment } from './api.ts'
+import type { BuyLabel, Purchase, Void } from './protocol.ts'
+import { CANCELLED, hasLeft, watch } from './tracking.ts'
 
 export const options = readOptions(env.SENDCLOUD_OPTIONS ?? '')
 

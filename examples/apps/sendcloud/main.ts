@@ -5,11 +5,11 @@ import type { AddressInfo } from 'node:net'
 import { env } from 'node:process'
 import { buffer } from 'node:stream/consumers'
 import { Webhook, WebhookVerificationError } from 'standardwebhooks'
-import { Sendcloud } from './api'
-import { buyLabel, voidLabel } from './labels'
-import type { AppRequest } from './protocol'
-import { quoteLabel } from './quotes'
-import { readTracking, receiveWebhook } from './tracking'
+import { Sendcloud } from './api.ts'
+import { buyLabel, voidLabel } from './labels.ts'
+import type { AppRequest } from './protocol.ts'
+import { quoteLabel } from './quotes.ts'
+import { readTracking, receiveWebhook } from './tracking.ts'
 
 const MAX_REQUEST_BYTES = 1_000_000
 // The shop waits 15 s. No purchase may start after it has given up.

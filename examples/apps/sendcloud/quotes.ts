@@ -1,8 +1,8 @@
 // Answers `label.quote` from Sendcloud's `POST /shipping-options`.
-import { announcement, optionOf, Refusal } from './announcement'
-import type { Sendcloud, ShippingOption } from './api'
-import { options } from './labels'
-import type { Parcel, Quote } from './protocol'
+import { announcement, optionOf, Refusal } from './announcement.ts'
+import type { Sendcloud, ShippingOption } from './api.ts'
+import { options } from './labels.ts'
+import type { Parcel, Quote } from './protocol.ts'
 
 const MAX_SERVICES = 50
 

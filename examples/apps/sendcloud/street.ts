@@ -1,5 +1,5 @@
 // Carriers want the house number apart from the street, and the shop has both in free text.
-import type { Address } from './protocol'
+import type { Address } from './protocol.ts'
 
 const NUMBER_FIRST = ['AU', 'CA', 'FR', 'GB', 'IE', 'LU', 'MC', 'NZ', 'US']
 const UNIT = String.raw`(?:apartment|app|apt|boîte|bte|bus|etage|flat|floor|og|piso|stiege|stock|suite|top|unit|whg|wohnung)\b`

@@ -1,7 +1,7 @@
 // A parcel's status, and the webhook that makes the shop ask for it.
 import { createHmac, timingSafeEqual } from 'node:crypto'
-import { WEBHOOK_KEY, type Parcel, type Sendcloud } from './api'
-import type { Progress, ReadTracking, TrackingReport } from './protocol'
+import { WEBHOOK_KEY, type Parcel, type Sendcloud } from './api.ts'
+import type { Progress, ReadTracking, TrackingReport } from './protocol.ts'
 
 const MAX_WATCHED_PARCELS = 100_000
 const CALLBACK_TIMEOUT_MS = 5000

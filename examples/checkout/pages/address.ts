@@ -1,9 +1,9 @@
 // The checkout's address form, whose fields depend on the country.
-import { graphql, request } from '../api'
-import { html, on, render } from '../dom'
-import type { Markup, Values } from '../dom'
-import { shopper } from '../session'
-import { field } from '../views'
+import { graphql, request } from '../api.ts'
+import { html, on, render } from '../dom.ts'
+import type { Markup, Values } from '../dom.ts'
+import { shopper } from '../session.ts'
+import { field } from '../views.ts'
 
 const Countries = graphql(`query Countries { countries { code name } destinations { countryCode } }`)
 const Country = graphql(`query Country($code: String!) { country(code: $code) { fields { name required } regions { code name } } }`)

@@ -1,7 +1,7 @@
-import { graphql, mutate, request } from '../api'
-import { html, on } from '../dom'
-import { loadCart } from '../session'
-import { image, isZero, money, simplePage } from '../views'
+import { graphql, mutate, request } from '../api.ts'
+import { html, on } from '../dom.ts'
+import { loadCart } from '../session.ts'
+import { image, isZero, money, simplePage } from '../views.ts'
 
 const Update = graphql(`mutation Update($input: UpdateCartItemInput!) { result: updateCartItem(input: $input) { userErrors { field message } } }`)
 const Remove = graphql(`mutation Remove($input: RemoveFromCartInput!) { result: removeFromCart(input: $input) { userErrors { field message } } }`)

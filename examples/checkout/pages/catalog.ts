@@ -1,9 +1,9 @@
 // The product list and a product's page. In the API, a `ProductGroup` is the product, and each `Product` is a variant.
-import { graphql, mutate, request } from '../api'
-import { html, Markup, on, render } from '../dom'
-import { answers, ask } from '../fields'
-import { loadCart, rememberCart } from '../session'
-import { image, money, simplePage } from '../views'
+import { graphql, mutate, request } from '../api.ts'
+import { html, Markup, on, render } from '../dom.ts'
+import { answers, ask } from '../fields.ts'
+import { loadCart, rememberCart } from '../session.ts'
+import { image, money, simplePage } from '../views.ts'
 
 const List = graphql(`
   query List($q: String, $after: String) {

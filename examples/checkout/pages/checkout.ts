@@ -1,13 +1,13 @@
 // The checkout: the address, and then a review with the shipping options, the payment methods and the total.
-import { graphql, mutate, Refusal, request } from '../api'
-import { html, on, render, showError } from '../dom'
-import type { Values } from '../dom'
-import { answers, ask } from '../fields'
-import { paymentMethods } from '../payment'
-import { identify, loadCart } from '../session'
-import { isZero, lines, money, totals } from '../views'
-import { readAddress, showAddressForm } from './address'
-import { loadTerms } from './content'
+import { graphql, mutate, Refusal, request } from '../api.ts'
+import { html, on, render, showError } from '../dom.ts'
+import type { Values } from '../dom.ts'
+import { answers, ask } from '../fields.ts'
+import { paymentMethods } from '../payment.ts'
+import { identify, loadCart } from '../session.ts'
+import { isZero, lines, money, totals } from '../views.ts'
+import { readAddress, showAddressForm } from './address.ts'
+import { loadTerms } from './content.ts'
 
 // Shipping and tax apps can use every part of the address, so quotes send all of it.
 const Shipping = graphql(`

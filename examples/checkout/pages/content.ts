@@ -1,7 +1,7 @@
 // A page that the merchant wrote, such as the terms.
-import { graphql, request } from '../api'
-import { Markup } from '../dom'
-import { simplePage } from '../views'
+import { graphql, request } from '../api.ts'
+import { Markup } from '../dom.ts'
+import { simplePage } from '../views.ts'
 
 const Page = graphql(`query Page($slug: String!) { page(slug: $slug) { title html } }`)
 

@@ -1,9 +1,9 @@
 // The pages that account and newsletter emails link to. Each waits for a click, because mail scanners open links too.
-import { graphql, mutate } from '../api'
-import { html, on } from '../dom'
-import type { Markup, Values } from '../dom'
-import { resumeSession, shopper } from '../session'
-import { field, simplePage } from '../views'
+import { graphql, mutate } from '../api.ts'
+import { html, on } from '../dom.ts'
+import type { Markup, Values } from '../dom.ts'
+import { resumeSession, shopper } from '../session.ts'
+import { field, simplePage } from '../views.ts'
 
 const Forgot = graphql(`mutation Forgot($input: RequestPasswordResetInput!) { result: requestPasswordReset(input: $input) { userErrors { field message } } }`)
 const Reset = graphql(`mutation Reset($input: ResetPasswordInput!) { result: resetPassword(input: $input) { userErrors { field message } } }`)

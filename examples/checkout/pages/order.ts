@@ -1,9 +1,9 @@
 // An order, for its owner or by the link in an email. Payment pages return here, with `payment=returned` or `payment=left`.
-import { graphql, headers, mutate, request } from '../api'
-import { html, on, render } from '../dom'
-import { paymentMethods } from '../payment'
-import { shopper } from '../session'
-import { isZero, lines, money, simplePage, totals } from '../views'
+import { graphql, headers, mutate, request } from '../api.ts'
+import { html, on, render } from '../dom.ts'
+import { paymentMethods } from '../payment.ts'
+import { shopper } from '../session.ts'
+import { isZero, lines, money, simplePage, totals } from '../views.ts'
 
 const Current = graphql(`
   fragment Current on CurrentOrder {

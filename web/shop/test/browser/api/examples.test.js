@@ -34,11 +34,7 @@ before(async () => {
   admin = await caller(shop, 'admin@prost.example', 'admin-password')
 })
 after(() => {
-  for (const child of children) {
-    child.kill()
-    // tsx starts esbuild, which inherits this pipe and can outlive the example.
-    child.stderr.destroy()
-  }
+  for (const child of children) child.kill()
   mailbox?.close()
   return shop?.close()
 })
@@ -57,7 +53,7 @@ async function launch([program, ...args], settings) {
   return () => output
 }
 
-const start = (file, settings) => launch([execPath, '--import', 'tsx', file], settings)
+const start = (file, settings) => launch([execPath, file], settings)
 
 /** Runs a mutation as the admin, and returns the selected fields of its payload. */
 async function mutate(name, input, selection) {
@@ -242,7 +238,7 @@ describe('the example apps', () => {
     manual = await readFile(`${examples}../docs/developers/apps.md`, 'utf8')
     bike = await connect('Bike', ['SHIPPING_RATES'], [execPath, '--input-type=module', '--eval', manual.match(/```js\n(.*?)```/s)[1]], port)
     rates = await connect('Rates', ['SHIPPING_RATES', 'CHECKOUT_RULES'], ['python3', 'apps/rates/app.py'], port + 1)
-    mollie = await connect('Mollie', ['PAYMENT'], [execPath, '--import', 'tsx', 'apps/mollie/double.ts'], port + 2)
+    mollie = await connect('Mollie', ['PAYMENT'], [execPath, 'apps/mollie/double.ts'], port + 2)
   })
   after(() => Promise.all([bike, rates, mollie].map(({ id }) => mutate('updateApp', { id, enabled: false }, ''))))
 
