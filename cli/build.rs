@@ -19,7 +19,7 @@ fn main() {
     let is_install = Path::new("../.cargo-ok").exists();
     if is_install && let Err(cause) = BUNDLES.into_iter().try_for_each(build) {
         eprintln!("Prost's storefront and console could not be built: {cause}.");
-        eprintln!("Building them needs Node.js 20.19+ or 22.12+, npm, and access to the npm registry.");
+        eprintln!("Building them needs Node.js 26 or later, npm, and access to the npm registry.");
         eprintln!("A release archive needs none of these: see docs/operators/deploy.md in Prost's repository.");
         std::process::exit(1);
     }

@@ -11,7 +11,6 @@ import { consoleVueUse } from './scripts/consoleVueUse.js'
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.js'
 import { firstData } from './scripts/firstData.js'
 import { manual } from './scripts/manual.js'
-import { shakeVue } from './scripts/shakeVue.js'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
@@ -77,7 +76,6 @@ export default defineConfig({
     }),
     consoleIcons(here('./src/console')),
     consoleVueUse(here('./src/console')),
-    shakeVue(),
     firstData(here('./src')),
     manual(here('../../docs'), here('./scripts/manual.css')),
     compress(GROUPS.map(({ name }) => name)),

@@ -11,7 +11,7 @@ use crate::shared;
 const PROGRAM: &str = include_str!("stripe.py");
 const PACKAGE: &str = "localstripe==1.15.10";
 /// Stripe's official types of the API version that payments pins, and what it takes to check them.
-const TYPES: [&str; 3] = ["stripe@20.1.0", "typescript@5.9.3", "@types/node@20.19.0"];
+const TYPES: [&str; 3] = ["stripe@20.1.0", "typescript@7.1.2", "@types/node@26.6.13"];
 
 /// A per-test fake Stripe that tracks Checkout Sessions, payment intents, refunds and disputes, and signs its webhooks.
 /// Stops when dropped. A session's URL is a page whose form posts `outcome=pay` or `outcome=decline`.

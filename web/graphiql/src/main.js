@@ -1,5 +1,6 @@
 import { createGraphiQLFetcher } from '@graphiql/toolkit'
 import { GraphiQL } from 'graphiql'
+import 'graphiql/setup-workers/vite'
 import 'graphiql/style.css'
 import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'

@@ -30,7 +30,7 @@ export function compress(firstVisit) {
     configResolved({ root, build }) {
       folder = resolve(root, build.outDir)
     },
-    async closeBundle() {
+    async writeBundle() {
       const names = await readdir(folder, { recursive: true })
       const qualityOf = (name) => (firstVisit.some((chunk) => basename(name).startsWith(`${chunk}-`)) ? QUALITY.best : QUALITY.fast)
       await Promise.all(names.filter((name) => TEXT.test(name)).map((name) => compressFile(join(folder, name), qualityOf(name))))

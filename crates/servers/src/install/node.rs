@@ -28,5 +28,5 @@ pub async fn packages(what: &'static str, packages: &[&str], progress: &Progress
 
 /// Returns the system's Node.js, or else the one that `./prost` fetches for the web build.
 pub fn program() -> PathBuf {
-    find_program("node").unwrap_or_else(|| tools_folder().join("node/nodejs_wheel/bin/node"))
+    find_program("node").unwrap_or_else(|| tools_folder().join("node/bin/node"))
 }
