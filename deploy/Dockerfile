@@ -3,7 +3,7 @@
 #   docker build -f deploy/Dockerfile -t prost .
 
 # Builds the web assets and the manual, which are embedded in the binary below.
-FROM node:22-bookworm-slim AS web
+FROM node:26-bookworm-slim AS web
 WORKDIR /src/web
 COPY web ./
 COPY docs ../docs
@@ -12,7 +12,7 @@ RUN --mount=type=cache,target=/root/.npm \
         (cd "$(dirname "$part")" && npm ci --omit=dev --no-audit --no-fund && npm run build) || exit 1; \
     done
 
-FROM rust:1.95-slim-bookworm AS build
+FROM rust:1.100-slim-bookworm AS build
 WORKDIR /src
 # Files that rarely change come first; compiled artifacts stay in the build caches.
 COPY Cargo.toml Cargo.lock clippy.toml ./

@@ -4,7 +4,6 @@
 #![allow(clippy::disallowed_methods, reason = "tests read JSON independently of the shop")]
 #![allow(clippy::disallowed_types, reason = "tests read JSON independently of the shop")]
 #![allow(clippy::disallowed_macros, reason = "`gateway::derives` compares our macros with async-graphql's")]
-#![expect(clippy::unwrap_used, reason = "helpers of tests may panic")]
 
 mod analytics;
 mod asyncapi;

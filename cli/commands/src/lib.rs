@@ -57,7 +57,7 @@ use std::process::ExitCode;
 use arguments::{Arguments, Command};
 use clap::{CommandFactory, Parser};
 use data_folder::DataFolder;
-use error::{Error, Result};
+use error::Result;
 use gateway::WebFiles;
 pub use wire::declared_tables;
 
@@ -78,10 +78,7 @@ pub fn main(web: WebFiles) -> ExitCode {
 
 #[tokio::main]
 async fn run(mut folder: DataFolder, arguments: Arguments, web: WebFiles) -> Result<()> {
-    // One TLS provider for every client in this process.
-    if rustls::crypto::ring::default_provider().install_default().is_err() {
-        return Err(Error::failed("a TLS provider is already installed", "Please report this bug"));
-    }
+    service::client::install_tls();
     folder.is_named = arguments.names_data_dir();
     match arguments.command {
         Command::Up(options) => up::run(folder, options, web).await,

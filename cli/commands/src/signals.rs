@@ -10,7 +10,7 @@ pub fn listen(kinds: &[SignalKind], heard: impl Fn(u32) + Send + 'static) -> Res
     let signals: std::io::Result<Vec<_>> = kinds.iter().map(|kind| signal(*kind)).collect();
     let mut signals = signals.map_err(Error::system("listening for signals"))?;
     tokio::spawn(async move {
-        for nth in 1.. {
+        for nth in 1..=u32::MAX {
             select_all(signals.iter_mut().map(|signal| Box::pin(signal.recv()))).await;
             heard(nth);
         }

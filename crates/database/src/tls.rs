@@ -93,6 +93,7 @@ pub(crate) async fn drive<T>(driver: &mut Driver, work: impl Future<Output = Res
 
 /// Creates the TLS connector. A root file that cannot be read trusts nobody.
 fn connector(options: &TlsOptions) -> MakeRustlsConnect {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see deny.toml")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let algorithms = provider.signature_verification_algorithms;
     let builder = rustls::ClientConfig::builder_with_provider(provider)

@@ -12,6 +12,7 @@ use crate::{Error, Result};
 /// [`Error::Refused`] if the client cannot be built.
 pub fn local_http_client(timeout: Duration) -> Result<Client> {
     let refused = |cause: String| Error::Refused { what: "preparing an HTTP client".to_owned(), cause };
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see deny.toml")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let tls = rustls::ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()

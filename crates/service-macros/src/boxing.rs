@@ -49,7 +49,7 @@ struct NameLifetimes;
 
 impl VisitMut for NameLifetimes {
     fn visit_receiver_mut(&mut self, receiver: &mut Receiver) {
-        if let Some((_, lifetime)) = &mut receiver.reference {
+        if let syn::ReceiverKind::Reference(_, lifetime, _) = &mut receiver.kind {
             lifetime.get_or_insert_with(|| parse_quote!('future));
         }
         visit_mut::visit_receiver_mut(self, receiver);

@@ -120,6 +120,7 @@ fn input(Argument { name, place, is_borrowed, .. }: &Argument) -> TokenStream {
     match place {
         Place::Path => quote!(),
         Place::Query => quote!(.query(#borrowed)),
+        Place::QueryField(query, field) if field == name && !is_borrowed => quote!(.query(&#query { #field })),
         Place::QueryField(query, field) => quote!(.query(&#query { #field: #owned })),
         Place::Ids(_) => quote!(.query(&::service::IdsQuery { ids: #owned })),
         Place::Json | Place::OptionalJson => quote!(.json(#borrowed)),

@@ -176,10 +176,10 @@ impl TokenKeys {
         validation.set_issuer(&[ISSUER]);
         validation.set_required_spec_claims(&["exp", "iss"]);
         let secrets = || std::iter::once(secret).chain(previous);
-        let verify = secrets().map(|text| DecodingKey::from_secret(text.as_bytes())).collect();
+        let verify = secrets().map(|text| DecodingKey::from_secret(text.as_bytes()).expect("not empty")).collect();
         let address_signer = AddressSigner::new(secrets());
         let derive = keyed(&sign(keyed(secret.as_bytes()), "prost: derived secrets"));
-        let sign = EncodingKey::from_secret(secret.as_bytes());
+        let sign = EncodingKey::from_secret(secret.as_bytes()).expect("not empty");
         Ok(Self(Arc::new(Keys { sign, verify, validation, address_signer, derive }), Revocations::default()))
     }
 

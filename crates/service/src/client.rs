@@ -321,6 +321,7 @@ pub fn plain_client(url: &Url, timeout: Duration) -> Result<reqwest::Client, Str
 
 /// TLS config without root certificates, for plain HTTP. Loading the system's certificates costs time and megabytes.
 fn no_tls() -> Result<rustls::ClientConfig, String> {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see deny.toml")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let tls = rustls::ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
     let tls = tls.map_err(|error| error.to_string())?;
@@ -328,6 +329,7 @@ fn no_tls() -> Result<rustls::ClientConfig, String> {
 }
 
 /// Installs ring as the process-wide TLS provider.
+#[expect(deprecated, reason = "ring has no post-quantum key exchange; see deny.toml")]
 pub fn install_tls() {
     if rustls::crypto::CryptoProvider::get_default().is_none()
         && rustls::crypto::ring::default_provider().install_default().is_err()

@@ -31,6 +31,7 @@ impl Http {
     /// Builds a client for `endpoint`, or for Amazon S3.
     pub fn new(endpoint: Option<&Url>, resolver: Option<Arc<dyn Resolve>>, signer: Signer) -> Result<Http, Error> {
         // Fails only if a provider is installed already.
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see deny.toml")]
         drop(rustls::crypto::ring::default_provider().install_default());
         let mut builder = Client::builder()
             .connect_timeout(CONNECT_TIMEOUT)

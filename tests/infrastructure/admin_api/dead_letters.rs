@@ -142,7 +142,7 @@ async fn lists_are_paginated() {
 async fn non_admins_and_invalid_requests_are_refused() {
     let shop = Shop::new(Kind::Postgres).await;
     shop.park(&["{ not json".to_owned()]).await;
-    rustls::crypto::ring::default_provider().install_default().expect("the first of this process");
+    service::client::install_tls();
     let http = reqwest::Client::new();
     let paths = [
         ("GET", "/admin/outbox"),

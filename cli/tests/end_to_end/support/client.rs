@@ -1,6 +1,5 @@
 //! Test client for GraphQL over HTTP and WebSocket.
 
-use std::sync::Once;
 use std::time::Duration;
 
 use domain::UserId;
@@ -26,8 +25,7 @@ pub fn http_without_redirects() -> reqwest::Client {
 }
 
 fn builder() -> reqwest::ClientBuilder {
-    static TLS: Once = Once::new();
-    TLS.call_once(|| rustls::crypto::ring::default_provider().install_default().expect("installed once"));
+    service::client::install_tls();
     // Test shops speak plain HTTP, and reading the system's root certificates is slow.
     reqwest::Client::builder().tls_certs_only([])
 }

@@ -142,7 +142,7 @@ impl Grants {
         let members = members.into_iter().filter(|member| !known.contains(&Some(member.id)));
         let keys = keys.items.into_iter().filter(|key| key.revoked_at.is_none());
         Ok(Grants {
-            caller: Some(caller.actor()?).filter(|_| !accounts.caller_is_demo),
+            caller: (!accounts.caller_is_demo).then_some(caller.actor()?),
             demo_admin: accounts.demo_admin_id.map(|id| format!("user:{id}")),
             members: members.map(|member| (member.id.uuid(), member.email)).collect(),
             api_keys: keys.map(|key| (key.id.uuid(), key.name)).collect(),

@@ -140,7 +140,7 @@ impl Run<'_> {
         let keys = PARTS.map(|part| format!("collection {handle} {part}"));
         for index in 0..PARTS.len() - usize::from(new.sort.is_none()) {
             let is_default = in_shop[index].is_null() || (index == 0 && default_name.as_ref() == Some(&old.name));
-            let current = Some(&in_shop[index]).filter(|_| !is_default || self.remembered.contains_key(&keys[index]));
+            let current = (!is_default || self.remembered.contains_key(&keys[index])).then_some(&in_shop[index]);
             decisions[index] = self.decide(&keys[index], &in_source[index], current)?;
             if decisions[index] == Decision::Kept {
                 self.notices.push(format!("The {} that was set in Prost is kept.", PARTS[index]));

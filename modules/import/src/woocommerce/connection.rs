@@ -246,7 +246,7 @@ impl<'a> Connection<'a> {
             Permalinks::Pretty => url.set_path(&format!("{}{route}", url.path().trim_end_matches('/'))),
             Permalinks::Plain => query.push(("rest_route", &route)),
         }
-        let way = Some(way).filter(|_| !list.is_public());
+        let way = (!list.is_public()).then_some(way);
         match self.client.follow(url, |request, url| self.prepare(request, url, &query, way), approve_redirect).await? {
             Some(response) => read(response, list).await,
             None => Ok(Reply::Other(StatusCode::FOUND)),

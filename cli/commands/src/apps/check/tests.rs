@@ -185,8 +185,7 @@ async fn start(quirks: &'static [Quirk]) -> Options {
 }
 
 async fn start_shared(quirks: &'static [Quirk]) -> (Options, Arc<Mutex<App>>) {
-    // An error means that another test has installed it.
-    drop(rustls::crypto::ring::default_provider().install_default());
+    service::client::install_tls();
     let secret = signature::new_secret();
     let app = App { quirks, secret: secret.clone(), payments: Vec::new(), refunds: Vec::new(), labels: Vec::new() };
     let shared = Arc::new(Mutex::new(app));

@@ -21,7 +21,7 @@ impl DemoSamplesApi for Pricing {
         let codes: Vec<&str> = samples.iter().filter_map(|sample| sample.code.as_deref()).collect();
         // An owner who has kept the demo admin's account added the samples with it.
         let is_demo_admin = caller.user().is_ok_and(|claims| claims.email == DEMO_ADMIN);
-        let owner = Some(caller.actor()?).filter(|_| !is_demo_admin);
+        let owner = (!is_demo_admin).then_some(caller.actor()?);
         let found = {
             let db = self.database.read().await?;
             repository::enabled_of_others(&db, &codes, owner.as_deref()).await?

@@ -150,7 +150,7 @@ mod tests {
         assert_eq!(pages(1, "[]", "/Subtype/Image/Filter/Fl", &large), Ok(1), "an image is never unpacked");
 
         let hex = |data: &[u8]| {
-            data.iter().flat_map(|byte| format!("{byte:02x}").into_bytes()).chain([b'>']).collect::<Vec<_>>()
+            data.iter().flat_map(|byte| format!("{byte:02x}").into_bytes()).chain(*b">").collect::<Vec<_>>()
         };
         assert_eq!(pages(1, "3 0 R", "/Filter[/AHx/Fl]", &hex(&small)), Ok(1));
         assert_eq!(pages(1, "3 0 R", "/Filter[/AHx/Fl]", &hex(&large)), Err(Refusal::TooLarge));
