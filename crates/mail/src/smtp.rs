@@ -13,7 +13,7 @@ use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, MailBodyParameter, MailParameter};
 use tokio::time::timeout;
 
-use crate::fault::{Effect, Fault, Step};
+use crate::fault::{Fault, Step};
 
 /// Timeout for the TCP connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
@@ -90,10 +90,7 @@ impl Session {
 
     /// Sends the email and waits until the server has accepted it.
     pub async fn content(&mut self, to: &Address, content: &[u8]) -> Result<(), Fault> {
-        // lettre's `message` writes the final dot separately, which then waits 40 ms for a delayed TCP acknowledgement.
-        let content = str::from_utf8(content).map_err(|error| Fault::local(Effect::Fail, error))?;
-        let data = content.replace("\r\n.", "\r\n..") + "\r\n.\r\n";
-        run(Step::Content(to), CONTENT_TIMEOUT, self.0.command(data)).await.map(drop)
+        run(Step::Content(to), CONTENT_TIMEOUT, self.0.message(content)).await.map(drop)
     }
 
     /// Ends the session.
