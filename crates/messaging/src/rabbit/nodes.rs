@@ -1,7 +1,5 @@
 //! Parser for broker URLs with a list of nodes: `amqp://user:password@a:5672,b:5672/vhost`. lapin parses only one.
 
-use std::net::Ipv6Addr;
-
 use lapin::uri::AMQPUri;
 
 /// Returns one URI for each node, in order, and at least one. They share the scheme, login, virtual host and query.
@@ -11,23 +9,19 @@ pub(super) fn parse(url: &str) -> Result<Vec<AMQPUri>, String> {
     let Some((scheme, rest)) = url.split_once(':').filter(|(scheme, _)| is_amqp(scheme)) else {
         return Err("it must start with amqp:// or amqps://".to_owned());
     };
-    let Some(rest) = rest.strip_prefix("//") else {
-        // lapin reads `amqp:/vhost` as a URL of localhost.
-        return url.parse::<AMQPUri>().map(|uri| vec![uri]).map_err(|_| "it has no host".to_owned());
-    };
-    let (authority, tail) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+    // `amqp:/vhost` is a URL of localhost, and a fragment is ignored. lapin refuses both, but released versions did not.
+    let rest = rest.strip_prefix("//").or(rest.starts_with('/').then_some(rest)).ok_or("it has no host")?;
+    let rest = rest.split_once('#').map_or(rest, |(before, _)| before);
+    let (authority, tail) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
     let (login, hosts) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
     let node = |host: &str| -> Result<AMQPUri, String> {
         if hosts.contains(',') && (host.is_empty() || host.starts_with(':')) {
             return Err("a node in the list has no host".to_owned());
         }
         let mut uri: AMQPUri = format!("{scheme}://{login}{host}{tail}").parse()?;
-        // lapin replaces an IPv6 address with localhost. That is right for ::1, whose certificate may name localhost.
-        let literal = host.strip_prefix('[').and_then(|host| host.split_once(']'));
-        if let Some(address) = literal.and_then(|(address, _)| address.parse::<Ipv6Addr>().ok())
-            && !address.is_loopback()
-        {
-            uri.authority.host = address.to_string();
+        // Its certificate may name only localhost.
+        if uri.authority.host == "::1" {
+            "localhost".clone_into(&mut uri.authority.host);
         }
         Ok(uri)
     };
@@ -47,9 +41,15 @@ mod tests {
     }
 
     #[test]
-    fn a_url_with_one_node_is_parsed_as_lapin_parses_it() {
-        for url in ["amqp://", "amqp:/shop", "AMQP://host", "amqp://me:p@w,x@10.0.0.1:1/%2f", "amqp://[::1]:1/"] {
-            assert_eq!(parse(url), url.parse::<AMQPUri>().map(|uri| vec![uri]), "{url}");
+    fn a_url_with_one_node_keeps_its_released_meaning() {
+        for (url, meaning) in [
+            ("amqp://", "amqp://guest:guest@localhost:5672/%2f"),
+            ("amqp:/shop", "amqp://guest:guest@localhost:5672/shop"),
+            ("AMQP://host#note", "amqp://guest:guest@host:5672/%2f"),
+            ("amqp://me:p@w,x@10.0.0.1:1/%2f", "amqp://me:p%40w%2Cx@10.0.0.1:1/%2f"),
+            ("amqp://[::1]:1/", "amqp://guest:guest@localhost:1/"),
+        ] {
+            assert_eq!(parse(url), Ok(vec![meaning.parse().expect("valid")]), "{url}");
         }
     }
 
