@@ -47,9 +47,11 @@ async fn an_async_method_borrows_its_arguments_and_runs_only_when_awaited() {
     assert_eq!(names, ["tea"]);
 }
 
-/// Returns the latest build of a macro crate, which is beside this test's binary.
+/// Returns the latest build of a macro crate. Cargo writes to `build/PACKAGE/HASH/out`, also for this test's binary.
 fn library(name: &str) -> PathBuf {
-    let files = std::env::current_exe().unwrap().with_file_name("").read_dir().unwrap().map(Result::unwrap);
+    let package = std::env::current_exe().unwrap().ancestors().nth(4).unwrap().join(name.replace('_', "-"));
+    let folders = package.read_dir().unwrap().flat_map(|unit| unit.unwrap().path().join("out").read_dir());
+    let files = folders.flatten().map(Result::unwrap);
     let builds = files.filter(|file| {
         let file = file.file_name().to_string_lossy().into_owned();
         file.starts_with(&format!("{DLL_PREFIX}{name}-")) && file.ends_with(DLL_SUFFIX)
