@@ -204,7 +204,8 @@ impl<'a> Request<'a> {
 
     /// Sets a header, e.g. `If-Match`.
     pub fn header(mut self, name: HeaderName, value: &str) -> Self {
-        self.builder = self.builder.map(|builder| builder.header(name, value));
+        // As bytes, so that the service itself refuses a user's value outside ASCII.
+        self.builder = self.builder.map(|builder| builder.header(name, value.as_bytes()));
         self
     }
 

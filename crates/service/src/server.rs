@@ -114,9 +114,9 @@ impl AppConfig {
     pub fn from_env(service: &'static str, env: &Env) -> Result<Self, ConfigError> {
         let origin = |origin: String| {
             let is_origin = origin.starts_with("http://") || origin.starts_with("https://");
-            HeaderValue::from_str(&origin).ok().filter(|_| is_origin && !origin.ends_with('/')).ok_or_else(|| {
-                ConfigError::invalid("CORS_ALLOWED_ORIGINS", origin, "origins such as https://shop.example")
-            })
+            HeaderValue::try_from(origin.as_bytes()).ok().filter(|_| is_origin && !origin.ends_with('/')).ok_or_else(
+                || ConfigError::invalid("CORS_ALLOWED_ORIGINS", origin, "origins such as https://shop.example"),
+            )
         };
         Ok(Self {
             trusted_proxies: env

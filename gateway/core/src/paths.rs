@@ -1,10 +1,15 @@
 //! Canonical paths of the storefront's pages.
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use products_client::{Category, Product, ProductGroup};
 
 /// Characters that are escaped in a path segment.
 const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
+
+/// Returns a URL as the value of a `Location` header, which must be ASCII. Browsers decode a host too.
+pub fn location(url: &str) -> String {
+    utf8_percent_encode(url, CONTROLS).to_string()
+}
 /// Maximum length of a slug, in characters.
 const MAX_SLUG_CHARS: usize = 255;
 

@@ -6,7 +6,7 @@ use axum::http::header::{CACHE_CONTROL, LOCATION};
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use cart_client::pages::PagesApi;
-use gateway_core::paths::page_path;
+use gateway_core::paths::{location, page_path};
 use moka::future::Cache;
 use products_client::redirects::{RedirectsApi, ResolveRedirects, WORDPRESS_PARAMETERS, split_locale};
 use service::{Error, Found};
@@ -87,8 +87,8 @@ pub fn moved(target: &str, uri: &Uri) -> Response {
     let kept = pairs(uri).filter(|pair| !pair.is_empty() && !is_used(pair));
     let kept = kept.filter(|pair| !(pair.starts_with("variant=") && url.contains("?variant=")));
     let query = Vec::from_iter(kept.chain(discount.as_deref())).join("&");
-    let location = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
-    (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location.as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
+    let url = if query.is_empty() { target.to_owned() } else { format!("{url}{separator}{query}{fragment}") };
+    (StatusCode::MOVED_PERMANENTLY, [(LOCATION, location(&url).as_str()), (CACHE_CONTROL, "no-cache")]).into_response()
 }
 
 fn lookup(uri: &Uri) -> ResolveRedirects {
@@ -137,6 +137,12 @@ mod tests {
     fn a_variant_in_the_target_replaces_the_old_one() {
         let response = moved("/products/cap?variant=a-b", &Uri::from_static("/products/cap?variant=41&utm_source=x"));
         assert_eq!(response.headers()[LOCATION], "/products/cap?variant=a-b&utm_source=x");
+    }
+
+    #[test]
+    fn a_query_outside_ascii_is_escaped() {
+        let response = moved("/search", &"/?q=käse".parse().unwrap());
+        assert_eq!(response.headers()[LOCATION], "/search?q=k%C3%A4se");
     }
 
     #[test]

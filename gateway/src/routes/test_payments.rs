@@ -9,6 +9,7 @@ use axum::extract::rejection::FormRejection;
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Redirect, Response};
 use domain::Language;
+use gateway_core::paths::location;
 use payments_client::hosted::{HostedPaymentsApi, TestPage, TestPageStatus, back_path, return_path, test_page_path};
 use serde::Deserialize;
 use service::{Caller, Error, Path};
@@ -71,7 +72,7 @@ pub async fn submit(
         Ok(_) => test_page_path(&token),
         Err(error) => return failure(&gateway, &error).into_response(),
     };
-    Redirect::to(&target).into_response()
+    Redirect::to(&location(&target)).into_response()
 }
 
 /// Returns the start of the storefront's URLs, which are relative without `SHOP_URL`.
