@@ -1,14 +1,17 @@
-import { createGraphiQLFetcher } from '@graphiql/toolkit'
+import { createTransport } from '@graphiql/toolkit'
 import { GraphiQL } from 'graphiql'
 import 'graphiql/setup-workers/vite'
 import 'graphiql/style.css'
+import { createClient } from 'graphql-ws'
 import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import './page.css'
 
-const welcome = `# Prost's GraphQL API. Ctrl-Enter runs the operation under the cursor.
+const welcome = `# Prost's GraphQL API.
+# Ctrl-Enter runs the operation under the cursor.
 #
-# registerUser and loginUser return a token. Add it under "Headers" below:
+# registerUser and loginUser return a token.
+# Add it under "Headers" below:
 #
 #   { "Authorization": "Bearer <token>" }
 
@@ -29,11 +32,15 @@ query FirstProducts {
 
 // The headers are also the payload of connection_init, so that subscriptions use the same token.
 const scheme = location.protocol === 'https:' ? 'wss:' : 'ws:'
-const fetcher = createGraphiQLFetcher({
-  url: '/graphql',
-  subscriptionUrl: `${scheme}//${location.host}/graphql`,
-})
+let headers = {}
+const subscriptionClient = createClient({ url: `${scheme}//${location.host}/graphql`, connectionParams: () => headers })
+const transport = createTransport({ url: '/graphql', supportedMethods: ['POST'], subscriptionClient })
+const send = transport.send.bind(transport)
+transport.send = (request) => {
+  headers = request.headers
+  return send(request)
+}
 
 createRoot(document.getElementById('graphiql')).render(
-  createElement(GraphiQL, { fetcher, defaultQuery: welcome, defaultEditorToolsVisibility: 'headers' }),
+  createElement(GraphiQL, { transport, defaultQuery: welcome, defaultEditorToolsVisibility: 'headers' }),
 )

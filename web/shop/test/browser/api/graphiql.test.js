@@ -13,8 +13,10 @@ test('GraphiQL runs a query and shows the schema, without policy violations or r
   await page.goto('/graphiql')
   assert.equal((await introspected).status(), 200)
 
+  // The editor loads later than the page.
+  await page.getByText('hasNextPage').waitFor()
   const responded = page.waitForResponse(`${shop.origin}/graphql`)
-  await page.click('.graphiql-execute-button')
+  await page.getByRole('button', { name: 'Run operation' }).click()
   const { data } = await (await responded).json()
   assert.equal(data.products.edges.length, 5)
   const { name } = data.products.edges[0].node
@@ -23,5 +25,17 @@ test('GraphiQL runs a query and shows the schema, without policy violations or r
   await page.click('[aria-label="Show Documentation Explorer"]')
   await page.locator('.graphiql-doc-explorer').getByText('Subscription').first().waitFor()
   assert.deepEqual(complaints, [])
+  await leave()
+})
+
+test('a subscription sends the headers of the editor', async () => {
+  const { page, leave } = await visitor(shop, { fresh: true })
+  const stored = { query: 'subscription { orderStatus(orderId: "01994b5e-9a3f-7a6c-93b7-1d5e8f4c2a09") { id } }', headers: '{"Authorization": "Bearer abc"}' }
+  await page.addInitScript((all) => Object.entries(all).forEach(([key, text]) => localStorage.setItem(`graphiql:${key}`, text)), stored)
+  const sent = new Promise((resolve) => page.on('websocket', (socket) => socket.once('framesent', resolve)))
+  await page.goto('/graphiql')
+  await page.getByText('Bearer').waitFor()
+  await page.getByRole('button', { name: 'Run operation' }).click()
+  assert.deepEqual(JSON.parse((await sent).payload), { type: 'connection_init', payload: { Authorization: 'Bearer abc' } })
   await leave()
 })
