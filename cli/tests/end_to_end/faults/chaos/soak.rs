@@ -23,7 +23,7 @@ const PERIODS: usize = 20;
 const BATCH: usize = 200;
 /// Events that are sent one at a time after each period, to measure latency.
 const SINGLE_EVENTS: usize = 20;
-/// From this number of events, the test leaves vacuuming to autovacuum.
+/// From this number of events, the test leaves vacuuming to autovacuum, and checks times.
 const LONG: usize = 1_000_000;
 /// A poll or delivery within this time never counts as slow, which allows for a busy machine.
 const QUICK_US: u128 = 100_000;
@@ -128,14 +128,9 @@ async fn outbox_and_queue_stay_small_and_fast() {
     }
 }
 
-/// Once the long transaction has ended, speed and size are back to normal.
+/// Once the long transaction has ended, the size is back to normal.
 fn assert_no_growth(periods: &[Period]) {
     let (first, last) = (&periods[0], periods.last().expect("periods"));
-    for (what, first, last) in
-        [("claiming", first.claim_us, last.claim_us), ("receiving", first.receive_us, last.receive_us)]
-    {
-        assert!(last <= (5 * first).max(QUICK_US), "{what} took {first} µs, and takes {last}: {periods:#?}");
-    }
     // Freed space is reused: the tables are no larger than while vacuum was blocked.
     let while_open = &periods[PERIODS / 4 - 1..PERIODS * 3 / 4 - 1];
     let largest = while_open.iter().map(|period| period.passing_kb).max().expect("periods");
@@ -145,8 +140,14 @@ fn assert_no_growth(periods: &[Period]) {
     assert!(last.kept_kb <= 2 * share, "an event takes more and more space: {periods:#?}");
 }
 
-/// Latency stays low even while the long transaction keeps dead rows visible.
+/// Latency stays low even while the long transaction keeps dead rows visible, and polls are fast again after it.
 fn assert_latency_is_stable(periods: &[Period]) {
+    let (first, last) = (&periods[0], periods.last().expect("periods"));
+    for (what, first, last) in
+        [("claiming", first.claim_us, last.claim_us), ("receiving", first.receive_us, last.receive_us)]
+    {
+        assert!(last <= (5 * first).max(QUICK_US), "{what} took {first} µs, and takes {last}: {periods:#?}");
+    }
     let (first, slowest) = (periods[0].alone_us, periods.iter().map(|period| period.alone_us).max().expect("periods"));
     assert!(slowest <= (5 * first).max(QUICK_US), "an event alone took {first} µs, and took {slowest}: {periods:#?}");
 }
