@@ -96,6 +96,9 @@ pub struct Claims {
     /// Whether the user was a guest when the token was signed. Release 0.5.0 omits it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub guest: bool,
+    /// The latest guests who logged in to this account from their session. The account owns their orders and carts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub own_guests: Vec<UserId>,
 }
 
 impl Claims {
@@ -115,6 +118,7 @@ impl Claims {
             scopes: Permissions::NONE,
             api_key: false,
             guest: false,
+            own_guests: Vec::new(),
         }
     }
 

@@ -172,6 +172,22 @@ impl Caller {
         }
     }
 
+    /// Like [`Caller::owner_filter`], for orders: returns the user with the guests whose orders they own.
+    pub fn buyer_filter(&self, permission: Permission) -> Result<Option<Vec<UserId>>, Error> {
+        let guests = &self.authenticated()?.own_guests;
+        Ok(self.owner_filter(permission)?.map(|user| [&[user], guests.as_slice()].concat()))
+    }
+
+    /// Whether the caller owns the orders and carts of `buyer`.
+    pub fn owns(&self, buyer: UserId) -> bool {
+        self.user_id() == Some(buyer) || self.claims.as_deref().is_some_and(|claims| claims.own_guests.contains(&buyer))
+    }
+
+    /// Whether the caller is a service or a command, and so acts for no account.
+    pub fn is_internal(&self) -> bool {
+        self.is_admin() && self.user_id().is_some_and(|id| id.uuid().is_nil())
+    }
+
     /// Returns the user's id, or `None` for anonymous callers and API keys.
     pub fn user_id(&self) -> Option<UserId> {
         self.claims.as_deref().filter(|claims| !claims.api_key).map(|claims| claims.user_id)

@@ -107,6 +107,7 @@ fn claims(user: &User, signed_at: DateTime<Utc>) -> Claims {
         scopes: user.permissions,
         api_key: false,
         guest: user.is_guest,
+        own_guests: Vec::new(),
     }
 }
 
