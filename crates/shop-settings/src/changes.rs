@@ -101,6 +101,10 @@ pub struct ShopChanges {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(range(min = 1, max = 360))]
     pub backorder_days: Option<u32>,
+    /// Days after a customer's last order until their guests, addresses and notes are erased, 30 to 3,650.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[garde(range(min = 30, max = 3650))]
+    pub retention_days: Option<u32>,
     /// Replaces the search synonyms: up to 200 groups of 2 to 10 words or phrases, such as "sofa, couch".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[garde(length(max = 200), inner(inner(length(chars, max = 200), custom(line), custom(rules::synonyms))))]

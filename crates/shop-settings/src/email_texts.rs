@@ -14,7 +14,7 @@ const ORDER_EMAILS: &str = "order_confirmed order_bank_transfer order_payment_li
     return_refunded return_closed review_invitation";
 /// The templates of the other customer emails.
 const OTHER_EMAILS: &str = "withdrawal_received gift_card gift_card_gift newsletter_confirmation email_verification \
-    email_changed password_reset password_changed checkout_reminder stock_confirmation back_in_stock";
+    email_changed password_reset password_changed checkout_reminder stock_confirmation back_in_stock account_deleted";
 
 /// The wording of one customer email in one language. Both texts are plain, with the placeholders {name},
 /// {first_name}, {shop} and, in an email about an order, {order}.

@@ -68,6 +68,9 @@ pub struct Shop {
     /// Estimated number of days until a backorder ships; 14 if absent.
     #[serde(skip_serializing_if = "is_default")]
     pub backorder_days: Option<u32>,
+    /// Days after a customer's last order until their guests, addresses and notes are erased; 1,095 if absent.
+    #[serde(skip_serializing_if = "is_default")]
+    pub retention_days: Option<u32>,
     /// Groups of words or phrases that find the same products, each separated by commas.
     #[serde(skip_serializing_if = "is_default")]
     pub search_synonyms: Vec<String>,
@@ -150,6 +153,7 @@ impl Default for Shop {
             notification_emails: Vec::new(),
             low_stock_threshold: 5,
             backorder_days: None,
+            retention_days: None,
             search_synonyms: Vec::new(),
             withdrawal_form: false,
             returns: ReturnSettings::default(),
@@ -232,6 +236,11 @@ impl Shop {
     /// Returns the estimated number of days until a backorder ships.
     pub fn backorder_days(&self) -> u32 {
         self.backorder_days.unwrap_or(14)
+    }
+
+    /// Returns the retention period of personal data, in days after a customer's last order.
+    pub fn retention_days(&self) -> u32 {
+        self.retention_days.unwrap_or(3 * 365)
     }
 
     /// Returns the merchant's wording of an email.

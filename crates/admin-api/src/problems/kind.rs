@@ -55,6 +55,8 @@ pub enum Kind {
     BackupsOff,
     /// Advice: a live shop in the EU does not offer the withdrawal form.
     WithdrawalFormOff,
+    /// Advice: a shop with orders from before the retention period existed has not confirmed that period.
+    RetentionUnconfirmed,
     /// Advice: an upgraded shop still has unencrypted secrets.
     SecretsUnencrypted,
     /// A kind that a newer release reports during an upgrade.
@@ -90,6 +92,7 @@ impl Kind {
                 | Kind::InvoiceRateMissing
                 | Kind::BackupsOff
                 | Kind::WithdrawalFormOff
+                | Kind::RetentionUnconfirmed
                 | Kind::SecretsUnencrypted
         )
     }
@@ -110,6 +113,11 @@ impl Kind {
                 "Checkouts are failing",
                 "Check the server's disk space and log, and your payment provider's status page. Then place an \
                  order yourself.",
+            ),
+            Kind::RetentionUnconfirmed => (
+                "Confirm how long you keep customers' data",
+                "Guests, addresses and notes now stay for three years after a customer's last order. If your privacy \
+                 policy promises less, shorten the period. Save it under Settings > Privacy.",
             ),
             Kind::WithdrawalFormOff => (
                 "The withdrawal form is off",
@@ -238,6 +246,12 @@ impl Kind {
                 "Bestellungen schlagen fehl",
                 "Prüfen Sie Speicherplatz und Protokoll des Servers sowie die Statusseite Ihres Zahlungsanbieters. \
                  Bestellen Sie dann selbst zur Probe.",
+            ),
+            Kind::RetentionUnconfirmed => (
+                "Bestätigen Sie, wie lange Sie Kundendaten aufbewahren",
+                "Gäste, Adressen und Notizen bleiben jetzt drei Jahre nach der letzten Bestellung eines Kunden \
+                 gespeichert. Verkürzen Sie die Frist, wenn Ihre Datenschutzerklärung eine kürzere nennt. Speichern \
+                 Sie sie unter Einstellungen > Datenschutz.",
             ),
             Kind::WithdrawalFormOff => (
                 "Das Widerrufsformular ist ausgeschaltet",
