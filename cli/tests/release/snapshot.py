@@ -11,6 +11,7 @@ import functools
 import hashlib
 import hmac
 import http.server
+import itertools
 import json
 import os
 import re
@@ -28,6 +29,7 @@ import urllib.request
 import uuid
 import zipfile
 from collections.abc import Iterator
+from email import message_from_bytes, policy
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -296,15 +298,19 @@ class LoginProvider(AlwaysOk):
 
 
 class MailSink(socketserver.StreamRequestHandler):
-    """Accepts and discards every email."""
+    """Accepts every email, and keeps the token of a verification link."""
+
+    # By recipient.
+    tokens: ClassVar[dict[str, str]] = {}
 
     def handle(self) -> None:
         self.wfile.write(b"220 ready\r\n")
         for command in self.rfile:
             if command == b"DATA\r\n":
                 self.wfile.write(b"354 continue\r\n")
-                while self.rfile.readline() not in (b".\r\n", b""):
-                    pass
+                message = message_from_bytes(b"".join(itertools.takewhile(b".\r\n".__ne__, self.rfile)), policy=policy.default)
+                if link := re.search(r"/verify-email#token=([\w.]+)", message.get_body(["plain"]).get_content()):
+                    self.tokens[message["To"].addresses[0].addr_spec] = link[1]
             self.wfile.write(b"250 ok\r\n")
 
 
@@ -422,7 +428,7 @@ class Shop:
 
     def disconnect(self, service: str) -> None:
         """Restarts a service without a broker, so that it responds to requests but exchanges no events."""
-        self.stop(service)
+        self.stop(*self.processes.keys() & {service})
         self.start(service, AMQP_URL=f"amqp://127.0.0.1:{self.closed_port.getsockname()[1]}", RUST_LOG="off")
         run(BINARY, "broker", "forget", env=self.environment)
 
@@ -515,12 +521,13 @@ class Shop:
     def wait_until_idle(self):
         tables = ["messaging.messages", "orders.invoices_due", "orders.sale_checks", "orders.customer_changes", "payments.refunds WHERE status = 'pending'"]
         tables += ["orders.orders WHERE status IN ('CART_VALIDATED', 'INVENTORY_RESERVED', 'FAILED', 'CANCELLING')"]
-        tables += ["orders.stock_reports"]
+        tables += ["orders.stock_reports", "orders.stock_moves"]
         tables += [f"{schema}.outbox" for schema in ["catalog", "cart", "orders", "payments"]]
         self.wait_until(f"NOT EXISTS (SELECT FROM {' UNION ALL SELECT FROM '.join(tables)})")
 
 
 ADMIN, ADA, BOB, EVE, GUEST = (f"{name}@example.com" for name in ["admin", "ada", "bob", "eve", "guest"])
+VERA, UMA, GUS, DORA, FAY, FAY_NOW = (f"{name}@example.com" for name in ["vera", "uma", "gus", "dora", "fay", "fay.moved"])
 ADDRESS = {"full_name": "Erika Example", "line1": "1 Example Street", "city": "Example", "postal_code": "12345", "country_code": "DE"}
 ADDRESS_INPUT = {"fullName": "Erika Example", "line1": "1 Example Street", "city": "Example", "postalCode": "12345", "countryCode": "DE"}
 METADATA = {"metadata": [{"key": "note", "value": "Happy birthday"}]}
@@ -597,7 +604,12 @@ def add_accounts(shop):
         users(None, "POST /invitation/accept", {"token": link.split("#")[1], "username": "wes", "password": PASSWORD})
         secret = users(member, "POST /totp/setup", {"password": PASSWORD})["secret"]
         users(member, "POST /totp/confirm", {"code": totp_code(secret)})
+    (fulfilment,) = (role["id"] for role in shop.graphql(ADMIN, "{ staffRoles { id name } }")["staffRoles"] if role["name"] == "Fulfilment")
+    for name, role in [("finn", fulfilment), ("rita", clerk)]:
+        link = users(ADMIN, "POST /staff/invitations", {"email": f"{name}@example.com", "role_id": role})["url"]
+        users(None, "POST /invitation/accept", {"token": link.split("#")[1], "username": name, "password": PASSWORD})
 
+    shop.mutate(ADMIN, "createApiKey", "secret", name="Accounting", permissions=["ORDERS_READ"])
     revoked = users(ADMIN, "POST /api-keys", {"name": "Old", "permissions": ["ORDERS_READ"]})["api_key"]["id"]
     users(ADMIN, f"POST /api-keys/{revoked}/revoke")
     return shop.mutate(ADMIN, "createApiKey", "secret", name="Warehouse", permissions=["CATALOGUE_READ", "CATALOGUE_WRITE"])["secret"]
@@ -780,6 +792,7 @@ def add_theme(shop: Shop) -> None:
     font = admin("uploadFont", "url", contentBase64=FONT)["url"]
     light, dark = ({"background": back, "text": text, "accent": "#558855"} for back, text in [("#fffaf0", "#222222"), ("#111111", "#eeeeee")])
     styles = {"spacing": "AIRY", "header": "CENTERED", "buttons": "PILL", "cards": "FRAMED"}
+    styles |= {"hero": "FULL", "listLayout": "GALLERY", "productLayout": "PORTRAIT"}
     admin("updateShop", theme={"colors": light, "darkColors": dark, "darkMode": True, "headingFontUrl": font, **styles})
     image = admin("uploadPicture", "url", contentBase64=PNG, contentType="image/png")["url"]
     gallery = {"kind": "GALLERY", "images": [{"url": image, "alt": "A tea garden", "caption": "Our garden"}]}
@@ -798,6 +811,7 @@ def add_stock(shop: Shop) -> dict[str, str]:
     bundle = product(name="Tea set", sku="SET", price=euros("4.00"), weightGrams=260)
     admin("setBundle", "product { id }", productId=bundle, components=[{"productId": saucer, "quantity": 2}, {"productId": sieve, "quantity": 1}])
     admin("updateProduct", id=saucer, lowStockThreshold=60)
+    admin("updateProductsBySku", "results { changed }", items=[{"sku": "SIEVE", "cost": euros("0.30"), "barcode": "2000000000015", "originCountry": "DE"}])
 
     main = shop.graphql(ADMIN, "{ locations { id } }")["locations"][0]["id"]
     store, unused = (create("createLocation", "location", name=name) for name in ["Store", "Unused"])
@@ -965,10 +979,74 @@ def reminders(shop: Shop, ids: dict[str, str]) -> Iterator[None]:
         abandon("jon@example.com")
 
 
-def order_product(shop: Shop, product: str, quantity: int = 1, **fields: Any) -> str:
-    """Eve orders one product."""
-    cart = shop.create(EVE, "addToCart", "cart", productId=product, quantity=quantity)
-    return shop.create(EVE, "checkout", "order", cartId=cart, **{"paymentMethod": "pm_card_visa", "shippingAddress": ADDRESS_INPUT, **fields})
+def order_product(shop: Shop, product: str, quantity: int = 1, caller: str = EVE, **fields: Any) -> str:
+    cart = shop.create(caller, "addToCart", "cart", productId=product, quantity=quantity)
+    return shop.create(caller, "checkout", "order", cartId=cart, **{"paymentMethod": "pm_card_visa", "shippingAddress": ADDRESS_INPUT, **fields})
+
+
+def sell_to_people(shop: Shop, product: str) -> list[str]:
+    """Places an order for each way in which a guest, an account and an address can belong together. Each order is
+    delivered, and tagged with its buyer's name."""
+
+    def buy(email: str, **fields: Any) -> str:
+        name = email.partition("@")[0]
+        address = ADDRESS_INPUT | {"fullName": f"{name.title()} Example"}
+        order = shop.settle(order_product(shop, product, caller=email, shippingAddress=address, **fields), name)
+        shop.mutate(ADMIN, "shipOrder", id=order)
+        shop.mutate(ADMIN, "deliverOrder", id=order)
+        return order
+
+    def buy_as_guest(email: str, **fields: Any) -> str:
+        shop.tokens[email] = shop.mutate(None, "continueAsGuest", "token", email=email)["token"]
+        return buy(email, **fields)
+
+    def register(email: str) -> None:
+        shop.tokens[email] = shop.mutate(None, "registerUser", "token", email=email, username=email.partition("@")[0], password=PASSWORD)["token"]
+
+    # Most of these callers cannot log in to retry.
+    with shop.unrecorded():
+        orders = [*map(buy_as_guest, [VERA, UMA, FAY]), buy_as_guest(GUS, newsletterConsent=True)]
+        for email in [VERA, UMA, FAY, DORA]:
+            register(email)
+        for email in [VERA, FAY]:
+            shop.mutate(email, "requestEmailVerification")
+            wait_for("the verification email", functools.partial(MailSink.tokens.get, email))
+            shop.mutate(email, "verifyEmail", token=MailSink.tokens[email])
+            del shop.tokens[email]
+        orders.append(buy(DORA))
+        shop.wait_until_idle()
+        shop.mutate(FAY, "updateProfile", email=FAY_NOW, currentPassword=PASSWORD)
+        shop.rest("users", DORA, "POST /close-account", {"password": PASSWORD})
+    shop.wait_until("bool_and(sent_at IS NOT NULL) FROM users.mails")
+    return orders
+
+
+def hold_cards(shop: Shop, product: str) -> list[str]:
+    """Places orders whose card hold is open, captured, released and lost."""
+    shop.mutate(ADMIN, "updateShop", chargeAtShipping=True)
+    wait_for_settings()
+
+    def ask_provider(name: str, order: str) -> None:
+        """These mutations store no response, so their retries are not recorded."""
+        shop.graphql(ADMIN, f'mutation {{ {name}(input: {{orderId: "{order}"}}) {{ userErrors {{ code }} }} }}')
+
+    def hold(status: str) -> str:
+        order = order_product(shop, product, paymentMethod="hosted")
+        page = lambda: shop.graphql(EVE, f'{{ order(id: "{order}") {{ paymentUrl }} }}')["order"]["paymentUrl"]
+        wait_for("the payment page", page)
+        shop.request("payments", urllib.parse.urlsplit(page()).path, "POST")
+        ask_provider("checkPayment", order)
+        return shop.settle(order, f"hold-{status}")
+
+    orders = _, captured, released, lost = [hold(status) for status in ["open", "captured", "released", "lost"]]
+    ask_provider("capturePayment", captured)
+    shop.mutate(ADMIN, "cancelOrder", id=released, reason="Sold out")
+    # This table is the test provider's own ledger. The shop notices when it tries to capture.
+    shop.sql(f"UPDATE payments.test_provider_charges SET status = 'voided' WHERE order_id = '{lost}'")
+    ask_provider("capturePayment", lost)
+    shop.wait_until(f"hold_lost FROM orders.orders WHERE id = '{lost}'")
+    shop.wait_until("count(*) = 1 FROM payments.test_provider_charges WHERE status = 'held'")
+    return orders
 
 
 @contextlib.contextmanager
@@ -1019,7 +1097,7 @@ def sell_from_stock(shop: Shop, ids: dict[str, str]) -> list[str]:
 def buy_labels(shop: Shop, orders: dict[str, str]) -> None:
     """Buys a label for each order, and gives it the status that is the order's key."""
     with shop.unrecorded():
-        shop.mutate(ADMIN, "buyLabels", orders=[{"orderId": order} for order in orders.values()])
+        shop.mutate(ADMIN, "buyLabels", orders=[{"orderId": order, "serviceId": "parcel"} for order in orders.values()])
         shop.wait_until(f"count(fulfillment_id) = {len(orders)} FROM orders.labels")
         for status, order in orders.items():
             label = shop.sql(f"SELECT id FROM orders.labels WHERE order_id = '{order}'")
@@ -1222,8 +1300,13 @@ def trade(shop):
         labelled = {status: shop.settle(order_product(shop, stock["SAUCER"]), f"label-{status}") for status in ["delivered", "problem", "voided"]}
         after_sale += [*disputed, *labelled.values(), *sell_from_stock(shop, stock)]
         after_sale += sell_in_markets(shop, markets) + sell_with_options(shop, options, labelled)
+        after_sale += sell_to_people(shop, stock["SAUCER"]) + hold_cards(shop, stock["SAUCER"])
     (ada,) = shop.graphql(ADMIN, f'{{ customers(q: "{ADA}") {{ edges {{ node {{ id }} }} }} }}')["customers"]["edges"]
     shop.mutate(ADMIN, "updateCustomer", id=ada["node"]["id"], tags=["vip", "wholesale"])
+    customers = (edge["node"] for edge in shop.graphql(ADMIN, "{ customers(first: 50) { edges { node { id email } } } }")["customers"]["edges"])
+    shop.mutate(ADMIN, "tagCustomers", customerIds=[one["id"] for one in customers if one["email"] in [VERA, GUS]], add=["regular"])
+    shop.wait_until("count(*) = 2 FROM cart.customer_tags WHERE tags = '{regular}'")
+    reported_late = shop.settle(order_product(shop, markets["MUG-BLUE"]), "reported-late")
 
     def cart(lines=None):
         cart_id = None
@@ -1279,14 +1362,20 @@ def trade(shop):
     shop.start("orders")
     cancel(cancelling, "CANCELLING")
     validated = checkout(ADA, carts.pop(), "CART_VALIDATED")
-    # Without orders, a checkout exists only as a queued event.
+    # Without products, a parcel's stock move stays in orders. The later count must stand when the move is reported.
+    shop.stop("products")
+    shop.mutate(ADMIN, "shipOrder", id=reported_late)
     shop.stop("orders")
+    shop.disconnect("products")
+    shop.wait_until("max(made_at) < now() FROM orders.stock_moves")
+    shop.mutate(ADMIN, "countStock", items=[{"productId": markets["MUG-BLUE"], "onHand": 90}])
+    # Without orders, a checkout exists only as a queued event.
     queued = checkout_in_cart(BOB, carts.pop())
     # Without a broker, it stays in the outbox.
     shop.disconnect("cart")
     unsent = checkout_in_cart(ADA, carts.pop())
     shop.stop(*shop.processes)
-    settled = [confirmed, shipped, delivered, cancelled, out_of_stock, *after_sale]
+    settled = [confirmed, shipped, delivered, cancelled, out_of_stock, reported_late, *after_sale]
     return settled, [declined, reserved, stuck, cancelling, validated, queued, unsent]
 
 
@@ -1318,7 +1407,9 @@ HISTORY = (
     f"items {{ download details {{ label text surcharge {MONEY} }} }} "
     f"labels {{ status weightGrams cost {MONEY} needsAttention printable }} fulfillments {{ locationId deliveryStatus }} edits {{ shipping {MONEY} }} "
     f"items {{ finalSale components {{ sku quantity }} }} returns {{ items {{ exchangeName }} }} payments {{ flags disputes {{ status reason amount {MONEY} }} }} "
-    f"current {{ items {{ quantity total {MONEY} }} adjustment {MONEY} total {MONEY} paid {MONEY} refunded {MONEY} due {MONEY} }}"
+    f"current {{ items {{ quantity total {MONEY} }} adjustment {MONEY} total {MONEY} paid {MONEY} refunded {MONEY} due {MONEY} }} "
+    f"amountHeld {MONEY} holdLost payments {{ hold {{ amount {MONEY} expiresAt captureAt }} }} shippedStock {{ productId locationId quantity }} "
+    "newsletterConsentAt"
 )
 USER = "id email username role isGuest createdAt"
 PRODUCT = (
@@ -1337,7 +1428,7 @@ def call(shop: Shop, email: str, query: str) -> dict[str, Any]:
 
 def responses(shop, settled, in_flight):
     queries = [
-        f"{{ users {{ edges {{ node {{ {USER} permissions {METADATA_FIELDS} }} }} }} }}",
+        f"{{ users(first: 50) {{ edges {{ node {{ {USER} emailVerified permissions {METADATA_FIELDS} }} }} }} }}",
         f"{{ products(sort: NAME) {{ edges {{ node {{ {PRODUCT} }} }} }} }}",
         '{ products(filter: {q: "gruner"}) { edges { node { sku } } } }',
         f"{{ destinations {{ countryCode shipping {MONEY} freeFrom {MONEY} taxPercent taxIncluded }} }}",
@@ -1377,13 +1468,14 @@ def responses(shop, settled, in_flight):
         '{ products(filter: {q: "saucer"}) { edges { node { stockMovements { edges { node { locationName change kind reason orderId at } } } } } } }',
         "{ shippingMethods { name locationId postalCodes excludedPostalCodes } fieldDefinitions { key buyerReference leadDays excludedWeekdays } }",
         "{ apps { hidesMethods } draftOrders { edges { node { metadata { key value } } } } }",
+        "{ shop { chargeAtShipping theme { hero listLayout productLayout } } products(sort: NAME) { edges { node { sku barcode shippingWeightGrams } } } }",
         f'{{ salesBreakdown(by: PRODUCT, from: "{day(-2)}", to: "{day(2)}") {{ rows {{ name units netSales {MONEY} }} }} }}',
         "{ reports { checkoutFunnel { checkouts stockReserved paid confirmed shipped delivered } } }",
         *(f'{{ order(id: "{order}") {{ {ORDER} {HISTORY} }} }}' for order in settled),
         *(f'{{ order(id: "{order}") {{ {ORDER} }} }}' for order in in_flight),
     ]
     calls = [(ADMIN, query) for query in queries]
-    calls += [(email, f"{{ me {{ {USER} orders {{ edges {{ node {{ id status }} }} }} }} }}") for email in [ADA, BOB]]
+    calls += [(email, f"{{ me {{ {USER} orders {{ edges {{ node {{ id status }} }} }} }} }}") for email in [ADA, BOB, VERA, UMA, FAY_NOW]]
     calls += [(BOB, f"{{ products(sort: NAME) {{ edges {{ node {{ sku netPrice {MONEY} priceTiers {{ minQuantity price {MONEY} }} }} }} }} }}")]
     calls += [(ADA, "{ myAddresses { isDefault address { line1 } } }")]
     return [call(shop, email, query) for email, query in calls]
@@ -1440,10 +1532,13 @@ def changes(shop: Shop) -> list[dict[str, Any]]:
     change("countStock", items=[{"productId": saucer, "locationId": store, "onHand": 15}])
     change("receiveStock", items=[{"id": expected["id"]}])
     change("createFulfillment", orderId=orders["bundles"]["id"], locationId=store)
-    for status in ["inquiry", "open", "lost"]:
-        made.append(call(shop, ADMIN, f'mutation {{ shipOrder(input: {{id: "{orders["dispute-" + status]["id"]}"}}) {{ userErrors {{ code }} }} }}'))
-        assert made[-1]["data"]["shipOrder"]["userErrors"] == [{"code": "PAYMENT_DISPUTED"}], made[-1]
-    change("shipOrder", id=orders["dispute-won"]["id"])
+    refusals = {f"dispute-{status}": "PAYMENT_DISPUTED" for status in ["inquiry", "open", "lost"]} | {"hold-lost": "PAYMENT_HOLD_LOST"}
+    for tag, code in refusals.items():
+        made.append(call(shop, ADMIN, f'mutation {{ shipOrder(input: {{id: "{orders[tag]["id"]}"}}) {{ userErrors {{ code }} }} }}'))
+        assert made[-1]["data"]["shipOrder"]["userErrors"] == [{"code": code}], made[-1]
+    change("markOrderPaid", orderId=orders["hold-lost"]["id"])
+    for tag in ["dispute-won", "hold-open", "hold-captured"]:
+        change("shipOrder", id=orders[tag]["id"])
     change("dismissLabelProblem", id=orders["label-problem"]["labels"][0]["id"])
     change("approveReturn", id=orders["exchange-requested"]["returns"][0]["id"])
     change("receiveReturn", id=orders["exchange-requested"]["returns"][0]["id"], restock=True)
@@ -1454,7 +1549,7 @@ OUTCOMES = [
     f"{{ giftCards {{ edges {{ node {{ balance {MONEY} }} }} }} draftOrders {{ edges {{ node {{ orderStatus }} }} }} priceLists {{ name priceCount }} }}",
     *(
         f'{{ orders(tag: "{tag}") {{ edges {{ node {{ status paymentStatus fulfillmentStatus edits {{ added {{ quantity }} }} }} }} }} }}'
-        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup", "engraved", "bundles", "dispute-won"]
+        for tag in ["francs", "edited", "exchanged", "partly-paid", "pickup", "engraved", "bundles", "dispute-won", "hold-open", "hold-lost"]
     ),
     f'{{ products(filter: {{q: "saucer"}}) {{ edges {{ node {{ sku {STOCK} }} }} }} orders(view: SHIPPING_PROBLEMS) {{ edges {{ node {{ id }} }} }} }}',
     '{ orders(tag: "download") { edges { node { downloads { name } } } } reviews { edges { node { rating status } } } }',
