@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Times the checkouts of a large shop on release 0.5.0 while a newer build migrates its database.
+"""Times the checkouts of a large shop on release 0.6.0 while a newer build migrates its database.
 
 Usage: large_upgrade.py OLD_BINARY NEW_BINARY NEW_FOLDER [ORDERS]
 

@@ -120,8 +120,8 @@ Progress goes to stderr and the result to stdout. SHOP_LOG=warn shows the servic
 TEXT
 }
 
-# Release 0.5.0.
-last_release=6e88d3eb
+# Release 0.6.0.
+last_release=d724cf54a
 
 # Builds the last release, without its web pages, unless an earlier run did. Keeps only the binary.
 build_last_release() {
