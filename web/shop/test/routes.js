@@ -182,12 +182,21 @@ export const routes = [
     },
   },
   {
-    name: 'account-delete',
+    name: 'account-email',
     prepare: async (page) => {
       await becomeCustomer(page)
       await page.goto('/account')
+      await page.getByLabel('Email').fill('grace@prost.example')
+      await page.getByText('You stay logged in on your other devices.').waitFor()
+    },
+  },
+  {
+    name: 'account-delete',
+    prepare: async (page) => {
+      await buy(page)
+      await page.goto('/account')
       await page.getByRole('button', { name: 'Delete account' }).click()
-      await page.getByRole('dialog').getByLabel('Password').waitFor()
+      await page.getByRole('dialog').getByText('The erasure waits for these orders').waitFor()
     },
   },
   {

@@ -1,21 +1,33 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { computed, reactive } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRoute } from 'vue-router'
 import type { Account } from '@/graphql/session'
 import { generalErrors } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import { KeepAccountMutation } from './documents'
+import { loginFrom } from './loginFrom'
 import { useAccountRules } from './useAccountRules'
 import { useEntry } from './useAdmission'
+import { useConfirmationLink } from './useConfirmationLink'
 
 /** Converts a guest to a full account by adding a password. */
-defineProps<{ user: Account }>()
+const props = defineProps<{ user: Account }>()
 
+const { locale } = useI18n()
+const route = useRoute()
 const { tryWith, pending, errors, fault } = useEntry(KeepAccountMutation)
 const rulesOf = useAccountRules()
 const form = reactive({ password: '' })
-const submit = () => tryWith({ password: form.password })
+// Every guest's order page has this form, so it asks nothing until it is used.
+const { sendsEmail, announce } = useConfirmationLink(() => form.password === '')
+const isTaken = computed(() => errors.value.some(({ field }) => field?.[0] === 'email'))
+
+async function submit() {
+  if (await tryWith({ password: form.password, language: locale.value })) announce(props.user.email)
+}
 
 /** An error about the email address, which has no field here. */
 const isOfNoField = () =>
@@ -45,6 +57,12 @@ const isOfNoField = () =>
       autocomplete="new-password"
     />
     <ActionErrors :errors="isOfNoField()" :fault="fault" domain="account" />
-    <UButton type="submit" size="lg" :loading="pending">{{ $t('account.guest.keep') }}</UButton>
+    <div class="flex flex-wrap gap-3">
+      <UButton type="submit" size="lg" :loading="pending">{{ $t('account.guest.keep') }}</UButton>
+      <UButton v-if="isTaken" :to="loginFrom(route.fullPath)" color="neutral" variant="outline" size="lg">
+        {{ $t('account.login') }}
+      </UButton>
+    </div>
+    <p v-if="sendsEmail && !isTaken" class="text-sm text-muted">{{ $t('account.verify.follows') }}</p>
   </FieldForm>
 </template>

@@ -8,6 +8,7 @@ import TextField from '@/ui/TextField.vue'
 import ClaimOffer from './ClaimOffer.vue'
 import CodeField from './CodeField.vue'
 import { LoginProviderQuery } from './documents'
+import GuestNote from './GuestNote.vue'
 import { useCodeStep } from './useCodeStep'
 import { useLogin, useWayOn } from './useLogin'
 import { useSession } from './useSession'
@@ -27,6 +28,8 @@ const showsForm = computed(() => !isReturning.value || !(fetching.value || offer
 const goOn = useWayOn(() => !showsForm.value)
 const form = reactive({ email: '', password: '' })
 const isToOrder = computed(() => String(route.query.next).startsWith('/checkout'))
+/** A staff account takes nothing over from a guest. */
+const isToConsole = computed(() => String(route.query.next).startsWith('/console'))
 /** The visitor came from an order link in an email, where a guest on another device cannot log in. */
 const isToAnOrder = computed(() => String(route.query.next).startsWith('/orders/'))
 const enter = ({ email, password }: { email: string; password: string }) =>
@@ -38,9 +41,7 @@ const enter = ({ email, password }: { email: string; password: string }) =>
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.login') }}</h1>
       <p v-if="route.query.next === '/verify-email'" class="mt-4 text-muted">{{ $t('account.verify.logIn') }}</p>
-      <p v-else-if="user?.isGuest" class="mt-4 wrap-anywhere text-muted">
-        {{ $t('account.guest.logIn', { email: user.email }) }}
-      </p>
+      <GuestNote v-else-if="user?.isGuest && !isToConsole" />
       <p v-else-if="isToOrder" class="mt-4 text-muted">
         {{ $t('account.toOrder') }}
         <RouterLink :to="{ name: 'checkout' }" class="font-medium text-primary underline underline-offset-4">

@@ -2,16 +2,17 @@
 import { reactive } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
-import { useCartId } from '@/cart/useCartId'
 import { generalErrors } from '@/graphql/errors'
 import ActionErrors from '@/ui/ActionErrors.vue'
 import FieldForm from '@/ui/FieldForm.vue'
 import TextField from '@/ui/TextField.vue'
 import CodeField from './CodeField.vue'
 import { ResetPasswordMutation } from './documents'
+import GuestNote from './GuestNote.vue'
 import { useAccountRules } from './useAccountRules'
 import { useLinkEntry } from './useAdmission'
 import { useCodeStep } from './useCodeStep'
+import { useGuestCartId } from './useGuestCartId'
 
 const { locale } = useI18n()
 const route = useRoute()
@@ -19,7 +20,7 @@ const router = useRouter()
 const { tryWith, pending, errors, fault } = useLinkEntry(ResetPasswordMutation)
 const { needsCode, code, totpCode, shownErrors } = useCodeStep(errors)
 const rulesOf = useAccountRules()
-const cartId = useCartId()
+const findCart = useGuestCartId()
 const form = reactive({ newPassword: '' })
 
 /** In the URL's fragment, which browsers never send. */
@@ -27,7 +28,7 @@ const tokenOf = (hash: string) => new URLSearchParams(hash.slice(1)).get('token'
 
 async function submit() {
   const input = { token: tokenOf(route.hash), newPassword: form.newPassword, language: locale.value }
-  const isDone = await tryWith({ ...input, totpCode: totpCode.value, cartId: cartId.value })
+  const isDone = await tryWith({ ...input, totpCode: totpCode.value, cartId: await findCart() })
   // Replaced, so that the used token leaves the history.
   if (isDone) await router.replace({ name: 'account' })
 }
@@ -38,6 +39,7 @@ async function submit() {
     <div class="max-w-sm">
       <h1 class="text-title font-semibold text-highlighted">{{ $t('account.reset.title') }}</h1>
       <p class="mt-4 text-muted">{{ $t('account.reset.lead') }}</p>
+      <GuestNote />
       <FieldForm
         :state="form"
         domain="account"

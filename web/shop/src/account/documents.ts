@@ -161,6 +161,21 @@ export const DeleteAccountMutation = graphql(`
   }
 `)
 
+export const ErasureDelaysQuery = graphql(`
+  query ErasureDelays {
+    me {
+      id
+      emailVerified
+    }
+    erasureDelays {
+      orderId
+      orderNumber
+      reason
+      until
+    }
+  }
+`)
+
 export const ExportQuery = graphql(`
   query ExportMyData {
     exportMyData

@@ -5,9 +5,13 @@ import { useCartId } from '@/cart/useCartId'
 const HOPELESS = ['CART_NOT_FOUND', 'CART_NOT_ACTIVE', 'CART_ALREADY_ORDERED', 'VALIDATION_FAILED']
 
 /**
- * Forgets the guest cart after a login has handed it over. After a temporary failure, the next refresh tries again. An
- * outage of the cart service arrives as a GraphQL error beside the account, not as a user error.
+ * Whether a login could not take the guest cart, so that the next refresh must try again. An outage of the cart service
+ * arrives as a GraphQL error beside the account, not as a user error.
  */
+export const isCartLeft = (userErrors: readonly UserError[], fault: object | undefined) =>
+  Boolean(fault) || userErrors.some(({ code }) => !HOPELESS.includes(code))
+
+/** Forgets the guest cart after a refresh has handed it over. */
 export function forgetGuestCart(userErrors: readonly UserError[], fault: object | undefined) {
-  if (!fault && userErrors.every(({ code }) => HOPELESS.includes(code))) useCartId().value = null
+  if (!isCartLeft(userErrors, fault)) useCartId().value = null
 }

@@ -1,9 +1,10 @@
 import type { CombinedError, TypedDocumentNode } from '@urql/core'
 import { computed, ref, shallowRef } from 'vue'
+import { useCartId } from '@/cart/useCartId'
 import type { UserError } from '@/graphql/errors'
 import type { Account } from '@/graphql/session'
 import { useAction } from '@/graphql/useAction'
-import { forgetGuestCart } from './handover'
+import { isCartLeft } from './handover'
 import { tellTabs } from './sessionTabs'
 import { useSession } from './useSession'
 
@@ -20,13 +21,13 @@ export function useAdmission() {
   const errors = shallowRef<readonly UserError[]>([])
   const fault = shallowRef<CombinedError>()
 
-  /** A payload with an account logs in despite any errors, which concern only the guest cart, if one was `offered`. */
-  function enter(payload: Entry | undefined, failure: CombinedError | undefined, offered = true): boolean {
+  /** A payload with an account logs in despite any errors, which concern only the offered cart. That is kept for a retry. */
+  function enter(payload: Entry | undefined, failure: CombinedError | undefined, cartId?: string | null): boolean {
     const { user, token, userErrors = [] } = payload ?? {}
     errors.value = user ? [] : userErrors
     fault.value = user ? undefined : failure
     if (!user || !token) return false
-    if (offered) forgetGuestCart(userErrors, failure)
+    if (cartId) useCartId().value = isCartLeft(userErrors, failure) ? cartId : null
     adopt({ user, token })
     tellTabs('login')
     return true
@@ -44,7 +45,7 @@ export function useEntry<Data extends Record<string, Entry>, Input extends objec
 
   async function tryWith(input: Omit<Input, 'idempotencyKey'>): Promise<boolean> {
     await run(input)
-    return enter(payload.value, failure.value, 'cartId' in input)
+    return enter(payload.value, failure.value, (input as { cartId?: string | null }).cartId)
   }
 
   return { tryWith, pending, errors, fault }

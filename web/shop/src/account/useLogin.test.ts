@@ -3,10 +3,11 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { useCartId } from '@/cart/useCartId'
 import { ErrorResponse, onTestPage } from '@/graphql/onTestPage'
+import type { MockRequest } from '@/graphql/onTestPage'
 import { grant, onSession } from '@/graphql/testSession'
 import { useLogin, useWayOn } from './useLogin'
 
-const ADA = { email: 'ada@prost.example', username: 'Ada', password: 'correct-horse' }
+const ADA = { email: 'ada@prost.example', username: 'Ada', password: 'correct-horse', language: 'en' }
 const isTaken = { code: 'EMAIL_ALREADY_EXISTS', field: ['email'], message: 'there is one already' }
 const isGone = { code: 'CART_NOT_FOUND', field: ['cart_id'], message: 'there is no such cart' }
 const refused = { user: null, token: null, userErrors: [isTaken] }
@@ -32,6 +33,29 @@ describe('registration', () => {
     const { register, errors, user } = guest({ registerUser: { ...grant('ada'), userErrors: [isGone] } })
     expect(await register(ADA)).toBe(true)
     expect([user.value?.id, errors.value, useCartId().value]).toEqual(['ada', [], null])
+  })
+})
+
+describe('a guest who has ordered and filled another cart', () => {
+  const isFull = { code: 'CART_FULL', field: null, message: 'too many lines' }
+
+  it.each([
+    ['hands it over', [], null],
+    ['keeps its id if it does not fit', [isFull], 'next-cart'],
+  ])('%s', async (_, userErrors, kept) => {
+    useCartId().value = null
+    const { user, token } = grant('guest')
+    const { session, plugin } = onSession(() => Promise.resolve({ user: { ...user, isGuest: true }, token }))
+    const offered: unknown[] = []
+    function respond({ operationName, variables }: MockRequest) {
+      if (operationName === 'CurrentCart') return { me: { id: 'guest', cart: { id: 'next-cart', status: 'ACTIVE' } } }
+      offered.push(variables.input.cartId)
+      return { loginUser: { ...grant('ada'), userErrors } }
+    }
+    const { used } = onTestPage(useLogin, respond, [plugin])
+    await session.restored
+    expect(await used.logIn(ADA.email, ADA.password)).toBe(true)
+    expect([offered, useCartId().value]).toEqual([['next-cart'], kept])
   })
 })
 

@@ -1,17 +1,17 @@
 import { useMutation } from '@urql/vue'
 import { ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { useCartId } from '@/cart/useCartId'
 import { useAction } from '@/graphql/useAction'
 import { LoginMutation, LogoutMutation, RegisterMutation } from './documents'
 import { tellTabs } from './sessionTabs'
 import { useAdmission } from './useAdmission'
+import { useGuestCartId } from './useGuestCartId'
 import { useSession } from './useSession'
 
 /** Login, registration and logout. A login hands over the guest cart. */
 export function useLogin() {
   const { adopt } = useSession()
-  const cartId = useCartId()
+  const findCart = useGuestCartId()
   const login = useMutation(LoginMutation)
   const registration = useAction(RegisterMutation)
   const exit = useMutation(LogoutMutation)
@@ -20,16 +20,18 @@ export function useLogin() {
 
   async function logIn(email: string, password: string, totpCode?: string): Promise<boolean> {
     pending.value = true
-    const { data, error } = await login.executeMutation({ input: { email, password, totpCode, cartId: cartId.value } })
+    const cartId = await findCart()
+    const { data, error } = await login.executeMutation({ input: { email, password, totpCode, cartId } })
     pending.value = false
-    return enter(data?.loginUser, error)
+    return enter(data?.loginUser, error, cartId)
   }
 
-  async function register(account: { email: string; username: string; password: string }): Promise<boolean> {
+  async function register(account: { email: string; username: string; password: string; language: string }): Promise<boolean> {
     pending.value = true
-    await registration.run({ ...account, cartId: cartId.value })
+    const cartId = await findCart()
+    await registration.run({ ...account, cartId })
     pending.value = false
-    return enter(registration.payload.value, registration.fault.value)
+    return enter(registration.payload.value, registration.fault.value, cartId)
   }
 
   /** Returns false if the request failed, in which case the session still exists. */

@@ -4,9 +4,9 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
 import { urlPrefix } from '@/app/i18n/preferred'
-import { useCartId } from '@/cart/useCartId'
 import { HasPasswordQuery } from '../documents'
 import { useAdmission } from '../useAdmission'
+import { useGuestCartId } from '../useGuestCartId'
 import { useSession } from '../useSession'
 import { BeginProviderLoginMutation, CompleteProviderLoginMutation } from './documents'
 
@@ -28,7 +28,7 @@ export function useProviderLogin(onEntered: () => void) {
   const { isStaff, restored } = useSession()
   const route = useRoute()
   const router = useRouter()
-  const cartId = useCartId()
+  const findCart = useGuestCartId()
   const beginning = useMutation(BeginProviderLoginMutation)
   const completion = useMutation(CompleteProviderLoginMutation)
   const { enter, errors, fault } = useAdmission()
@@ -71,11 +71,12 @@ export function useProviderLogin(onEntered: () => void) {
 
   /** Returns whether the login has succeeded or waits for the password or the second factor. */
   async function complete(totpCode?: string, password?: string): Promise<boolean> {
-    const { data, error } = await completion.executeMutation({ input: { ...response, totpCode, password, cartId: cartId.value } })
+    const cartId = await findCart()
+    const { data, error } = await completion.executeMutation({ input: { ...response, totpCode, password, cartId } })
     const payload = data?.completeProviderLogin
     response.attempt = payload?.attempt ?? response.attempt
     const mayRetry = payload ? payload.userErrors.some(({ code, field }) => /TOTP|^PASSWORD_REQUIRED/.test(code) || field?.at(-1) === 'password') : Boolean(totpCode ?? password)
-    if (!enter(payload, error)) return mayRetry
+    if (!enter(payload, error, cartId)) return mayRetry
     if (isStaff.value) void offerPassword()
     onEntered()
     return true

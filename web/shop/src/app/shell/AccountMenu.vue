@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { RouteLocationRaw } from 'vue-router'
 import { useToast } from '@nuxt/ui/composables/useToast'
 import { useLogin } from '@/account/useLogin'
-import { useSendsEmail } from '@/account/useSendsEmail'
 import { useSession } from '@/account/useSession'
 
 const props = defineProps<{ login: RouteLocationRaw }>()
@@ -14,8 +13,6 @@ const router = useRouter()
 const toast = useToast()
 const { user, isStaff } = useSession()
 const { logOut } = useLogin()
-const isOpen = ref(false)
-const sendsEmail = useSendsEmail(() => !isOpen.value || !user.value?.isGuest)
 
 async function leave() {
   if (await logOut()) await router.push({ name: 'home' })
@@ -29,19 +26,15 @@ const items = computed(() => [
     { label: t('app.menu.account'), icon: 'i-lucide-user-round', to: { name: 'account' } },
     ...(isStaff.value ? [{ label: t('app.menu.console'), icon: 'i-lucide-gauge', to: { name: 'console' } }] : []),
   ],
-  // A guest who logs in gets the orders back by confirming the email address.
-  ...(user.value?.isGuest && sendsEmail.value
-    ? [[{ label: t('app.login'), icon: 'i-lucide-arrow-right', to: props.login }]]
-    : []),
   // A guest who logs out would lose access to the orders. The account page warns of that beside its button.
-  ...(user.value?.isGuest
-    ? []
-    : [[{ label: t('app.menu.logout'), icon: 'i-lucide-log-out', onSelect: () => void leave() }]]),
+  user.value?.isGuest
+    ? [{ label: t('app.login'), icon: 'i-lucide-arrow-right', to: props.login }]
+    : [{ label: t('app.menu.logout'), icon: 'i-lucide-log-out', onSelect: () => void leave() }],
 ])
 </script>
 
 <template>
-  <UDropdownMenu v-model:open="isOpen" :items="items" :content="{ align: 'end' }" :modal="false">
+  <UDropdownMenu :items="items" :content="{ align: 'end' }" :modal="false">
     <UButton color="neutral" variant="ghost" icon="i-lucide-user-round-check" :aria-label="$t('app.account')" />
   </UDropdownMenu>
 </template>

@@ -4,7 +4,7 @@ import { useSendsEmail } from '@/account/useSendsEmail'
 import { useOlderPages } from '../useOlderPages'
 import { GuestOrdersQuery } from './documents'
 
-/** The orders placed as a guest with the visitor's email address, which they see once they have confirmed it. */
+/** The orders placed as a guest with any email address that the visitor has confirmed, also an earlier one. */
 export function useGuestOrders() {
   const after = ref<string | null>(null)
   const sendsEmail = useSendsEmail()

@@ -139,8 +139,6 @@ test('the starter serves the links in account and newsletter emails', async () =
   const { page, leave } = await visitor({ browser: shop.browser, origin: starter }, { fresh: true })
   const email = 'grace@example.com'
   await mutate('registerUser', { email, username: 'grace', password: 'first-long-password' }, '')
-  const grace = await caller(shop, email, 'first-long-password')
-  await grace('mutation { requestEmailVerification(input: {}) { userErrors { code } } }')
   await followEmail(page, email, '/verify-email')
   await submit(page, { Email: email, Password: 'first-long-password' })
   await heading(page, 'Email address confirmed')

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
-import { becomeCustomer, beginAsGuest, enterDetails } from '../../shopper.js'
+import { anyProduct, becomeCustomer, beginAsGuest, enterDetails } from '../../shopper.js'
 import { PHONE, openShop, visitor } from '../support/shop.js'
 
 let shop
@@ -65,8 +65,34 @@ test('a new guest corrects the email after a refusal, learns that it is taken, a
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel(/^Type/).fill(email)
   assert.equal(await dialog.getByLabel('Password').count(), 0, 'a guest has none')
+  await dialog.getByText(/^P-\d+: not completed yet$/).waitFor()
   await dialog.getByRole('button', { name: 'Delete permanently' }).click()
   await page.getByRole('link', { name: 'Log in' }).waitFor()
+  await leave()
+})
+
+test('a guest who registers brings the order and the next cart', async () => {
+  const { page, complaints, leave } = await visitor(shop)
+  const email = await beginAsGuest(page)
+  await enterDetails(page)
+  await order(page)
+  await heading(page, 'Order confirmed')
+  const orderUrl = page.url()
+  const product = await anyProduct(page)
+  await page.goto(`/products/${product.id}`)
+  await page.getByRole('button', { name: 'Add to cart' }).first().click()
+  await page.getByRole('dialog').getByText(product.name).first().waitFor()
+
+  await page.goto('/register?next=/cart')
+  await page.getByText(`with ${email} move to your account`).waitFor()
+  await page.getByLabel('Email').fill(email)
+  await page.getByLabel('Username').fill(randomUUID())
+  await page.getByLabel('Password').fill('correct-horse')
+  await page.getByRole('button', { name: 'Create account' }).click()
+  await page.getByRole('spinbutton', { name: /^Quantity of/ }).waitFor()
+  await page.goto(orderUrl)
+  await page.getByRole('button', { name: 'Edit address' }).waitFor()
+  assert.deepEqual(complaints, [])
   await leave()
 })
 
