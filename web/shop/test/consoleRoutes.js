@@ -48,6 +48,19 @@ const readdresses = withDialog(confirmed, async (page) => {
   await page.getByRole('dialog').getByLabel('City').waitFor()
 })
 
+const ofGuest = opensOrder('/console/orders?q=mistyped@prost.example')
+
+const detaches = withDialog(ofGuest, async (page) => {
+  await page.getByRole('main').getByRole('button', { name: 'More actions' }).first().click()
+  await page.getByRole('menuitem', { name: 'Detach from customer' }).click()
+  await page.getByRole('dialog').getByLabel('Correct email').waitFor()
+})
+
+const shortensRetention = withDialog({ path: '/console/settings/privacy' }, async (page) => {
+  await page.getByLabel('Retention period in days').fill('365')
+  await pressForDialog(page, 'Save')
+})
+
 const packs = {
   ...confirmed,
   prepare: async (page) => {
@@ -134,6 +147,7 @@ const counted = {
 
 const allSelected = { path: '/console/products?q=riesling', prepare: (page) => page.getByLabel('Select all on this page').click() }
 
+const deletedCustomer = { path: '/console/customers?q=deleted@prost.example', prepare: opens(/deleted@prost\.example/, /^(?!Customers?$)/) }
 const someCustomer = { path: '/console/customers', prepare: opens(/demo@prost\.example/, /^(?!Customers?$)/) }
 const stuck = { needs: (page) => page.getByRole('row').nth(1) }
 const unsent = { needs: (page) => page.getByRole('button', { name: 'Resend' }) }
@@ -170,6 +184,7 @@ export const consoleRoutes = [
   { name: 'console-refund-wrong', ...refundsTooMuch },
   { name: 'console-cancel-items', ...cancelsItems },
   { name: 'console-edit-order', ...asks(confirmed, /^Edit$/) },
+  { name: 'console-detach-order', ...detaches, needs: (page) => page.getByRole('link', { name: /^P-\d+$/ }).first() },
   { name: 'console-packing-slip', ...packs },
   { name: 'console-after-sale', ...afterSale },
   { name: 'console-create-return', ...asks(afterSale, 'Return or exchange') },
@@ -256,6 +271,7 @@ export const consoleRoutes = [
   { name: 'console-customers', path: '/console/customers' },
   { name: 'console-customer-new', ...asks({ path: '/console/customers' }, 'Add customer') },
   { name: 'console-customer', ...someCustomer },
+  { name: 'console-customer-deleted', ...deletedCustomer, needs: (page) => page.getByRole('link', { name: /deleted@prost\.example/ }) },
   { name: 'console-drafts', path: '/console/drafts' },
   { name: 'console-api-key-new', ...asks({ path: '/console/api-keys' }, 'Create API key') },
   { name: 'console-app-new', ...asks({ path: '/console/apps' }, 'Add app') },
@@ -270,6 +286,8 @@ export const consoleRoutes = [
   { name: 'console-refunds-due', path: '/console/orders?status=REFUND_DUE' },
   { name: 'console-settings-backups', path: '/console/settings/backups' },
   { name: 'console-settings-login', path: '/console/settings/login' },
+  { name: 'console-settings-privacy', path: '/console/settings/privacy' },
+  { name: 'console-settings-privacy-shorten', ...shortensRetention },
   { name: 'console-status', path: '/console/messages/status' },
   { name: 'console-sagas', path: '/console/messages/sagas' },
   { name: 'console-messages', path: '/console/messages' },

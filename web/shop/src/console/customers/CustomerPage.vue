@@ -18,6 +18,7 @@ import CustomerAddresses from './CustomerAddresses.vue'
 import CustomerDialog from './CustomerDialog.vue'
 import CustomerOrders from './CustomerOrders.vue'
 import CustomerPrivacy from './CustomerPrivacy.vue'
+import ErasureNotice from './ErasureNotice.vue'
 import { lastOrderAt } from './lastOrder'
 import SpentText from './SpentText.vue'
 import { useCustomerWithAccount } from './useCustomers'
@@ -57,6 +58,11 @@ const show = (id: string) =>
   </PageHead>
   <FaultNotice v-if="error" :fault="error" class="mb-8" @retry="refresh" />
   <div v-if="customer" class="space-y-8">
+    <ErasureNotice
+      v-if="customer.erasureRequestedAt"
+      :requested-at="customer.erasureRequestedAt"
+      :delays="customer.erasureDelays"
+    />
     <dl
       class="grid grid-cols-2 gap-4 border-y border-default py-4 md:grid-cols-4 [&_dd]:text-lg [&_dd]:font-semibold [&_dt]:text-sm [&_dt]:text-muted"
     >

@@ -41,6 +41,13 @@ export const CustomerPageFields = graphql(
       savedAddresses {
         ...AddressFields
       }
+      erasureRequestedAt
+      erasureDelays {
+        orderId
+        orderNumber
+        reason
+        until
+      }
     }
   `,
   [AddressFields, CustomerFields],

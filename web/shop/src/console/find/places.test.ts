@@ -33,6 +33,8 @@ it.each([
   ['en', 'reverse charge', 'settings/checkout#business'],
   ['en', 'free shipping', 'destinations'],
   ['en', 'privacy policies', 'pages'],
+  ['en', 'data retention', 'settings/privacy'],
+  ['de', 'Datenschutz', 'settings/privacy'],
   ['en', 'coupon', 'discounts'],
   ['en', 'gift card', 'gift-cards'],
   ['en', 'days to send back', 'settings/returns'],

@@ -10,6 +10,7 @@ export const FIELDS: Record<string, string> = {
   mailServer: 'consoleConnections.fields.host consoleConnections.fields.sender consoleConnections.fields.smtpPassword consoleConnections.EMAIL.test',
   notifications: 'notificationEmails',
   reminders: 'consoleReminders.checkout consoleReminders.delay consoleReminders.stock',
+  privacy: 'consolePrivacy.days',
   capture: 'chargeAtShipping',
   stripe: 'stripeDashboardMethods',
   manual: 'enabled instructions days cashOnDelivery maxTotal payAtPickup',

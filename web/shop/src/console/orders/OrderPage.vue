@@ -16,6 +16,7 @@ import QuietButton from '../parts/buttons/QuietButton.vue'
 import PageHead from '../parts/layout/PageHead.vue'
 import OutcomeTag from '../parts/values/OutcomeTag.vue'
 import OrderReturns from '../returns/OrderReturns.vue'
+import DetachDialog from './DetachDialog.vue'
 import MarkPaid from './MarkPaid.vue'
 import MarkTestDialog from './MarkTestDialog.vue'
 import OrderActions from './OrderActions.vue'
@@ -29,6 +30,7 @@ import PaymentNotice from './PaymentNotice.vue'
 import PaymentStatusTag from './PaymentStatusTag.vue'
 import TestTag from './TestTag.vue'
 import { flagsOf, isShippable, mayBeTrial } from './outcomes'
+import { useGuestBuyer } from './useGuestBuyer'
 import { useOrder } from './useOrders'
 
 const props = defineProps<{ id: string }>()
@@ -37,8 +39,10 @@ const { t } = useI18n()
 const { dateTime } = useFormat()
 const { order, saga, history, status, error, fetching, retry, changed } = useOrder(() => props.id)
 const labelApp = useLabelApp()
+const { guest, refresh: refreshGuest } = useGuestBuyer(() => props.id)
 
 const isMarking = ref(false)
+const isDetaching = ref(false)
 const title = computed(() => t('consoleOrders.title', { id: order.value?.number ?? '' }))
 usePageTitle(() => title.value)
 
@@ -56,6 +60,13 @@ const recipientOf = ({
     :title="title"
     :text="order ? dateTime(order.createdAt) : undefined"
     :up="{ to: { name: 'console-orders' }, text: $t('console.orders') }"
+    :more="[
+      guest && {
+        label: $t('consoleOrders.detach.action'),
+        icon: 'i-lucide-unlink',
+        onSelect: () => (isDetaching = true),
+      },
+    ]"
   >
     <template #beside>
       <PaymentStatusTag
@@ -88,6 +99,14 @@ const recipientOf = ({
       @done="changed"
     />
   </PageHead>
+  <DetachDialog
+    v-if="isDetaching && guest"
+    :order-id="id"
+    :wrong-email="guest.email"
+    @tried="changed"
+    @done="refreshGuest"
+    @close="isDetaching = false"
+  />
 
   <FaultNotice v-if="error" :fault="error" @retry="retry" />
   <div v-else-if="fetching && !order" aria-hidden="true" class="space-y-6">

@@ -353,6 +353,22 @@ export const OrderQuery = graphql(
   [OrderRowFields, OrderBreakdownFields, SagaFields, PaymentFields, AddressFields, AfterSaleFields, ReturnFields, LabelFields],
 )
 
+/** Separate from the order, which is polled, and must load while the users service is down. */
+export const OrderBuyerQuery = graphql(`
+  query OrderBuyer($id: ID!) {
+    order(id: $id) {
+      id
+      customer {
+        id
+        email
+        isGuest
+      }
+    }
+  }
+`)
+
+export const DetachOrderMutation = mutation('detachOrder')
+
 export const CancelOrderMutation = graphql(
   `
     mutation ConsoleCancelOrder($input: CancelOrderInput!) {

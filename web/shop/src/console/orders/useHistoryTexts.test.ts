@@ -19,6 +19,6 @@ it.each([
 
 it('every email to an order’s customer has a name', () => {
   const files = readdirSync(join(import.meta.dirname, '../../../../../services/orders/templates/en'))
-  const templates = files.flatMap((file) => /^(?!_|staff_|newsletter_|checkout_reminder|back_in_stock|stock_confirmation)(\w+)\.en\.txt$/.exec(file)?.[1] ?? [])
+  const templates = files.flatMap((file) => /^(?!_|staff_|account_|newsletter_|checkout_reminder|back_in_stock|stock_confirmation)(\w+)\.en\.txt$/.exec(file)?.[1] ?? [])
   expect(Object.keys(en.consoleOrders.history.emails).sort()).toEqual([...templates, 'other'].sort())
 })

@@ -4,6 +4,7 @@ import { useShop } from '@/shop/useShop'
 import { useSession } from '@/account/useSession'
 import { MAX_REFUNDS_DUE, useRefundsDue } from '../orders/useRefundsDue'
 import { usePolledQuery } from '../parts/data/usePolledQuery'
+import { useProblems } from '../status/useStatus'
 import { OrderTasksQuery, PaymentTasksQuery, ReviewTasksQuery } from './taskDocuments'
 
 const EVERY_MS = 15_000
@@ -24,7 +25,7 @@ export interface Task {
 
 const ordersIn = (query: Record<string, string>) => ({ name: 'console-orders', query })
 
-/** The staff's open work. Shipping problems, returns and reviews are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
+/** The staff's open work. Shipping problems, returns, reviews and an unconfirmed retention period are listed if there are any. Refunds and withdrawals are listed only if the shop can have any, or has some. */
 export function useTasks() {
   const { shop } = useShop()
   const { can } = useSession()
@@ -33,6 +34,7 @@ export function useTasks() {
   const hidesReviews = computed(() => !shop.value.reviews.enabled || !can('CATALOGUE_READ'))
   const productReviews = usePolledQuery({ query: ReviewTasksQuery, variables: {}, pause: hidesReviews }, EVERY_MS)
   const review = usePolledQuery({ query: PaymentTasksQuery, variables: {} }, EVERY_MS)
+  const { problems: shopProblems } = useProblems()
 
   /** Each task opens the order that has waited longest. */
   const paymentTasks = computed(() => {
@@ -69,9 +71,10 @@ export function useTasks() {
       { name: 'returns', count: counts?.openReturnCount, hasFailed, to: { name: 'console-returns' } },
       { name: 'reviews', count: pending?.edges.length, hasMore: pending?.pageInfo.hasNextPage, hasFailed: false, to: '/console/reviews' },
       { name: 'withdrawals', count: counts?.openWithdrawalCount, hasFailed, to: '/console/withdrawals' },
+      { name: 'retention', count: shopProblems.value?.filter(({ kind }) => kind === 'retention_unconfirmed').length, hasFailed: false, to: '/console/settings/privacy' },
     ]
-    const isOffered: Record<string, boolean> = { shippingProblems: false, returns: false, reviews: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
-    const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ') }
+    const isOffered: Record<string, boolean> = { shippingProblems: false, returns: false, reviews: false, retention: false, refunds: shop.value.bankTransfer.enabled, withdrawals: shop.value.withdrawalForm }
+    const isAllowed: Record<string, boolean> = { refunds: can('REFUNDS_READ'), retention: can('SETTINGS_WRITE') }
     return tasks.filter(({ name, count }) => (isAllowed[name] ?? true) && ((isOffered[name] ?? true) || count))
   })
 }

@@ -54,6 +54,12 @@ export const settingsRoutes: RouteRecordRaw[] = [
     meta: { title: 'consoleLogin.title', permission: 'SETTINGS_WRITE', adminOnly: true, help: 'merchants/login' },
   },
   {
+    path: 'settings/privacy',
+    name: 'console-settings-privacy',
+    component: () => import('../privacy/PrivacyPage.vue'),
+    meta: { title: 'consolePrivacy.title', permission: 'SETTINGS_WRITE', help: 'merchants/customers' },
+  },
+  {
     path: 'staff',
     name: 'console-staff',
     component: () => import('../staff/StaffPage.vue'),

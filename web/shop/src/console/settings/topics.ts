@@ -21,6 +21,7 @@ export const GROUPS: Record<string, Topic[]> = {
     { id: 'staff', icon: 'i-lucide-users-round', page: ['staff', 'consoleStaff.title'] },
     { id: 'security', icon: 'i-lucide-shield-check', page: ['security', 'consoleSecurity.title'] },
     { id: 'login', icon: 'i-lucide-log-in', page: ['settings/login', 'consoleLogin.title'] },
+    { id: 'privacy', icon: 'i-lucide-user-round-x', page: ['settings/privacy', 'consolePrivacy.title'] },
   ],
   selling: [
     { id: 'payments', icon: 'i-lucide-credit-card', sections: ['providers', 'capture', 'stripe', 'manual'] },

@@ -23,6 +23,7 @@ const LINKS: Record<string, { text: string; to: RouteLocationRaw }> = {
   emails_failing: setting('email'),
   backups_off: setting('backups'),
   withdrawal_form_off: setting('returns#legal'),
+  retention_unconfirmed: setting('privacy'),
   vat_threshold_near: TAXES,
   vat_threshold_passed: TAXES,
   invoice_rate_missing: { text: 'consoleStatus.links.review', to: { name: 'console-price-lists' } },

@@ -6,13 +6,16 @@ import { consoleRoutes } from '../../consoleRoutes.js'
 import { buy } from '../../shopper.js'
 import { assertRouteAccessible } from '../support/accessible.js'
 import { createProduct, followOrder, replayDeadLetter } from '../support/consoleJourneys.js'
-import { caller, logInAsOperator, placeOrder, poison, stick, unsend } from '../support/operator.js'
+import { askAs, caller, logInAsOperator, placeOrder, poison, stick, unsend } from '../support/operator.js'
 import { navigate } from '../support/settled.js'
 import { IS_EXHAUSTIVE, PHONE, openShop, visitor } from '../support/shop.js'
 
 let shop, order, poisoned
 before(async () => {
   shop = await openShop()
+  await orderAsGuest('mistyped@prost.example')
+  const leaving = await orderAsGuest('deleted@prost.example')
+  await leaving('mutation { deleteAccount(input: {}) { done } }')
   const customer = await caller(shop, 'demo@prost.example', 'demo-password')
   await unsend(shop, await placeOrder(customer))
   await stick(shop, await placeOrder(customer, 'pm_card_chargeDeclined'))
@@ -20,6 +23,14 @@ before(async () => {
   poisoned = await poison(await caller(shop, 'admin@prost.example', 'admin-password'))
 })
 after(() => shop?.close())
+
+/** Returns a function that sends GraphQL requests as that guest. */
+async function orderAsGuest(email) {
+  const { continueAsGuest } = await askAs(shop)(`mutation { continueAsGuest(input: { email: "${email}" }) { token } }`)
+  const guest = askAs(shop, continueAsGuest.token)
+  await placeOrder(guest)
+  return guest
+}
 
 /** Places an order through the storefront, and returns its id and the trace id that the browser sent. */
 async function orderInBrowser() {

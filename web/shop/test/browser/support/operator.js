@@ -31,20 +31,22 @@ export async function visitConsole(shop, path, work, options) {
   assert.deepEqual(complaints, [])
 }
 
+/** Returns a function that sends GraphQL requests with this token, or anonymously. */
+export const askAs = (shop, token) => async (query, variables) => {
+  const response = await fetch(`${shop.origin}/graphql`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json', ...(token && { Authorization: `Bearer ${token}` }) },
+    body: JSON.stringify({ query, variables }),
+  })
+  const { data, errors } = await response.json()
+  if (errors) throw new Error(JSON.stringify(errors))
+  return data
+}
+
 /** Logs in through the API, and returns a function that sends GraphQL requests as that user. */
 export async function caller(shop, email, password) {
-  const ask = async (query, variables, token) => {
-    const response = await fetch(`${shop.origin}/graphql`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json', ...(token && { Authorization: `Bearer ${token}` }) },
-      body: JSON.stringify({ query, variables }),
-    })
-    const { data, errors } = await response.json()
-    if (errors) throw new Error(JSON.stringify(errors))
-    return data
-  }
-  const { loginUser } = await ask(LOGIN, { input: { email, password } })
-  return (query, variables) => ask(query, variables, loginUser.token)
+  const { loginUser } = await askAs(shop)(LOGIN, { input: { email, password } })
+  return askAs(shop, loginUser.token)
 }
 
 const ADDRESS = { fullName: 'Anna Ohm', line1: 'Am Hof 1', city: 'Cologne', postalCode: '50667', countryCode: 'DE' }
