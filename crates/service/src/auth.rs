@@ -19,6 +19,7 @@ use crate::revocations::Revocations;
 use crate::signed_address::{AddressSigner, keyed, sign};
 
 mod hs256;
+mod scopes;
 
 /// The `iss` claim of every token.
 pub const ISSUER: &str = "prost-users-service";
@@ -88,7 +89,7 @@ pub struct Claims {
     pub ver: Option<i64>,
     /// Permissions of a staff member or an API key. Their role is `user`, so a process that does not know this claim
     /// treats them as customers.
-    #[serde(default, skip_serializing_if = "Permissions::is_empty")]
+    #[serde(default, skip_serializing_if = "Permissions::is_empty", with = "scopes")]
     pub scopes: Permissions,
     /// Whether the token stands for an API key. `user_id` and `username` are then the key's id and name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

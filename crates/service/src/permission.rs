@@ -30,7 +30,7 @@ pub enum Permission {
     CatalogueRead,
     /// Change products, categories, images and stock, and run imports.
     CatalogueWrite,
-    /// Read all orders and carts, with their payments, returns and invoices, and the reports.
+    /// Read all orders and carts, with their payments, returns and invoices.
     OrdersRead,
     /// Ship and edit orders, and handle returns. Does not allow refunds or cancellations.
     OrdersWrite,
@@ -54,6 +54,8 @@ pub enum Permission {
     SystemRead,
     /// Replay and discard messages, and manage staff, API keys and webhooks.
     SystemWrite,
+    /// Read and export the reports: sales, visits, the books, tax and margins.
+    ReportsRead,
 }
 
 impl Permission {
@@ -68,7 +70,9 @@ impl Permission {
             DiscountsWrite => Some(DiscountsRead),
             SettingsWrite => Some(SettingsRead),
             SystemWrite => Some(SystemRead),
-            CatalogueRead | OrdersRead | CustomersRead | DiscountsRead | SettingsRead | SystemRead => None,
+            CatalogueRead | OrdersRead | CustomersRead | DiscountsRead | SettingsRead | SystemRead | ReportsRead => {
+                None
+            }
         }
     }
 
@@ -94,7 +98,7 @@ impl std::str::FromStr for Permission {
 /// A set of permissions, stored exactly as granted. In JSON it is a list of names.
 ///
 /// Deserialising skips unknown names, so that the tokens of a later release stay valid. Take input as
-/// `Vec<Permission>`, which rejects them.
+/// `Vec<Permission>`, which rejects them, and never return that type.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Permissions(u32);
 

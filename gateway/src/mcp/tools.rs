@@ -1,7 +1,7 @@
 //! The tools: what a model reads about each, and the query that it runs.
 
 use serde_json::{Value, json};
-use service::Permission::{CatalogueRead, CustomersRead, DiscountsRead, OrdersRead};
+use service::Permission::{CatalogueRead, CustomersRead, DiscountsRead, OrdersRead, ReportsRead};
 use service::{Caller, Permission};
 
 use super::arguments::Kind::{Choice, Count, Cursor, Day, DayEnd, DayStart, Flag, Id, Text};
@@ -70,7 +70,7 @@ pub const TOOLS: &[Tool] = &[
         description: "The orders and revenue of a period, with one entry per currency. Orders count on the day they \
             were confirmed, and refunds on the day they succeeded. Net sales are gross sales minus discounts and \
             refunds. The total adds shipping and tax.",
-        permission: Some(OrdersRead),
+        permission: Some(ReportsRead),
         arguments: &[FROM, TO],
         query: "query McpSalesSummary($from: Date!, $to: Date!) { salesSummary(from: $from, to: $to) {
             orders grossSales { ...Money } discounts { ...Money } refunds { ...Money } netSales { ...Money }
@@ -81,7 +81,7 @@ pub const TOOLS: &[Tool] = &[
         description: "Best sellers: the sales of a period by product or another dimension, with one entry per \
             currency. Rows are sorted by net sales without tax, highest first, days and hours by time. `units` are sold \
             minus refunded units. `others` sums the rows that are not listed.",
-        permission: Some(OrdersRead),
+        permission: Some(ReportsRead),
         arguments: &[
             FROM,
             TO,
@@ -96,7 +96,7 @@ pub const TOOLS: &[Tool] = &[
     Tool {
         name: "get_visits",
         description: "The storefront's visits in a period, their main sources, and the orders per visit.",
-        permission: Some(OrdersRead),
+        permission: Some(ReportsRead),
         arguments: &[FROM, TO],
         query: "query McpVisits($from: Date!, $to: Date!) { visitors(from: $from, to: $to) {
             visits orders conversionRate sources { source medium campaign visits orders } } }",

@@ -23,7 +23,7 @@ use tokio::sync::OwnedSemaphorePermit;
 
 use crate::Gateway;
 use crate::routes::archive::Archive;
-use crate::routes::callers::OrdersReader;
+use crate::routes::callers::ReportsReader;
 
 /// Maximum number of concurrent downloads.
 pub const MAX_DOWNLOADS: usize = 4;
@@ -68,7 +68,7 @@ impl FileKind {
 /// `GET /downloads/books/{file}`.
 pub async fn file(
     State(gateway): State<Arc<Gateway>>,
-    OrdersReader(caller): OrdersReader,
+    ReportsReader(caller): ReportsReader,
     Path(file): Path<String>,
     Query(Selection { from, to, decimal }): Query<Selection>,
 ) -> Result<Response, Error> {

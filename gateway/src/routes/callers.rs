@@ -24,8 +24,13 @@ macro_rules! extractor {
 }
 
 extractor! {
-    /// A caller who may download the books and shipping labels.
-    OrdersReader: orders_client::OrdersClient::EXPORT_ORDERS
+    /// A caller who may download the books.
+    ReportsReader: orders_client::OrdersClient::EXPORT_ORDERS
+}
+
+extractor! {
+    /// A caller who may download shipping labels.
+    OrdersReader: orders_client::OrdersClient::PRINT_LABELS
 }
 
 extractor! {

@@ -8,7 +8,7 @@ use database::migrate::Migration;
 use regex::Regex;
 
 /// Tables that do not grow with orders, customers or products.
-const SMALL: &[&str] = &["categories", "destinations", "setup", "webhooks"];
+const SMALL: &[&str] = &["categories", "destinations", "setup", "staff_roles", "webhooks"];
 
 /// Comments, texts, function bodies and tests for an empty table. A `DO` block runs at once, so it stays.
 static HARMLESS: LazyLock<Regex> =

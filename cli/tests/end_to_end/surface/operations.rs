@@ -160,7 +160,7 @@ pub fn file_rules() -> Vec<Rule> {
         post("gateway", "/mcp", any_staff()).body(json!({"jsonrpc": "2.0", "id": 1, "method": "tools/list"})),
         post("gateway", "/downloads/labels", staff(OrdersRead)).body(json!({"ids": ["$label"]})),
         get("gateway", "/downloads/invoices/{file}", held_or(OrdersRead)).at("/downloads/invoices/$invoice.pdf"),
-        get("gateway", "/downloads/books/{file}", staff(OrdersRead))
+        get("gateway", "/downloads/books/{file}", staff(ReportsRead))
             .at("/downloads/books/orders.csv?from=2026-01-01&to=2026-01-31"),
     ]
 }
@@ -309,7 +309,7 @@ fn products() -> Vec<Rule> {
         get("products", "/products/changes", staff(CatalogueRead)).at("/products/changes?limit=5"),
         get("products", "/products/private-metadata", staff(CatalogueRead))
             .at("/products/private-metadata?ids=$product"),
-        post("products", "/products/headings", staff(OrdersRead)).body(json!({"ids": ["$product"]})),
+        post("products", "/products/headings", staff(ReportsRead)).body(json!({"ids": ["$product"]})),
         post("products", "/products/costs", staff(CatalogueRead)).body(json!({"items": [{"product_id": "$product"}]})),
         post("products", "/products/sku-lookup", PUBLIC).body(json!({"skus": ["$product_sku"]})),
         post("products", "/products/sku-updates", staff(CatalogueWrite))
@@ -596,7 +596,7 @@ get("cart", "/sections", PUBLIC),
         put("cart", "/layout", staff(SettingsWrite)).body(sections.clone()),
         post("cart", "/section-previews", staff(SettingsRead)).body(sections),
         post("analytics", "/visits", ADMIN).body(counts).responds(204),
-        get("analytics", "/visits", staff(OrdersRead)).at("/visits?from=2026-01-01&to=2026-01-31&limit=5"),
+        get("analytics", "/visits", staff(ReportsRead)).at("/visits?from=2026-01-01&to=2026-01-31&limit=5"),
         get("analytics", "/missing-paths", staff(CatalogueRead)),
         // This shop sends no email.
         post("orders", "/contact-messages", PUBLIC)
@@ -635,15 +635,15 @@ fn pages() -> Vec<Rule> {
         post("orders", "/withdrawals", PUBLIC).body(withdrawal).responds(409),
         get("orders", "/withdrawals", staff(OrdersRead)).at("/withdrawals?status=open&limit=5"),
         get("orders", "/withdrawals/open-count", staff(OrdersRead)),
-        get("orders", "/margin-report", staff(OrdersRead)).at("/margin-report?from=2020-01-01&to=2020-12-31"),
-        get("orders", "/sales-breakdown", staff(OrdersRead))
+        get("orders", "/margin-report", staff(ReportsRead)).at("/margin-report?from=2020-01-01&to=2020-12-31"),
+        get("orders", "/sales-breakdown", staff(ReportsRead))
             .at("/sales-breakdown?by=product&from=2026-01-01&to=2026-12-31"),
-        get("orders", "/books/sales", staff(OrdersRead)).at("/books/sales?by=day&from=2026-01-01&to=2026-12-31"),
-        get("orders", "/sales-summary", staff(OrdersRead)).at("/sales-summary?from=2026-01-01&to=2026-12-31"),
-        get("orders", "/books/orders", staff(OrdersRead)).at("/books/orders?from=2026-01-01&to=2026-12-31"),
-        get("orders", "/books/refunds", staff(OrdersRead)).at("/books/refunds?from=2026-01-01&to=2026-12-31"),
-        get("orders", "/books/invoices", staff(OrdersRead)).at("/books/invoices?from=2026-01-01&to=2026-12-31"),
-        get("orders", "/tax-report", staff(OrdersRead)).at("/tax-report?from=2026-01-01&to=2026-12-31"),
+        get("orders", "/books/sales", staff(ReportsRead)).at("/books/sales?by=day&from=2026-01-01&to=2026-12-31"),
+        get("orders", "/sales-summary", staff(ReportsRead)).at("/sales-summary?from=2026-01-01&to=2026-12-31"),
+        get("orders", "/books/orders", staff(ReportsRead)).at("/books/orders?from=2026-01-01&to=2026-12-31"),
+        get("orders", "/books/refunds", staff(ReportsRead)).at("/books/refunds?from=2026-01-01&to=2026-12-31"),
+        get("orders", "/books/invoices", staff(ReportsRead)).at("/books/invoices?from=2026-01-01&to=2026-12-31"),
+        get("orders", "/tax-report", staff(ReportsRead)).at("/tax-report?from=2026-01-01&to=2026-12-31"),
         get("orders", "/invoices", staff(OrdersRead)).at("/invoices?from=2026-01-01&search=P-100001&limit=5"),
         get("orders", "/order-invoices", listed(OrdersRead)).at("/order-invoices?ids=$invoiced"),
         get("orders", "/invoices/{id}/pdf", held_or(OrdersRead)).at("/invoices/$invoice/pdf"),
@@ -861,7 +861,7 @@ fn gift_cards() -> Vec<Rule> {
         get("payments", "/imported-gift-cards/unsent", staff(RefundsRead)),
         post("payments", "/imported-gift-cards/sent", ADMIN).body(json!({"ids": ["$gift_card"]})).responds(204),
         get("payments", "/gift-cards/status", PUBLIC),
-        get("payments", "/gift-cards/report", staff(OrdersRead).or(RefundsRead))
+        get("payments", "/gift-cards/report", staff(ReportsRead).or(RefundsRead))
             .at("/gift-cards/report?from=2026-01-01&to=2026-12-31"),
         post("payments", "/gift-cards/check", PUBLIC).body(json!({"code": "$gift_card_code"})),
         post("payments", "/gift-cards/resolve", SIGNED_IN).body(json!({"gift_card_codes": ["$gift_card_code"]})),
@@ -948,12 +948,12 @@ fn webhooks() -> Vec<Rule> {
 
 fn analytics() -> Vec<Rule> {
     vec![
-        get("analytics", "/reports", staff(OrdersRead)),
+        get("analytics", "/reports", staff(ReportsRead)),
         post("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(202),
         get("analytics", "/admin/reports/rebuild", staff(SystemRead)),
         // No rebuild is running.
         delete("analytics", "/admin/reports/rebuild", staff(SystemWrite)).responds(409),
-        get("analytics", "/reports/{name}", staff(OrdersRead))
+        get("analytics", "/reports/{name}", staff(ReportsRead))
             .at("/reports/sales_per_day?from=2026-01-01&to=2026-01-31&limit=5"),
     ]
 }
@@ -1019,7 +1019,7 @@ fn daily_work() -> Vec<Rule> {
         get("orders", "/imported-orders", staff(OrdersRead)),
         get("orders", "/imported-orders/{id}", staff(OrdersRead)).at("/imported-orders/$imported_order"),
         get("orders", "/imported-orders/own", SIGNED_IN),
-        get("orders", "/imported-orders/report", staff(OrdersRead)),
+        get("orders", "/imported-orders/report", staff(ReportsRead)),
         get("orders", "/orders/summaries", listed(OrdersRead)).at("/orders/summaries?ids=$order"),
         get("orders", "/orders/{id}/history", staff(OrdersRead)).at("/orders/$order/history"),
         post("orders", "/order-tags", staff(OrdersWrite))

@@ -13,7 +13,7 @@ pub struct MarginQueries;
 
 #[Object]
 impl MarginQueries {
-    /// The margin of the orders that were confirmed in a period, with their later edits and refunds (ORDERS_READ). It also
+    /// The margin of the orders that were confirmed in a period, with their later edits and refunds (REPORTS_READ). It also
     /// needs the permission to read the catalogue. Orders are converted to the shop's currency at their own exchange rate;
     /// a currency without one has its own entry.
     #[graphql(complexity = "1000 + child_complexity")]

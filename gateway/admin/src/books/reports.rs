@@ -22,7 +22,7 @@ pub struct ReportQueries;
 
 #[Object]
 impl ReportQueries {
-    /// Reports on carts, orders and revenue (ORDERS_READ). The figures are exact, but updated with a short delay.
+    /// Reports on carts, orders and revenue (REPORTS_READ). The figures are exact, but updated with a short delay.
     fn reports(
         &self,
         ctx: &Context<'_>,

@@ -13,7 +13,7 @@ pub struct BookQueries;
 
 #[Object]
 impl BookQueries {
-    /// The sales of a period, with one entry per currency (ORDERS_READ). Orders count on the day they were confirmed, and
+    /// The sales of a period, with one entry per currency (REPORTS_READ). Orders count on the day they were confirmed, and
     /// refunds on the day they succeeded. An edit or exchange counts by its difference. Sold gift cards do not count.
     #[graphql(complexity = "1000 + child_complexity")]
     async fn sales_summary(
@@ -30,7 +30,7 @@ impl BookQueries {
         scope.clients.orders.sales_summary(&scope.caller, period).await.map_err(fault)
     }
 
-    /// The sales of a period by product, country or another dimension, with one entry per currency (ORDERS_READ). Each
+    /// The sales of a period by product, country or another dimension, with one entry per currency (REPORTS_READ). Each
     /// adds up to `salesSummary`, to the cent.
     #[graphql(complexity = "1000 + child_complexity")]
     async fn sales_breakdown(

@@ -13,7 +13,7 @@ pub struct TaxReportQueries;
 #[Object]
 impl TaxReportQueries {
     /// The tax on the orders that were confirmed in a period, minus the refunds that succeeded in it, by country,
-    /// region and rate (ORDERS_READ).
+    /// region and rate (REPORTS_READ).
     #[graphql(complexity = "1000 + child_complexity")]
     async fn tax_report(
         &self,

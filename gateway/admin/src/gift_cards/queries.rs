@@ -45,7 +45,7 @@ impl GiftCardQueries {
         scope.clients.payments.unsent_gift_cards(&scope.caller).await.map_err(fault)
     }
 
-    /// The movements and the outstanding balance of all gift cards, for each currency (ORDERS_READ or REFUNDS_READ).
+    /// The movements and the outstanding balance of all gift cards, for each currency (REPORTS_READ or REFUNDS_READ).
     #[graphql(complexity = "1000 + child_complexity")]
     async fn gift_card_report(
         &self,

@@ -50,7 +50,7 @@ impl ImportedOrderQueries {
         found(ctx, scope.clients.orders.imported_order(&scope.caller, id.parse().ok()?).await)
     }
 
-    /// The sums of the imported orders, which no other report includes (ORDERS_READ).
+    /// The sums of the imported orders, which no other report includes (REPORTS_READ).
     #[graphql(complexity = "1000 + child_complexity")]
     async fn imported_order_report(
         &self,

@@ -47,7 +47,7 @@ pub struct VisitorQueries;
 
 #[Object]
 impl VisitorQueries {
-    /// Visits to the built-in storefront, their sources and their conversion (ORDERS_READ).
+    /// Visits to the built-in storefront, their sources and their conversion (REPORTS_READ).
     #[graphql(complexity = "1000 + 30 * child_complexity")]
     async fn visitors(
         &self,

@@ -7,16 +7,16 @@ use service::{Caller, Error, Json, Page};
 use crate::AnalyticsClient;
 use crate::types::{Rebuild, Report, ReportInfo, ReportName, ReportQuery};
 
-/// Reports on carts, orders and revenue. Reports need ORDERS_READ, and rebuilds SYSTEM_READ or SYSTEM_WRITE.
+/// Reports on carts, orders and revenue. Reports need REPORTS_READ, and rebuilds SYSTEM_READ or SYSTEM_WRITE.
 #[service::api(client = AnalyticsClient, tag = "analytics")]
 pub trait AnalyticsApi: Send + Sync {
     /// List the available reports ({access}).
-    #[get("/reports", staff(OrdersRead))]
+    #[get("/reports", staff(ReportsRead))]
     async fn reports(&self, caller: &Caller) -> Result<Page<ReportInfo>, Error>;
 
     /// Get a report for a date range ({access}).
     // Errors: 422 if the range ends before it starts or exceeds `crate::MAX_DAYS`.
-    #[get("/reports/{name}", staff(OrdersRead), respond = report)]
+    #[get("/reports/{name}", staff(ReportsRead), respond = report)]
     async fn report(&self, caller: &Caller, name: ReportName, query: ReportQuery) -> Result<Report, Error>;
 
     /// Start rebuilding all reports from the event archive ({access}). Runs in the background; poll for its progress.

@@ -139,7 +139,7 @@ pub trait VisitsApi: Send + Sync {
     async fn count_visits(&self, caller: &Caller, batch: VisitBatch) -> Result<(), Error>;
 
     /// Reports visits by day and source ({access}).
-    #[get("/visits", staff(OrdersRead))]
+    #[get("/visits", staff(ReportsRead))]
     async fn visitor_report(&self, caller: &Caller, query: ReportQuery) -> Result<VisitorReport, Error>;
 
     /// Lists the paths that visitors did not find in the last 90 days ({access}).

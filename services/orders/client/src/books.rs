@@ -124,19 +124,19 @@ pub struct BookPage {
 pub trait BooksApi: Send + Sync {
     /// Summarise the sales of a period, per currency ({access}).
     // Errors: 422 if the period is reversed or is longer than 366 days.
-    #[get("/sales-summary", staff(OrdersRead))]
+    #[get("/sales-summary", staff(ReportsRead))]
     async fn sales_summary(&self, caller: &Caller, period: SalesPeriod) -> Result<Vec<SalesSummary>, Error>;
 
     /// Get a page of the CSV file of a period's orders ({access}).
-    #[get("/books/orders", staff(OrdersRead))]
+    #[get("/books/orders", staff(ReportsRead))]
     async fn export_orders(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
 
     /// Get a page of the CSV file of a period's refunds ({access}).
-    #[get("/books/refunds", staff(OrdersRead))]
+    #[get("/books/refunds", staff(ReportsRead))]
     async fn export_refunds(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
 
     /// Get a page of the CSV file of a period's invoices and credit notes ({access}).
-    #[get("/books/invoices", staff(OrdersRead))]
+    #[get("/books/invoices", staff(ReportsRead))]
     async fn export_invoices(&self, caller: &Caller, query: BookQuery) -> Result<BookPage, Error>;
 
     /// Returns a page of one of the three CSV files.

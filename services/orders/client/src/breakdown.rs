@@ -115,10 +115,10 @@ pub struct SalesRow {
 #[service::api(client = OrdersClient)]
 pub trait BreakdownApi: Send + Sync {
     /// Split the sales of a period by one dimension, per currency ({access}).
-    #[get("/sales-breakdown", staff(OrdersRead))]
+    #[get("/sales-breakdown", staff(ReportsRead))]
     async fn sales_breakdown(&self, caller: &Caller, query: BreakdownQuery) -> Result<Vec<SalesBreakdown>, Error>;
 
     /// Get the CSV file of a sales report, with all its rows in one page ({access}).
-    #[get("/books/sales", staff(OrdersRead))]
+    #[get("/books/sales", staff(ReportsRead))]
     async fn export_sales(&self, caller: &Caller, query: BreakdownFileQuery) -> Result<BookPage, Error>;
 }

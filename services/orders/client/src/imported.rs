@@ -327,6 +327,6 @@ pub trait ImportedApi: Send + Sync {
     async fn own_imported_orders(&self, caller: &Caller, page: PageQuery) -> Result<Page<ImportedOrder>, Error>;
 
     /// Sum the imported orders by month and currency ({access}).
-    #[get("/imported-orders/report", staff(OrdersRead))]
+    #[get("/imported-orders/report", staff(ReportsRead))]
     async fn imported_report(&self, caller: &Caller, period: ImportedPeriod) -> Result<ImportedReport, Error>;
 }

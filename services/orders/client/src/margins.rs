@@ -45,6 +45,6 @@ pub struct Margin {
 #[service::api(client = OrdersClient)]
 pub trait MarginsApi: Send + Sync {
     /// Get the margin of the orders that were confirmed in a period ({access}). Also needs CATALOGUE_READ.
-    #[get("/margin-report", staff(OrdersRead))]
+    #[get("/margin-report", staff(ReportsRead))]
     async fn margin_report(&self, caller: &Caller, period: TaxPeriod) -> Result<Vec<MarginReport>, Error>;
 }

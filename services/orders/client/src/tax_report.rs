@@ -98,7 +98,7 @@ impl TaxReportRow {
 pub trait TaxReportApi: Send + Sync {
     /// Report the tax by country, region and rate ({access}). With `Accept: text/csv`, the response is the CSV file.
     // Errors: 422 if the period is reversed, is longer than 366 days, or has more than 10,000 rows.
-    #[get("/tax-report", staff(OrdersRead), respond = tax_report,
+    #[get("/tax-report", staff(ReportsRead), respond = tax_report,
         responses((status = 200, content((TaxReport = "application/json"), (String = "text/csv")))))]
     async fn tax_report(&self, caller: &Caller, period: TaxPeriod) -> Result<TaxReport, Error>;
 }

@@ -57,7 +57,7 @@ pub trait GiftCardsApi: Send + Sync {
     async fn gift_card_status(&self, caller: &Caller) -> Result<GiftCardStatus, Error>;
 
     /// Get the movements and the outstanding balance of all gift cards, for each currency ({access}).
-    #[get("/gift-cards/report", staff(OrdersRead, RefundsRead))]
+    #[get("/gift-cards/report", staff(ReportsRead, RefundsRead))]
     async fn gift_card_report(&self, caller: &Caller, period: GiftCardPeriod) -> Result<Vec<GiftCardTotals>, Error>;
 
     /// Get the balance of the gift card with this code.

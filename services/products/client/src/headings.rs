@@ -42,6 +42,6 @@ pub struct VariantHeadings {
 #[service::api(client = ProductsClient, tag = "products")]
 pub trait HeadingsApi: Send + Sync {
     /// Returns the product and main category of variants, also of drafts ({access}). Omits deleted products.
-    #[post("/products/headings", staff(OrdersRead), ignores_key, idempotent)]
+    #[post("/products/headings", staff(ReportsRead), ignores_key, idempotent)]
     async fn variant_headings(&self, caller: &Caller, lookup: HeadingLookup) -> Result<Vec<VariantHeadings>, Error>;
 }

@@ -10,12 +10,13 @@ use openapi::{IntoParams, ToSchema};
 use serde::{Deserialize, Serialize};
 use service::api::Incoming;
 use service::client::Request;
-use service::{Caller, Error, Json, Page, PageQuery, Permission};
+use service::{Caller, Error, Json, Page, PageQuery, Permission, Permissions};
 
 use crate::{Secret, UsersClient};
 
 /// A credential with which another system calls the shop. Send its secret as a bearer token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, graphql::SimpleObject)]
+#[graphql(complex)]
 pub struct ApiKey {
     /// The key's id. The audit log names the key as `key:` followed by this id.
     pub id: ApiKeyId,
@@ -24,7 +25,15 @@ pub struct ApiKey {
     /// The first characters of the secret.
     pub prefix: String,
     /// The permissions as granted, without those that they include.
-    pub permissions: Vec<Permission>,
+    #[schema(value_type = Vec<Permission>)]
+    #[graphql(skip)]
+    pub permissions: Permissions,
+    /// The permissions that an upgrade added, so that the key can do what it could before; absent if there are none.
+    // Apart from `permissions`, where a gateway of 0.6.0 refuses a name that it does not know.
+    #[serde(default, skip_serializing_if = "Permissions::is_empty")]
+    #[schema(value_type = Vec<Permission>)]
+    #[graphql(skip)]
+    pub added_permissions: Permissions,
     /// When the key stops working; null if it does not expire.
     pub expires_at: Option<DateTime<Utc>>,
     /// When the key was created.
@@ -37,6 +46,21 @@ pub struct ApiKey {
     pub revoked_at: Option<DateTime<Utc>>,
 }
 
+impl ApiKey {
+    /// Returns the granted and the added permissions.
+    pub fn scopes(&self) -> Permissions {
+        self.permissions.iter().chain(self.added_permissions.iter()).collect()
+    }
+}
+
+#[graphql::ComplexObject]
+impl ApiKey {
+    /// The key's permissions, without those that they include.
+    fn permissions(&self) -> Vec<Permission> {
+        self.scopes().iter().collect()
+    }
+}
+
 /// `POST /api-keys`
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, InputObject)]
 #[serde(deny_unknown_fields)]
@@ -45,7 +69,7 @@ pub struct CreateApiKey {
     #[schema(example = "Warehouse", min_length = 1, max_length = 100)]
     pub name: String,
     /// At least one permission. The caller must have each of them.
-    #[schema(min_items = 1, max_items = 14)]
+    #[schema(min_items = 1, max_items = 15)]
     pub permissions: Vec<Permission>,
     /// When the key stops working. If omitted, it does not expire.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -80,7 +80,7 @@ pub(super) fn claims(key: &ApiKey, now: DateTime<Utc>) -> Result<Claims, Error> 
         exp,
         // Older than any revocation, also one that commits while this token is signed.
         ver: Some(0),
-        scopes: key.permissions.iter().copied().collect(),
+        scopes: key.scopes(),
         api_key: true,
         ..Claims::new(UserId(key.id.uuid()), "", key.name.as_str(), Role::User)
     })
@@ -104,7 +104,10 @@ mod tests {
         };
         assert!(errors(&"ü".repeat(100), 2, Some(now + TimeDelta::seconds(1))).is_empty());
         assert_eq!(errors(" ", 0, Some(now)), ["name too_short", "permissions too_short", "expires_at out_of_range"]);
-        assert_eq!(errors(&"ü".repeat(101), 15, None), ["name too_long", "permissions too_long"]);
+        assert_eq!(
+            errors(&"ü".repeat(101), Permission::ALL.len() + 1, None),
+            ["name too_long", "permissions too_long"]
+        );
         assert_eq!(errors("a\0b", 1, None), ["name invalid"]);
     }
 
@@ -116,7 +119,8 @@ mod tests {
                 id: ApiKeyId::new(),
                 name: "Warehouse".to_owned(),
                 prefix: String::new(),
-                permissions: vec![Permission::OrdersRead],
+                permissions: Permissions::ALL,
+                added_permissions: Permissions::NONE,
                 expires_at: expires_in_ms.map(|ms| now + TimeDelta::milliseconds(ms)),
                 created_at: now,
                 created_by: None,

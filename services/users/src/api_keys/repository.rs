@@ -3,7 +3,7 @@
 use chrono::{DateTime, Utc};
 use database::{Connection, Row, Transaction};
 use domain::{ApiKeyId, UserId};
-use service::{Error, Permissions};
+use service::{Error, Permission, Permissions};
 use users_client::Secret;
 use users_client::api_keys::ApiKey;
 
@@ -12,7 +12,7 @@ use crate::sessions::token_hash;
 
 macro_rules! key_columns {
     () => {
-        "id, name, prefix, permissions, expires_at, created_at, last_used_at, revoked_at,
+        "id, name, prefix, permissions, predates_reports, expires_at, created_at, last_used_at, revoked_at,
         (SELECT username FROM users WHERE users.id = api_keys.created_by AND deleted_at IS NULL) AS creator"
     };
 }
@@ -26,8 +26,9 @@ database::statements! {
     /// When an account's tokens were last revoked.
     TOKENS_REVOKED_AT = "SELECT tokens_revoked_at FROM users WHERE id = $1";
     /// Creates a key.
-    INSERT_API_KEY = concat!("INSERT INTO api_keys (id, name, prefix, secret_hash, permissions, expires_at, created_by)
-        VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING ", key_columns!());
+    INSERT_API_KEY = concat!("INSERT INTO api_keys
+            (id, name, prefix, secret_hash, permissions, expires_at, created_by, predates_reports)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, false) RETURNING ", key_columns!());
     /// Revokes a key, unless it is revoked already.
     REVOKE_API_KEY = concat!("UPDATE api_keys SET revoked_at = clock_timestamp()
         WHERE id = $1 AND revoked_at IS NULL RETURNING ", key_columns!());
@@ -46,11 +47,14 @@ database::statements! {
 }
 
 fn key(row: &Row) -> ApiKey {
+    let permissions = Permissions::from_names(&row.get::<_, Vec<String>>("permissions"));
+    let keeps_reports = row.get::<_, bool>("predates_reports") && permissions.allows(Permission::OrdersRead);
     ApiKey {
         id: row.get("id"),
         name: row.get("name"),
         prefix: row.get("prefix"),
-        permissions: Permissions::from_names(&row.get::<_, Vec<String>>("permissions")).iter().collect(),
+        permissions,
+        added_permissions: keeps_reports.then_some(Permission::ReportsRead).into_iter().collect(),
         expires_at: row.get("expires_at"),
         created_at: row.get("created_at"),
         created_by: row.get("creator"),

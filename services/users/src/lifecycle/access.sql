@@ -9,6 +9,16 @@ INSERT INTO operator_acts (id, acted_at, actor, action, subject_id, reason, outc
 
 -- Roles have no version, so the audit log shows whether they changed. Names are unique, and may have been swapped.
 CREATE TEMP TABLE changed_roles AS SELECT DISTINCT subject_id AS id FROM later_access_log WHERE action LIKE 'staff\_role.%';
+-- A replaced shop of 0.6.0 lacks the migrations that added REPORTS_READ and removed unproven links to Entra.
+DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = 'former_api_keys'::regclass AND attname = 'predates_reports') THEN
+    UPDATE former_roles SET permissions = array_append(permissions, 'REPORTS_READ')
+        WHERE 'ORDERS_READ' = ANY (permissions) AND 'REPORTS_READ' <> ALL (permissions)
+            AND id IN (TABLE changed_roles UNION SELECT id FROM staff_roles WHERE 'REPORTS_READ' = ANY (permissions));
+    UPDATE former_users f SET permissions = r.permissions FROM former_roles r WHERE r.id = f.staff_role_id;
+    DELETE FROM former_identities l USING former_users f
+        WHERE f.id = l.user_id AND f.password_hash = '' AND (f.role = 'admin' OR f.staff_role_id IS NOT NULL)
+            AND l.issuer ~ '^https://([^/]+\.)?(microsoftonline\.(com|us|cn)|chinacloudapi\.cn|windows\.net|ciamlogin\.com)/';
+END IF; END $$;
 SELECT format('The role %s %s', r.name, CASE WHEN f.id IS NULL THEN 'stays deleted' ELSE 'keeps its later permissions' END)
     FROM staff_roles r JOIN changed_roles USING (id) LEFT JOIN former_roles f USING (id)
     WHERE r.permissions IS DISTINCT FROM f.permissions ORDER BY r.name;

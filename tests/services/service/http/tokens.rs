@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::UserId;
 use serde_json::{Value, json};
-use service::{Claims, Role, TokenKeys};
+use service::{Claims, Permission, Role, TokenKeys};
 use testkit::{HmacAlgorithm as Algorithm, signed_token as signed};
 
 use super::support::{PREVIOUS, SECRET, TestResponse, get_with, token};
@@ -114,4 +114,17 @@ fn claims_have_their_documented_names() {
     assert_eq!(names, ["email", "exp", "iat", "iss", "role", "user_id", "username"]);
     assert_eq!((&json["role"], &json["iss"]), (&json!("user"), &json!("prost-users-service")));
     assert_eq!(claims().exp - claims().iat, 24 * 60 * 60);
+}
+
+#[test]
+fn a_token_of_0_6_0_reads_the_reports_with_the_orders() {
+    let keys = TokenKeys::new(SECRET, None).unwrap();
+    let reads_reports = |token: &str| keys.verify(token).unwrap().permissions().allows(Permission::ReportsRead);
+    for (permission, expected) in [(Permission::OrdersWrite, true), (Permission::CatalogueRead, false)] {
+        let mut released = json!(claims());
+        released["scopes"] = json!([permission]);
+        assert_eq!(reads_reports(&signed(Algorithm::HS256, SECRET, &released)), expected);
+        let current = Claims { scopes: [permission].into_iter().collect(), ..claims() };
+        assert!(!reads_reports(keys.sign(&current).unwrap().reveal()));
+    }
 }

@@ -67,6 +67,7 @@ describe('the console', () => {
 
   it.each([
     ['ORDERS_READ', 'console'],
+    ['REPORTS_READ', 'console-reports'],
     ['CATALOGUE_READ', 'console-products'],
     ['CUSTOMERS_READ', 'console-customers'],
     ['DISCOUNTS_READ', 'console-discounts'],

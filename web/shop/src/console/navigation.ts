@@ -18,6 +18,7 @@ export const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
       { name: 'console-abandoned-checkouts', text: 'consoleReminders.title' },
       { name: 'console-returns', text: 'consoleReturns.title' },
       { name: 'console-withdrawals', text: 'consoleWithdrawals.title' },
+      { name: 'console-invoices', text: 'consoleInvoices.title' },
       { name: 'console-imported-orders', text: 'consoleImportedOrders.title' },
     ],
   },
@@ -61,7 +62,6 @@ export const SECTIONS: (NavPage & { icon: string; pages?: NavPage[] })[] = [
     pages: [
       { name: 'console-books', text: 'consoleBooks.title' },
       { name: 'console-tax-report', text: 'consoleReports.tax' },
-      { name: 'console-invoices', text: 'consoleInvoices.title' },
     ],
   },
   { name: 'console-settings', text: 'consoleSettings.title', icon: 'i-lucide-settings' },

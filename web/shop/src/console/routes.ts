@@ -232,19 +232,19 @@ export const consoleRoutes: RouteRecordRaw[] = [
         path: 'reports',
         name: 'console-reports',
         component: () => import('./reports/ReportsPage.vue'),
-        meta: { title: 'consoleReports.title', permission: 'ORDERS_READ', help: 'merchants/reports' },
+        meta: { title: 'consoleReports.title', permission: 'REPORTS_READ', help: 'merchants/reports' },
       },
       {
         path: 'tax-report',
         name: 'console-tax-report',
         component: () => import('./reports/TaxReportPage.vue'),
-        meta: { title: 'consoleReports.tax', permission: 'ORDERS_READ', help: 'merchants/shipping-and-tax#tax-report' },
+        meta: { title: 'consoleReports.tax', permission: 'REPORTS_READ', help: 'merchants/shipping-and-tax#tax-report' },
       },
       {
         path: 'books',
         name: 'console-books',
         component: () => import('./books/BooksPage.vue'),
-        meta: { title: 'consoleBooks.title', permission: 'ORDERS_READ', help: 'merchants/after-sale#books' },
+        meta: { title: 'consoleBooks.title', permission: 'REPORTS_READ', help: 'merchants/after-sale#books' },
       },
       {
         path: 'storefront',

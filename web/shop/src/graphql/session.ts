@@ -1,10 +1,10 @@
 import { computed, readonly, shallowRef } from 'vue'
 import type { InjectionKey, Ref } from 'vue'
 
-/** A part of the shop that has a read and a write permission. */
-export type Area = 'CATALOGUE' | 'ORDERS' | 'REFUNDS' | 'CUSTOMERS' | 'DISCOUNTS' | 'SETTINGS' | 'SYSTEM'
+/** A part of the shop with its own permissions. Reports can only be read. */
+export type Area = 'CATALOGUE' | 'ORDERS' | 'REFUNDS' | 'REPORTS' | 'CUSTOMERS' | 'DISCOUNTS' | 'SETTINGS' | 'SYSTEM'
 
-export type Permission = `${Area}_${'READ' | 'WRITE'}`
+export type Permission = Exclude<`${Area}_${'READ' | 'WRITE'}`, 'REPORTS_WRITE'>
 
 /** The logged-in account. */
 export interface Account {

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { useSession } from '@/account/useSession'
 import { useFormat } from '@/ui/useFormat'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import { pathOf, useBookDownload } from './useBookDownload'
@@ -13,13 +15,15 @@ const FILES = [
   { id: 'pdfs', name: 'invoices', type: 'zip' },
 ] as const
 
+const { can } = useSession()
+const files = computed(() => FILES.filter(({ id }) => id !== 'pdfs' || can('ORDERS_READ')))
 const { number } = useFormat()
 const { start, pending, receivedBytes, failureText } = useBookDownload()
 </script>
 
 <template>
   <ul class="divide-y divide-(--ui-border-muted) border-y border-default text-sm">
-    <li v-for="file in FILES" :key="file.id" class="flex items-center justify-between gap-4 py-3">
+    <li v-for="file in files" :key="file.id" class="flex items-center justify-between gap-4 py-3">
       <div>
         <p class="font-medium text-highlighted">{{ $t(`consoleBooks.files.${file.id}.title`) }}</p>
         <p class="text-muted">{{ $t(`consoleBooks.files.${file.id}.text`) }}</p>

@@ -37,6 +37,6 @@ const { orders: imported } = useImportedOrders(() => ({ first: 1 }))
       <BookDownloads v-bind="dates.period" />
     </section>
     <MarginReport v-if="can('CATALOGUE_READ')" v-bind="dates.period" />
-    <GiftCardReport v-if="can('REFUNDS_READ')" v-bind="dates.period" />
+    <GiftCardReport v-bind="dates.period" />
   </div>
 </template>

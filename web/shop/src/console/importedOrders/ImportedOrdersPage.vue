@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { useSession } from '@/account/useSession'
 import SecondaryButton from '../parts/buttons/SecondaryButton.vue'
 import FilterTabs from '../parts/lists/FilterTabs.vue'
 import PageHead from '../parts/layout/PageHead.vue'
@@ -16,6 +17,7 @@ const PER_PAGE = 25
 const MOVE = { name: 'console-move' }
 
 const { t } = useI18n()
+const { can } = useSession()
 const mayOpen = useMayOpen()
 const { filters, paging, typed } = useFilters('tab', 'q', 'customer')
 const { orders, next, isRefused, error, fetching, refresh } = useImportedOrders(() => {
@@ -41,13 +43,13 @@ const tabs = computed(() => [
     <SecondaryButton v-if="mayOpen(MOVE)" :to="MOVE">{{ $t('consoleMove.title') }}</SecondaryButton>
   </PageHead>
   <FilterTabs
-    v-if="!filters.customer"
+    v-if="!filters.customer && can('REPORTS_READ')"
     :tabs="tabs"
     :current="filters.tab"
     :label="$t('consoleImportedOrders.title')"
     class="mb-4"
   />
-  <ImportedSales v-if="filters.tab === 'sales'" />
+  <ImportedSales v-if="filters.tab === 'sales' && can('REPORTS_READ')" />
   <ListPage v-else :list="{ rows: orders, next, error, fetching, refresh }" :paging="paging">
     <template #above><SearchBox v-model="typed.q" :label="$t('consoleImportedOrders.search')" class="mb-4" /></template>
     <template #table>

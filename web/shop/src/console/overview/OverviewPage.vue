@@ -37,7 +37,7 @@ const { shop } = useShop()
 
 const dates = useDateRange('last30')
 const variables = computed(() => ({ days: daysIn(dates.period), to: dates.period.to }))
-const pause = computed(() => dates.problem !== null)
+const pause = computed(() => dates.problem !== null || !can('REPORTS_READ'))
 const { data, error, isCurrent, refresh } = usePolledQuery({ query: ReportsQuery, variables, pause }, EVERY_MS)
 const reports = computed(() => (isCurrent.value ? data.value?.reports : undefined))
 const failures = computed(() => endings(reports.value?.sagaOutcomes ?? []))
@@ -64,7 +64,7 @@ function showSamples() {
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
     <SampleOrders
       v-if="shop.demo && can('ORDERS_WRITE')"
-      :offered="data !== undefined && latest.rows.length < LATEST"
+      :offered="!latest.fetching && latest.rows.length < LATEST"
       @added="showSamples"
     />
 
@@ -73,13 +73,13 @@ function showSamples() {
       <TaskTiles :key="samplesAdded" />
     </section>
 
-    <section>
+    <section v-if="can('REPORTS_READ')">
       <SectionHead :title="$t('consoleOverview.sales')" />
       <DateRangePicker :dates="dates" compares class="mb-4" />
       <SalesFigures v-if="!dates.problem" :key="`${keyOf(dates)} ${samplesAdded}`" :dates="dates" />
     </section>
 
-    <template v-if="!dates.problem">
+    <template v-if="!pause">
       <VisitorReport :key="`${dates.period.from} ${dates.period.to}`" :period="dates.period" />
       <FaultNotice v-if="error" :fault="error" @retry="refresh" />
       <div v-else class="grid gap-x-10 gap-y-10 lg:grid-cols-2">

@@ -38,7 +38,7 @@ async function open(query: string, setup: () => () => VNode, respond: (variables
     return () => h(Inner)
   })
   const i18n = createI18n({ legacy: false, locale: 'en', messages: { en } as never })
-  const page = mount(Outer, { global: { plugins: [router, i18n, asStaff('ORDERS_READ')], stubs: { Icon: true } } })
+  const page = mount(Outer, { global: { plugins: [router, i18n, asStaff('ORDERS_READ', 'REPORTS_READ')], stubs: { Icon: true } } })
   const texts = (rows: string, cells: string) => page.findAll(rows).map((line) => line.findAll(cells).map((cell) => cell.text()))
   return { page, router, texts }
 }

@@ -11,7 +11,8 @@ import { startProst } from '../support/shop.js'
 
 /** The tools that each permission adds to `get_shop`. */
 const TOOLS = {
-  ORDERS_READ: ['get_sales_summary', 'get_sales_breakdown', 'get_visits', 'find_orders', 'get_order', 'find_returns'],
+  REPORTS_READ: ['get_sales_summary', 'get_sales_breakdown', 'get_visits'],
+  ORDERS_READ: ['find_orders', 'get_order', 'find_returns'],
   CATALOGUE_READ: ['find_products'],
   CUSTOMERS_READ: ['find_customers'],
   DISCOUNTS_READ: ['find_discounts'],

@@ -155,7 +155,7 @@ test('a shopper in Geneva pays the sale price in francs, and gets the email and 
   const pdf = await download(store.getByRole('button', { name: 'Télécharger le PDF' }))
   assert.match(pdf, /\/Lang ?\(fr\)/)
   assert.match(pdf, /Facture/i)
-  await open('Reports', 'Invoices')
+  await open('Orders', 'Invoices')
   const xml = await download(page.getByRole('button', { name: 'Download XML' }))
   for (const part of ['Bouilloire', 'InvoiceCurrencyCode>CHF', 'GrandTotalAmount>49.60', 'TaxCurrencyCode>EUR']) assert.ok(xml.includes(part), part)
   assert.deepEqual(complaints, [])

@@ -2,7 +2,7 @@
 import { useId } from 'vue'
 import { useSession } from '@/account/useSession'
 import type { Area, Permission } from '@/graphql/session'
-import { AREAS, LEVELS, levelOf, withLevel } from './permissions'
+import { AREAS, levelOf, levelsOf, permissionOf, withLevel } from './permissions'
 import type { Level } from './permissions'
 
 /** Chooses no, read or write access per area. Levels that the user does not have cannot be granted. */
@@ -11,7 +11,7 @@ const { can } = useSession()
 const id = useId()
 
 function isOffered(area: Area, level: Level): boolean {
-  if (level !== 'NONE') return can(`${area}_${level}`)
+  if (level !== 'NONE') return can(permissionOf(area, level))
   return area !== 'ORDERS' || levelOf(permissions.value, 'REFUNDS') === 'NONE'
 }
 </script>
@@ -25,7 +25,7 @@ function isOffered(area: Area, level: Level): boolean {
       <p class="text-xs text-muted">{{ $t(`console.permissions.hints.${area}`) }}</p>
       <div class="mt-1 flex flex-wrap gap-x-5">
         <label
-          v-for="level in LEVELS"
+          v-for="level in levelsOf(area)"
           :key="level"
           class="flex items-center gap-2 py-1 text-sm has-disabled:text-muted"
         >

@@ -15,3 +15,9 @@ it('changes one area and keeps the others', () => {
   expect(withLevel(before, 'CATALOGUE', 'READ')).toEqual(['CATALOGUE_READ', 'SYSTEM_READ'])
   expect(withLevel(before, 'SYSTEM', 'NONE')).toEqual(['CATALOGUE_WRITE'])
 })
+
+it('grants the reports apart from the orders', () => {
+  expect(levelOf(['ORDERS_WRITE'], 'REPORTS')).toBe('NONE')
+  expect(withLevel(['ORDERS_WRITE'], 'REPORTS', 'READ')).toEqual(['ORDERS_WRITE', 'REPORTS_READ'])
+  expect(withLevel(['ORDERS_WRITE', 'REPORTS_READ'], 'ORDERS', 'NONE')).toEqual(['REPORTS_READ'])
+})

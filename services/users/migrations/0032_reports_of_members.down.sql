@@ -1,0 +1,1 @@
+-- Members keep the name REPORTS_READ, which 0.6.0 skips.
