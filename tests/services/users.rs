@@ -20,3 +20,4 @@ mod setup;
 mod staff;
 mod support;
 mod totp;
+mod upgrade;

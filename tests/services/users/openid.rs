@@ -163,10 +163,10 @@ async fn a_provider_creates_a_customer_who_can_set_a_password_or_close_the_accou
     users.change_password(&caller, change("", PASSWORD)).await.unwrap();
     let caller = shop.world.caller(&shop.world.login("ada", PASSWORD).await.unwrap().token);
     assert_eq!(code(users.change_password(&caller, change("", "another one")).await).0, 422);
-    assert_eq!(code(users.close_account(&caller, CloseAccount { password: None }).await).0, 422);
+    assert_eq!(code(users.close_account(&caller, CloseAccount { password: None, language: None }).await).0, 422);
 
     let bob = shop.log_in(claims("bob")).await.unwrap();
-    users.close_account(&shop.world.caller(&bob.token), CloseAccount { password: None }).await.unwrap();
+    users.close_account(&shop.world.caller(&bob.token), CloseAccount { password: None, language: None }).await.unwrap();
     assert_eq!(shop.sql("SELECT FROM users.identities WHERE subject = 'bob'").await, 0);
     assert_ne!(shop.log_in(claims("bob")).await.unwrap().user.id, bob.user.id);
 
@@ -262,6 +262,12 @@ async fn an_address_that_the_provider_does_not_vouch_for_needs_the_password_once
     let another = with(with(unflagged("mallory"), "email", json!("eve@example.com")), "xms_edov", json!(false));
     assert_eq!(code(shop.log_in(another.clone()).await), is(409, "provider_link_needs_password"));
     assert!(shop.log_in(with(another, "xms_edov", json!(true))).await.unwrap().user.email_verified);
+
+    // Entra also sends that claim for the guests of its tenant.
+    let of_entra =
+        |acct: u8| json!({"sub": acct.to_string(), "email": "owner@example.com", "xms_edov": true, "acct": acct});
+    shop.log_in(of_entra(0)).await.unwrap();
+    with_password(of_entra(1)).await;
 
     // As Prost 0.5.0 linked them. An account without a password has no other way in.
     shop.log_in(unflagged("zoe")).await.unwrap();

@@ -14,6 +14,8 @@ const MAX_SUBJECT_BYTES: usize = 255;
 const MAX_KEYS: usize = 20;
 /// Google's tokens may name this issuer without the scheme.
 const GOOGLE: &str = "https://accounts.google.com";
+/// Parts of the issuers of Microsoft's tenants that anybody can join: that of personal accounts, and External ID's.
+const OPEN_TENANTS: [&str; 2] = ["/9188040d-6c67-4c5b-b112-36a304b66dad/", ".ciamlogin.com/"];
 
 /// The values that a token must have.
 pub(super) struct Expected<'a> {
@@ -111,8 +113,15 @@ pub(super) fn person(issuer: &str, claims: &Value, profile: &Value) -> Result<Pe
     let email = email.ok_or_else(|| unverified("the provider has sent no valid email address"))?;
     let is_gmail = ["@gmail.com", "@googlemail.com"].iter().any(|domain| email.to_lowercase().ends_with(domain));
     let assurance = match flag(&profile["email_verified"]) {
-        // Microsoft Entra sends this instead, if the address is in one of its tenant's verified domains.
-        _ if flag(&claims["xms_edov"]) == Some(true) => Assurance::Authoritative,
+        // Microsoft Entra sends this instead: for its tenant's verified domains, but also for personal accounts,
+        // one-time passcodes and the domains of other tenants.
+        _ if flag(&claims["xms_edov"]) == Some(true) => {
+            if is_tenant_member(issuer, claims) {
+                Assurance::Authoritative
+            } else {
+                Assurance::Verified
+            }
+        }
         Some(false) => return Err(unverified("the provider has not verified the email address")),
         None => Assurance::None,
         Some(true) if claims["hd"].is_string() || issuer == GOOGLE && is_gmail => Assurance::Authoritative,
@@ -121,6 +130,14 @@ pub(super) fn person(issuer: &str, claims: &Value, profile: &Value) -> Result<Pe
         Some(true) => Assurance::Verified,
     };
     Ok(Person { issuer: issuer.to_owned(), subject: subject.to_owned(), email, assurance })
+}
+
+/// Whether an Entra tenant manages the user's account itself. `acct` is 0 for a member and 1 for a guest, and `idp`
+/// names the provider of a member from outside.
+fn is_tenant_member(issuer: &str, claims: &Value) -> bool {
+    (claims["acct"] == 0 || claims["acct"] == "0")
+        && (claims["idp"].is_null() || claims["idp"] == issuer)
+        && !OPEN_TENANTS.iter().any(|part| issuer.contains(part))
 }
 
 /// Some providers send a flag as a string or a number.
@@ -181,10 +198,24 @@ mod tests {
         assert_eq!(assurance(other, "ada@gmail.com", verified), Assurance::Verified);
         let of_workspace = serde_json::json!({"email_verified": true, "hd": "shop.example"});
         assert_eq!(assurance(GOOGLE, "info@shop.example", of_workspace), Assurance::Authoritative);
-        assert_eq!(
-            assurance(other, "info@shop.example", serde_json::json!({"xms_edov": "1"})),
-            Assurance::Authoritative
-        );
-        assert_eq!(assurance(other, "info@shop.example", serde_json::json!({"xms_edov": false})), Assurance::None);
+    }
+
+    #[test]
+    fn entra_vouches_only_for_the_members_of_its_tenant() {
+        let own = "https://login.microsoftonline.com/tenant/v2.0";
+        let personal = "https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0";
+        for (issuer, mut claims, expected) in [
+            (own, json!({"xms_edov": true, "acct": 0}), Assurance::Authoritative),
+            (own, json!({"xms_edov": "1", "acct": "0", "idp": own}), Assurance::Authoritative),
+            (own, json!({"xms_edov": false, "acct": 0}), Assurance::None),
+            (own, json!({"xms_edov": true}), Assurance::Verified),
+            (own, json!({"xms_edov": true, "acct": 1}), Assurance::Verified),
+            (own, json!({"xms_edov": true, "acct": 0, "idp": "live.com"}), Assurance::Verified),
+            (personal, json!({"xms_edov": true, "acct": 0}), Assurance::Verified),
+            ("https://tenant.ciamlogin.com/tenant/v2.0", json!({"xms_edov": true, "acct": 0}), Assurance::Verified),
+        ] {
+            (claims["sub"], claims["email"]) = ("1".into(), "info@shop.example".into());
+            assert_eq!(person(issuer, &claims, &claims).unwrap().assurance, expected, "{issuer} {claims}");
+        }
     }
 }
