@@ -1,5 +1,6 @@
 //! Integration tests of the products service on a real database: stored data, events and responses.
 
+mod audit;
 mod caching;
 mod catalogue;
 mod category_pages;

@@ -14,7 +14,7 @@ use uuid::Uuid;
 
 use crate::cached::{CATALOGUE, CATEGORIES, STOCK, product_tag};
 use crate::catalogue::editor::Editor;
-pub use crate::catalogue::editor::{use_categories, writing_actor};
+pub use crate::catalogue::editor::{operator_of, use_categories, writing_actor};
 pub use crate::catalogue::redirects::broken_urls;
 pub use crate::catalogue::redirects::model::{NewRedirect, lookup_key};
 pub use crate::catalogue::redirects::repository::lock as lock_redirects;
@@ -112,14 +112,16 @@ impl Products {
         Editor::of_service(self.cached.backend.clone()).write(tx, variants).await
     }
 
-    /// Deletes variants of a locked group, with their events and cache invalidation.
+    /// Deletes variants of a locked group, with their events, audit entries and cache invalidation.
     pub async fn delete_variants(
         &self,
         tx: &Transaction,
         group: domain::ProductGroupId,
         ids: &[ProductId],
+        actor: &str,
     ) -> Result<(), Error> {
-        Editor::of_service(self.cached.backend.clone()).delete_variants(tx, group, ids).await.map(drop)
+        let editor = Editor::of_service(self.cached.backend.clone()).audited_as(operator_of(actor));
+        editor.delete_variants(tx, group, ids).await.map(drop)
     }
 
     /// Changes a category. Errors: 409 if a sibling has the name, 422 if the tree does not allow the move.

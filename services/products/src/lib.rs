@@ -237,6 +237,7 @@ pub fn background(service: Arc<Products>, jobs: Jobs) -> BoxFuture<'static, ()> 
             jobs.every(prune_interval, "weigh bundles").run(|| service.queue_unweighed_bundles()),
             jobs.every(prune_interval, "prune images").run(|| service.prune_pictures()),
             jobs.every(prune_interval, "prune the price history").run(|| service.prune_price_history()),
+            jobs.every(prune_interval, "prune the audit of prices").run(|| service.prune_price_audit()),
             jobs.every(sweep_interval, "prune price indexes").run(|| service.prune_price_indexes()),
             jobs.every(prune_interval, "prune file uploads").interruptible().run(|| service.prune_file_uploads()),
             jobs.every(sweep_interval, "store missed searches").run(|| service.store_missed_searches()),

@@ -9,6 +9,7 @@ pub fn statements() -> Vec<(&'static str, &'static str)> {
         stock::bundles::repository::ALL,
         catalogue::repository::products::ALL,
         catalogue::repository::categories::ALL,
+        prices::audit::repository::ALL,
         prices::costs::repository::ALL,
         catalogue::repository::headings::ALL,
         media::files::repository::ALL,

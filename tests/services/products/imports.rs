@@ -198,6 +198,16 @@ async fn importing_twice_changes_nothing() {
 }
 
 #[tokio::test]
+async fn an_import_audits_every_changed_price_in_few_entries() {
+    let importer = Importer::new().await;
+    importer.import(&list(130)).await.has([130, 0, 0, 0]);
+    importer.import(&list(130).replace("Mug,5,", "Mug,6,")).await.has([0, 130, 0, 0]);
+    let entries = importer.shop.take_audit().await;
+    assert_eq!(Vec::from_iter(entries.iter().map(|entry| entry.lines().count())), [100, 30]);
+    assert!(entries.concat().contains("Mug (A-129): 5.00 EUR → 6.00 EUR"));
+}
+
+#[tokio::test]
 async fn a_preview_changes_nothing_and_names_new_categories() {
     let importer = Importer::new().await;
     let id = importer.upload(include_str!("imports/new-category.csv")).await;

@@ -97,7 +97,7 @@ pub async fn delete_variants(
     all: &[(ProductGroupId, ProductId)],
 ) -> Result<(), Error> {
     for (group, id) in all {
-        context.products.delete_variants(tx, *group, &[*id]).await?;
+        context.products.delete_variants(tx, *group, &[*id], &context.author.actor).await?;
         sources::forget(tx, &[*id]).await?;
     }
     Ok(())

@@ -64,7 +64,7 @@ pub async fn write(tx: &Transaction, plan: &Plan, author: &Author) -> Result<Vec
     let updated = if plan.changed_variants.is_empty() {
         Vec::new()
     } else {
-        importing::update_variants(tx, &plan.changed_variants).await?
+        importing::update_variants(tx, &importing::operator_of(&author.actor), &plan.changed_variants).await?
     };
     if !plan.new_variants.is_empty() {
         importing::insert_variants(tx, &plan.new_variants).await?;

@@ -7,6 +7,7 @@ use std::mem::take;
 use std::sync::Arc;
 
 use cache::{Backend, Tag};
+use database::audit::Operator;
 use database::{Transaction, outbox};
 use domain::{CategoryId, CorrelationId, Metadata, MetadataChange, ProductGroupId, ProductId, UpdateMetadata};
 use events::{Draft, ProductUpdated};
@@ -21,7 +22,7 @@ use crate::catalogue::model::variants::{Description, Group, Visibility, check_sa
 use crate::catalogue::repository::{batch, categories, groups, metadata, products};
 use crate::media::images::model::{no_upload, uploads};
 use crate::media::images::repository as pictures;
-use crate::prices::costs;
+use crate::prices::{audit, costs};
 use crate::stock::counts::{self, Stockroom};
 use crate::stock::reservations::repository as reservations;
 use crate::stock::{bundles, incoming};
@@ -30,6 +31,7 @@ use crate::{Products, SERVICE};
 /// Writes on behalf of one request, with its events and cache invalidation.
 pub struct Editor {
     actor: String,
+    operator: Operator,
     correlation_id: CorrelationId,
     cache: Backend,
     shop: Arc<Shop>,
@@ -40,6 +42,7 @@ impl Editor {
     pub fn new(service: &Products, caller: &Caller) -> Result<Editor, Error> {
         Ok(Editor {
             actor: writing_actor(caller)?,
+            operator: caller.operator()?,
             correlation_id: caller.correlation_id,
             cache: service.cached.backend.clone(),
             shop: service.config.shop.get(),
@@ -48,12 +51,24 @@ impl Editor {
 
     /// An editor for changes that the service makes by itself.
     pub fn of_service(cache: Backend) -> Editor {
-        Editor { actor: SERVICE.to_owned(), correlation_id: CorrelationId::new(), shop: Arc::default(), cache }
+        let operator = Operator { actor: format!("service:{SERVICE}"), reason: None };
+        Editor {
+            actor: SERVICE.to_owned(),
+            operator,
+            correlation_id: CorrelationId::new(),
+            shop: Arc::default(),
+            cache,
+        }
     }
 
     /// An editor for changes that the service makes for this actor.
     pub fn of_actor(cache: Backend, actor: &str) -> Editor {
         Editor { actor: actor.to_owned(), ..Editor::of_service(cache) }
+    }
+
+    /// Names this operator in the audit log.
+    pub fn audited_as(self, operator: Operator) -> Editor {
+        Editor { operator, ..self }
     }
 
     /// Returns the actor for the stock history.
@@ -231,6 +246,7 @@ impl Editor {
             return Err(bundles::in_bundle(used, "be deleted"));
         }
         groups::delete_if_empty(tx, group).await?;
+        audit::record_deletions(tx, &self.operator, &deleted).await?;
         self.invalidate(tx, ids.iter().copied()).await;
         let draft = |product| self.draft(&ProductUpdated { deleted: true, ..entry::updated_event(product) }, product);
         outbox::record(tx, &deleted.iter().map(draft).collect::<Vec<_>>()).await?;
@@ -261,7 +277,7 @@ impl Editor {
         tags.extend((!edited.is_empty()).then_some(CATALOGUE));
         tags.extend((!restocked.is_empty()).then_some([STOCK, AVAILABILITY]).into_iter().flatten());
         tx.keep_until_end(self.cache.changing(tags).await);
-        let written = if edited.is_empty() { Vec::new() } else { batch::update(tx, edited).await? };
+        let written = if edited.is_empty() { Vec::new() } else { batch::update(tx, &self.operator, edited).await? };
         bundles::follow(tx, &self.cache, &Vec::from_iter(edited.iter().chain(restocked).map(|it| it.id))).await?;
         Ok(outbox::record(tx, &entry::updated_events(&written, restocked, self.correlation_id)).await?)
     }
@@ -301,6 +317,12 @@ impl Editor {
 /// such as `key:<id>`.
 pub fn writing_actor(caller: &Caller) -> Result<String, Error> {
     Ok(caller.actor()?.trim_start_matches("user:").to_owned())
+}
+
+/// Returns the operator of the audit log for a [`writing_actor`].
+pub fn operator_of(actor: &str) -> Operator {
+    let actor = if uuid::Uuid::try_parse(actor).is_ok() { format!("user:{actor}") } else { actor.to_owned() };
+    Operator { actor, reason: None }
 }
 
 async fn find(tx: &Transaction, id: ProductId) -> Result<Product, Error> {

@@ -1,5 +1,6 @@
 //! Inserts and updates of products: any number in one statement.
 
+use database::audit::Operator;
 use database::{Row, Transaction};
 use domain::{CategoryId, ProductGroupId, ProductId, PurchaseRules};
 use json::Json;
@@ -10,6 +11,7 @@ use uuid::Uuid;
 
 use super::{product, product_columns};
 use crate::catalogue::model::entry;
+use crate::prices::audit;
 
 database::statements! {
     /// New products. The rows travel as JSON, because `unnest` cannot carry array columns.
@@ -120,11 +122,13 @@ pub async fn insert(tx: &Transaction, products: &[Product]) -> Result<(), Error>
     conflicts(tx.query(INSERT, &[&rows]).await).map(drop)
 }
 
-/// Writes locked products, except their stock, and returns them with their new versions in no particular order.
+/// Writes locked products, except their stock, and audits their changed prices. Returns them with their new versions in
+/// no particular order.
 ///
 /// Errors: as [`insert`], and 409 `insufficient_stock` if a product with backordered units becomes tracked.
-pub async fn update(tx: &Transaction, products: &[Product]) -> Result<Vec<Product>, Error> {
+pub async fn update(tx: &Transaction, operator: &Operator, products: &[Product]) -> Result<Vec<Product>, Error> {
     products.iter().try_for_each(entry::check_surcharges)?;
+    audit::record_edits(tx, operator, products).await?;
     let rows = Json(products.iter().map(columns).collect::<Vec<_>>());
     let ids: Vec<ProductId> = products.iter().map(|product| product.id).collect();
     conflicts(tx.query(UPDATE, &[&rows, &ids]).await)?.iter().map(product).collect()

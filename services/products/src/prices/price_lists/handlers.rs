@@ -23,6 +23,7 @@ use super::{history, terms};
 use crate::Products;
 use crate::cached::CATALOGUE;
 use crate::catalogue::repository::categories;
+use crate::prices::audit;
 
 pub(super) const CREATE: Action = Action::named("price_list.create");
 pub(super) const UPDATE: Action = Action::named("price_list.update");
@@ -42,7 +43,7 @@ impl PriceListsApi for Products {
         if let Some(nth) = input.prices.iter().position(|price| price.amount.is_none()) {
             return Err(Error::invalid(format!("prices[{nth}].amount"), "required", "is required"));
         }
-        let (id, shop) = (PriceListId::new(), self.config.shop.get().currency);
+        let (id, shop, operator) = (PriceListId::new(), self.config.shop.get().currency, caller.operator()?);
         let operation = Operation::new(ProductsClient::CREATE_PRICE_LIST, caller, None, &input)?;
         self.change_prices(caller, operation, CREATE, id.0, move |tx| {
             Box::pin(async move {
@@ -52,7 +53,7 @@ impl PriceListsApi for Products {
                         format!("a shop has at most {MAX_PRICE_LISTS} price lists; delete one that has ended");
                     return Err(Error::invalid("name", "too_many", message));
                 }
-                save(tx, id, None, &input, shop, revision).await
+                save(tx, &operator, id, None, &input, shop, revision).await
             })
         })
         .await
@@ -65,13 +66,13 @@ impl PriceListsApi for Products {
         input: PriceListFields,
     ) -> Result<PriceList, Error> {
         validate(&input)?;
-        let shop = self.config.shop.get().currency;
+        let (shop, operator) = (self.config.shop.get().currency, caller.operator()?);
         let operation = Operation::new(ProductsClient::UPDATE_PRICE_LIST, caller, None, &(id, &input))?;
         self.change_prices(caller, operation, UPDATE, id.0, move |tx| {
             Box::pin(async move {
                 let revision = lists::next_revision(tx).await?;
                 let old = lists::terms(tx, id).await?;
-                save(tx, id, Some(&old), &input, shop, revision).await
+                save(tx, &operator, id, Some(&old), &input, shop, revision).await
             })
         })
         .await
@@ -82,9 +83,9 @@ impl PriceListsApi for Products {
         self.change_prices(caller, operation, DELETE, id.0, move |tx| {
             Box::pin(async move {
                 let revision = lists::next_revision(tx).await?;
-                let name = lists::terms(tx, id).await?.name;
+                let old = lists::terms(tx, id).await?;
                 lists::delete(tx, id, revision).await?;
-                Ok(((), name))
+                Ok(((), describe(&old.name, Some(&old), None)))
             })
         })
         .await
@@ -99,7 +100,8 @@ impl PriceListsApi for Products {
     async fn import_prices(&self, caller: &Caller, id: PriceListId, file: Bytes) -> Result<PriceImport, Error> {
         let operation = Operation::new(ProductsClient::IMPORT_PRICES, caller, None, &(id, &file[..]))?;
         let file = tokio::task::spawn_blocking(move || PriceFile::read(&file)).await.map_err(Error::internal)??;
-        self.change_prices(caller, operation, UPDATE, id.0, move |tx| Box::pin(import(tx, id, file))).await
+        let operator = caller.operator()?;
+        self.change_prices(caller, operation, UPDATE, id.0, move |tx| Box::pin(import(tx, operator, id, file))).await
     }
 
     async fn export_prices(&self, _: &Caller, id: PriceListId, query: &PriceExportQuery) -> Result<PriceExport, Error> {
@@ -162,6 +164,7 @@ impl Products {
 
 async fn save(
     tx: &Transaction,
+    operator: &Operator,
     id: PriceListId,
     old: Option<&PriceListTerms>,
     input: &PriceListFields,
@@ -180,17 +183,38 @@ async fn save(
         return Err(Error::invalid(format!("prices[{nth}].product_id"), "not_found", "product not found"));
     }
     lists::save(tx, id, &terms, revision).await?;
-    prices::set(tx, id, &input.prices, revision).await?;
-    Ok((lists::get(tx, id).await?, terms.name))
+    prices::set(tx, operator, id, &terms, &input.prices, revision).await?;
+    Ok((lists::get(tx, id).await?, describe(&terms.name, old, Some(&terms))))
 }
 
-async fn import(tx: &Transaction, id: PriceListId, file: PriceFile) -> Result<(PriceImport, String), Error> {
+/// Returns the text of a list's audit entry: its name, and a line for each changed term that decides a price.
+fn describe(name: &str, old: Option<&PriceListTerms>, new: Option<&PriceListTerms>) -> String {
+    let line = |label: &str, term: fn(&PriceListTerms) -> Option<String>| {
+        audit::change(old.and_then(term), new.and_then(term)).map(|change| format!("\n{label}: {change}"))
+    };
+    let lines = [
+        line("Percentage off", |terms| terms.percent_off.map(|percent| format!("{percent} %"))),
+        line("Exchange rate", |terms| terms.exchange_rate.map(|rate| rate.to_string())),
+        line("Rounding", |terms| terms.round_to.map(|step| step.to_string())),
+        line("Price ending", |terms| terms.price_ending.map(|ending| ending.to_string())),
+        line("Start", |terms| terms.starts_at.map(|at| at.to_string())),
+        line("End", |terms| terms.ends_at.map(|at| at.to_string())),
+    ];
+    std::iter::once(name.to_owned()).chain(lines.into_iter().flatten()).collect()
+}
+
+async fn import(
+    tx: &Transaction,
+    operator: Operator,
+    id: PriceListId,
+    file: PriceFile,
+) -> Result<(PriceImport, String), Error> {
     let revision = lists::next_revision(tx).await?;
     let terms = lists::terms(tx, id).await?;
     let variants = prices::find_skus(tx, &file.skus()).await?;
     let changes = file.changes(&variants, terms.currency_code)?;
     lists::save(tx, id, &terms, revision).await?;
-    let (changed, removed) = prices::set(tx, id, &changes, revision).await?;
+    let (changed, removed) = prices::set(tx, &operator, id, &terms, &changes, revision).await?;
     let unchanged = changes.len() as i64 - changed - removed;
     let reason = format!("{}: imported {changed} prices and removed {removed}", terms.name);
     Ok((PriceImport { changed, removed, unchanged, warnings: file.warnings }, reason))

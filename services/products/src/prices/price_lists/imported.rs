@@ -1,13 +1,14 @@
 //! Changes to price lists in the transaction of an import, which has validated them.
 
 use database::Transaction;
-use database::audit::{Operator, Subject};
+use database::audit::Subject;
 use domain::PriceListId;
 use products_client::price_lists::{PriceChange, PriceListTerms};
 use service::Error;
 
 use super::handlers::{CREATE, DELETE, UPDATE};
 use super::repository::{lists, prices};
+use crate::catalogue::editor::operator_of;
 
 /// A change to one list.
 #[derive(Debug)]
@@ -26,14 +27,14 @@ pub struct ListChange {
 pub async fn apply(tx: &Transaction, change: &ListChange, actor: &str) -> Result<bool, Error> {
     let (id, revision) = (change.id, lists::next_revision(tx).await?);
     lists::save(tx, id, &change.terms, revision).await?;
-    let (set, _) = prices::set(tx, id, &change.prices, revision).await?;
+    let operator = operator_of(actor);
+    let (set, _) = prices::set(tx, &operator, id, &change.terms, &change.prices, revision).await?;
     let is_empty = set == 0 && lists::get(tx, id).await?.price_count == 0;
     let mut action = if change.is_new { CREATE } else { UPDATE };
     if is_empty {
         lists::delete(tx, id, revision).await?;
         action = DELETE;
     }
-    let operator = Operator { actor: actor.to_owned(), reason: Some(format!("{}: imported", change.terms.name)) };
-    operator.record(tx, action, Subject::new(id.0)).await?;
+    operator.because(format!("{}: imported", change.terms.name)).record(tx, action, Subject::new(id.0)).await?;
     Ok(is_empty)
 }

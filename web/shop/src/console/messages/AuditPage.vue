@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import ActDetails from '../parts/audit/ActDetails.vue'
 import ActorName from '../parts/audit/ActorName.vue'
 import ListPage from '../parts/lists/ListPage.vue'
 import CopyId from '../parts/values/CopyId.vue'
@@ -12,6 +13,8 @@ import { useAuditLog } from './useMessages'
 import type { OperatorAct } from './useMessages'
 
 const PER_PAGE = 50
+/** The subject of an entry that is not about one record. */
+const NIL_ID = '00000000-0000-0000-0000-000000000000'
 
 const { t } = useI18n()
 const { nameOf, remarkOf } = useActTexts()
@@ -48,14 +51,14 @@ const columns = computed(() => [
       <span v-if="remarkOf(row.outcome)" class="ml-2 text-warning">{{ remarkOf(row.outcome) }}</span>
       <!-- On a phone, the right-hand columns move below. -->
       <p class="text-xs text-muted sm:hidden">{{ row.queue ?? row.service }}</p>
-      <p v-if="row.reason" class="mt-0.5 whitespace-normal text-toned sm:hidden">{{ row.reason }}</p>
+      <ActDetails v-if="row.reason" :text="row.reason" class="mt-0.5 text-toned sm:hidden" />
     </template>
     <template #about="{ row }">
-      <CopyId :id="row.subjectId" :label="$t('consoleMessages.audit.about')" />
+      <CopyId v-if="row.subjectId !== NIL_ID" :id="row.subjectId" :label="$t('consoleMessages.audit.about')" />
       <p class="text-xs text-muted">{{ row.queue ?? row.service }}</p>
     </template>
     <template #why="{ row }">
-      <span class="whitespace-normal">{{ row.reason ?? '–' }}</span>
+      <ActDetails :text="row.reason ?? '–'" />
     </template>
     <template #who="{ row }">
       <ActorName :actor="row.actor" />

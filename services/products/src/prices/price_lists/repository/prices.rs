@@ -1,13 +1,15 @@
 //! SQL for the fixed prices of a list.
 
+use database::audit::Operator;
 use database::{Connection, Row, Transaction};
 use domain::{Currency, Money, PriceListId, ProductId};
-use products_client::price_lists::{ListPrice, PriceChange};
+use products_client::price_lists::{ListPrice, PriceChange, PriceListTerms};
 use rust_decimal::Decimal;
 use service::{Error, Page, PageQuery};
 use uuid::Uuid;
 
 use super::lists::Revision;
+use crate::prices::audit::{self, Line};
 use crate::prices::price_lists::file::ExportRow;
 
 database::statements! {
@@ -37,7 +39,8 @@ database::statements! {
             INSERT INTO list_prices (product_id, list_id, amount, since)
             SELECT product_id, $1, amount, $4 FROM change WHERE amount IS NOT NULL ORDER BY product_id
             ON CONFLICT (product_id, list_id) DO UPDATE SET amount = excluded.amount, since = excluded.since)
-        SELECT count(amount), count(*) - count(amount) FROM change";
+        SELECT p.name, p.sku, old_amount, amount
+        FROM change CROSS JOIN LATERAL (SELECT name, sku FROM products WHERE id = product_id OFFSET 0) p";
     LIST_PRICES = "SELECT p.id, p.sku, p.name, p.price, p.currency, amount
         FROM list_prices,
             LATERAL (SELECT * FROM products WHERE id = product_id AND num_nulls(deleted_at) = 1 OFFSET 0) p
@@ -58,17 +61,36 @@ pub async fn find_skus(db: &Connection, skus: &[&str]) -> Result<Vec<Option<Prod
     Ok(db.query(PRODUCTS_OF_SKUS, &[&skus]).await?.iter().map(|row| row.get(0)).collect())
 }
 
-/// Applies changes to distinct variants, and keeps the replaced prices. Returns the numbers of set and removed prices.
+/// Applies and audits changes to distinct variants, and keeps the replaced prices. Returns the numbers of set and
+/// removed prices.
 pub async fn set(
     tx: &Transaction,
+    operator: &Operator,
     list: PriceListId,
+    terms: &PriceListTerms,
     changes: &[PriceChange],
     revision: Revision,
 ) -> Result<(i64, i64), Error> {
     let (ids, amounts): (Vec<_>, Vec<_>) =
         changes.iter().map(|change| (change.product_id, change.amount.map(|amount| amount.0))).unzip();
-    let row = tx.query_one(SET_LIST_PRICES, &[&list, &ids, &amounts, &revision.at]).await?;
-    Ok((row.get(0), row.get(1)))
+    let (mut lines, mut set, mut removed) = (Vec::new(), 0, 0);
+    for row in tx.query(SET_LIST_PRICES, &[&list, &ids, &amounts, &revision.at]).await? {
+        let money = |column: &str| {
+            let amount: Option<Decimal> = row.get(column);
+            amount.map(|amount| Money::from_decimal(amount, terms.currency_code)).transpose().map_err(Error::internal)
+        };
+        let (old, new) = (money("old_amount")?, money("amount")?);
+        if new.is_some() {
+            set += 1;
+        } else {
+            removed += 1;
+        }
+        let (name, sku): (&str, &str) = (row.get("name"), row.get("sku"));
+        let line = |change| Line { subject: list.0, text: format!("{}, {name} ({sku}): {change}", terms.name) };
+        lines.extend(audit::change(old, new).map(line));
+    }
+    audit::record(tx, operator, audit::LIST_PRICE, lines).await?;
+    Ok((set, removed))
 }
 
 pub async fn page(
