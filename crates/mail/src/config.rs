@@ -43,8 +43,7 @@ impl MailConfig {
         // Read even without `SMTP_URL`, so that they are not reported as misspelt.
         let (from, shop_url) = (from(env), shop_url(env));
         let Some(url) = url else { return Ok(None) };
-        let expected =
-            "smtps://user:password@mail.example.org, or smtp://user:password@mail.example.org:587?tls=required";
+        let expected = "smtps://user:password@mail.example.org, or smtp://user:password@mail.example.org:587";
         let mut server = server(&url).map_err(|why| ConfigError::secret("SMTP_URL", format!("{expected} ({why})")))?;
         let (from, shop_url) = (from?, shop_url?);
         if server.hello.is_empty() {
@@ -87,21 +86,45 @@ impl MailConfig {
     }
 }
 
-/// Parses `SMTP_URL`. Its path, if any, is the name for `EHLO`. The error quotes nothing from the URL.
+/// Parses `SMTP_URL`. Its path, if any, is the name for `EHLO`. The error quotes at most a parameter's name.
 fn server(url: &str) -> Result<Server, String> {
     let url = Url::parse(url).map_err(|error| error.to_string())?;
     let host = url.host_str().ok_or("the host is missing")?.trim_matches(['[', ']']).to_owned();
-    let parameters = || TlsParameters::new(host.clone()).map_err(|error| error.to_string());
-    let mode = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, mode)| mode);
-    let (tls, port) = match (url.scheme(), mode.as_deref()) {
-        ("smtps", _) => (Tls::Wrapper(parameters()?), SUBMISSIONS_PORT),
-        ("smtp", Some("required")) => (Tls::Required(parameters()?), SUBMISSION_PORT),
-        ("smtp", Some("opportunistic")) => (Tls::Opportunistic(parameters()?), SUBMISSION_PORT),
-        ("smtp", None) => (Tls::None, SMTP_PORT),
-        _ => return Err("unknown scheme or value of tls".to_owned()),
+    // What looks like parameters is then the end of a password.
+    if url.query().into_iter().chain(url.fragment()).any(|rest| rest.contains('@')) {
+        return Err("percent-encode the special characters of the login".to_owned());
+    }
+    let (mut mode, mut rate) = (None, None);
+    for (name, value) in url.query_pairs() {
+        let parameter = match &*name {
+            "tls" => &mut mode,
+            "rate" => &mut rate,
+            _ => return Err(format!("unknown parameter {name:?}; the parameters are tls and rate")),
+        };
+        if parameter.replace(value).is_some() {
+            return Err(format!("the parameter {name:?} is repeated"));
+        }
+    }
+    let verified = || TlsParameters::new(host.clone()).map_err(|error| error.to_string());
+    // Optional TLS accepts any certificate (RFC 7435): an attacker who can present one can also hide the offer of
+    // STARTTLS, and the certificate of a local relay is usually self-signed.
+    let optional = || {
+        let parameters = TlsParameters::builder(host.clone()).dangerous_accept_invalid_certs(true).build();
+        parameters.map(Tls::Opportunistic).map_err(|error| error.to_string())
     };
-    let rate = match url.query_pairs().find(|(name, _)| name == "rate") {
-        Some((_, rate)) => Some(rate.parse().map_err(|_| "rate must be a whole number of emails per second, from 1")?),
+    let (tls, port) = match (url.scheme(), mode.as_deref()) {
+        ("smtps", None | Some("required")) => (Tls::Wrapper(verified()?), SUBMISSIONS_PORT),
+        ("smtps", Some(_)) => return Err("smtps always uses TLS, so remove the parameter tls".to_owned()),
+        ("smtp", Some("required")) => (Tls::Required(verified()?), SUBMISSION_PORT),
+        ("smtp", Some("opportunistic")) => (optional()?, SUBMISSION_PORT),
+        ("smtp", Some("none")) => (Tls::None, SMTP_PORT),
+        ("smtp", Some(_)) => return Err("tls must be required, opportunistic or none".to_owned()),
+        ("smtp", None) if url.password().is_some() => (Tls::Required(verified()?), SMTP_PORT),
+        ("smtp", None) => (optional()?, SMTP_PORT),
+        _ => return Err("the scheme must be smtp or smtps".to_owned()),
+    };
+    let rate = match rate {
+        Some(rate) => Some(rate.parse().map_err(|_| "rate must be a whole number of emails per second, from 1")?),
         None if host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback()) => None,
         None => NonZeroU32::new(DEFAULT_RATE),
     };
@@ -251,10 +274,27 @@ mod tests {
             (server.port, format!("{:?}", server.tls), server.credentials)
         };
         let login = Some(Credentials::new("me@shop.test".to_owned(), "a/b".to_owned()));
-        assert_eq!(parts("smtp://me%40shop.test:a%2Fb@mail.test"), (25, "None".to_owned(), login));
+        assert_eq!(parts("smtp://me%40shop.test:a%2Fb@mail.test"), (25, "Required".to_owned(), login.clone()));
+        assert_eq!(parts("smtp://me%40shop.test:a%2Fb@mail.test?tls=none"), (25, "None".to_owned(), login));
+        assert_eq!(parts("smtp://mail.test"), (25, "Opportunistic".to_owned(), None));
         assert_eq!(parts("smtp://mail.test?tls=required"), (587, "Required".to_owned(), None));
         assert_eq!(parts("smtps://mail.test"), (465, "Wrapper".to_owned(), None));
         assert_eq!(server("smtp://mail.test:2525/out.shop.test").unwrap().hello, "out.shop.test");
+    }
+
+    #[test]
+    fn a_wrong_parameter_is_named_and_the_password_is_not() {
+        for (url, expected) in [
+            ("smtp://me:hidden@mail.test?tsl=required", r#"unknown parameter "tsl""#),
+            ("smtp://mail.test?password=hidden", r#"unknown parameter "password""#),
+            ("smtp://mail.test?tls=none&tls=required", r#""tls" is repeated"#),
+            ("smtp://mail.test?tls=true", "tls must be"),
+            ("smtps://mail.test?tls=none", "remove the parameter tls"),
+            ("smtp://me:12?hidden@mail.test", "percent-encode"),
+        ] {
+            let error = server(url).err().expect(url);
+            assert!(error.contains(expected) && !error.contains("hidden"), "{error}");
+        }
     }
 
     #[test]

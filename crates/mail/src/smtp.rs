@@ -27,6 +27,9 @@ const DIRECT_TIMEOUT: Duration = Duration::from_secs(20);
 /// Timeout for `QUIT`, on which nothing depends.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
+const NO_STARTTLS: &str = "the mail server does not offer STARTTLS, so Prost does not log in or send. Use a port \
+    with encryption, or allow clear text with tls=none in SMTP_URL";
+
 /// A mail server and the login for it.
 pub(crate) struct Server {
     pub host: String,
@@ -50,6 +53,7 @@ impl Session {
         let connect = AsyncSmtpConnection::connect_tokio1(address, Some(CONNECT_TIMEOUT), hello, wrapper, None);
         let mut connection = run(Step::Login, COMMAND_TIMEOUT, connect).await?;
         let upgrade = match &server.tls {
+            Tls::Required(_) if !connection.can_starttls() => return Err(Fault::of(Step::Login, None, NO_STARTTLS)),
             Tls::Required(tls) => Some(tls),
             Tls::Opportunistic(tls) if connection.can_starttls() => Some(tls),
             _ => None,

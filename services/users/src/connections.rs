@@ -79,7 +79,7 @@ impl Console {
 
     /// Parses settings. Every use of them passes the check of `CONSOLE_CONNECTIONS` here.
     async fn parse(&self, variables: &Variables) -> Result<MailConfig, Error> {
-        let (env, templates) = (variables.under(&self.environment), self.templates.clone());
+        let (env, templates) = (model::for_mailer(variables).under(&self.environment), self.templates.clone());
         // It reads certificates, and renders every template once.
         let parsed = tokio::task::spawn_blocking(move || MailConfig::from_env(&env, &templates));
         let config = parsed

@@ -19,7 +19,7 @@ const DIALOGUE: [(&str, &str); 6] = [
 
 async fn listen() -> (TcpListener, String) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("smtp://me:secret@{}", listener.local_addr().unwrap());
+    let url = format!("smtp://me:secret@{}?tls=opportunistic", listener.local_addr().unwrap());
     (listener, url)
 }
 
@@ -55,6 +55,32 @@ impl Service {
     async fn due(&self) -> i64 {
         let sql = "SELECT count(*) FROM mails WHERE sent_at IS NULL AND next_attempt_at <= now()";
         self.db().await.query_one(sql, &[]).await.unwrap().get(0)
+    }
+}
+
+#[tokio::test]
+async fn starttls_is_used_if_offered_and_a_login_in_clear_only_if_asked_for() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let (offered, plain) = ("250-mail.test\r\n250-STARTTLS\r\n250 AUTH PLAIN", DIALOGUE[0].1);
+    for (login, query, features, expected) in [
+        ("me:secret@", "", offered, Some("STARTTLS")),
+        ("", "", offered, Some("STARTTLS")),
+        ("me:secret@", "?tls=opportunistic", offered, Some("STARTTLS")),
+        ("me:secret@", "", plain, None),
+        ("", "", plain, Some("MAIL")),
+        ("me:secret@", "?tls=none", offered, Some("AUTH")),
+    ] {
+        let url = format!("smtp://{login}{}{query}", listener.local_addr().unwrap());
+        let server = async {
+            let (mut peer, mut line) = (accept_until(&listener, "EHLO").await, String::new());
+            reply(&mut peer, features).await;
+            peer.read_line(&mut line).await.unwrap();
+            line
+        };
+        let config = config(&url);
+        let (line, checked) = tokio::join!(server, config.check_sender(ADA));
+        assert_eq!(line.split_whitespace().next(), expected, "{url}");
+        assert_eq!(checked.unwrap_err().contains("tls=none"), expected.is_none(), "{url}");
     }
 }
 

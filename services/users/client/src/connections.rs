@@ -107,7 +107,7 @@ pub enum MailSecurity {
     Tls,
     /// STARTTLS, by default on port 587.
     Starttls,
-    /// None, by default on port 25. A login is then allowed only for a server on the same machine.
+    /// STARTTLS only if the server offers it, by default on port 25. A login is then allowed only for a server on the same machine.
     None,
 }
 
@@ -124,7 +124,7 @@ pub struct ConnectEmail {
     /// The mail server's port. The default depends on `security`.
     #[schema(minimum = 1, maximum = 65535)]
     pub port: Option<i32>,
-    /// The encryption. Without any, a login is allowed only for a server on the same machine.
+    /// The encryption. If it is optional, a login is allowed only for a server on the same machine.
     pub security: MailSecurity,
     /// The user name at the mail server.
     #[schema(max_length = 500)]

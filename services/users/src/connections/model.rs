@@ -2,7 +2,7 @@
 
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Error;
-use url::Host;
+use url::{Host, Url};
 use users_client::connections::{ConnectEmail, MailSecurity, Variables, checked, is_loopback};
 
 pub(super) const SMTP_URL: &str = "SMTP_URL";
@@ -15,6 +15,20 @@ pub(super) fn variables(input: &ConnectEmail, environment: &Variables) -> Result
     variables.set(MAIL_FROM, Some(checked("sender", input.sender.trim())?));
     variables.set_shop_url(environment, input.shop_url.as_deref())?;
     Ok(variables)
+}
+
+/// Returns saved variables as the mailer must read them. A saved login without `tls` is the form's choice of optional
+/// encryption, whereas in `SMTP_URL` it requires STARTTLS.
+pub(super) fn for_mailer(saved: &Variables) -> Variables {
+    let mut variables = saved.clone();
+    if let Some(url) = saved.get(SMTP_URL).and_then(|url| Url::parse(url).ok())
+        && (url.scheme(), url.query()) == ("smtp", None)
+        && url.host_str().is_some_and(is_loopback)
+    {
+        let port = if url.port().is_some() { "" } else { ":25" };
+        variables.set(SMTP_URL, Some(&format!("{url}{port}?tls=opportunistic")));
+    }
+    variables
 }
 
 fn smtp_url(input: &ConnectEmail) -> Result<String, Error> {
@@ -69,6 +83,21 @@ mod tests {
     fn any_login_survives_the_url() {
         let url = "smtp://a%40b:%20%2541%2F%3F%23@mail.example.com:2525?tls=required";
         assert_eq!(form("port", json!(2525)).unwrap().get(SMTP_URL), Some(url));
+    }
+
+    #[test]
+    fn a_saved_login_goes_without_tls_only_to_this_machine() {
+        for (saved, added) in [
+            ("smtp://a:b@localhost", ":25?tls=opportunistic"),
+            ("smtp://a:b@[::1]:1025", "?tls=opportunistic"),
+            ("smtp://a:b@localhost?tls=required", ""),
+            ("smtps://a:b@localhost", ""),
+            ("smtp://a:b@mail.example.com", ""),
+        ] {
+            let mut variables = Variables::default();
+            variables.set(SMTP_URL, Some(saved));
+            assert_eq!(for_mailer(&variables).get(SMTP_URL), Some(format!("{saved}{added}").as_str()));
+        }
     }
 
     #[test]
