@@ -392,6 +392,8 @@ services:
       ORDERS_URL: *orders-url
       PAYMENTS_URL: *payments-url
       ANALYTICS_URL: http://analytics:8086
+      # Must match `ports`: while only the host can connect, its X-Forwarded-For is trusted.
+      CONTAINER_PUBLISHED_AT: ${PUBLISH:-127.0.0.1:8080}
       ALERT_URL:
       # The start of canonical URLs, and of the links in the sitemap and the product feed.
       SHOP_URL:

@@ -25,7 +25,7 @@ use std::time::Duration;
 use admin_api::problems::ShopHealth;
 use axum::Router;
 use axum::http::header::{CONTENT_TYPE, HeaderValue};
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{from_fn_with_state, map_request_with_state};
 use axum::routing::{get, post};
 pub use gateway_admin::settings::demo::poison_over;
 pub use gateway_core::clients::{Clients, Operated};
@@ -171,5 +171,6 @@ pub fn router(gateway: Arc<Gateway>) -> Router {
         .merge(routes::router())
         .with_state(gateway.clone())
         .merge(gateway_site::router(storefront::site(gateway.clone())))
-        .layer(from_fn_with_state(gateway, accept_keys))
+        .layer(from_fn_with_state(gateway.clone(), accept_keys))
+        .layer(map_request_with_state(gateway, routes::health::observe_proxy))
 }

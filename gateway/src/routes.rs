@@ -5,7 +5,7 @@ pub mod books;
 mod callers;
 mod file_uploads;
 pub mod files;
-mod health;
+pub mod health;
 mod invoices;
 mod labels;
 mod payment_webhooks;

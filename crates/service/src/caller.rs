@@ -274,7 +274,7 @@ pub fn bearer_api_key(headers: &HeaderMap) -> Option<&str> {
     bearer(value.as_bytes()).ok().filter(|credential| credential.starts_with(API_KEY_PREFIX))
 }
 
-fn bearer(header: &[u8]) -> Result<&str, Error> {
+pub(crate) fn bearer(header: &[u8]) -> Result<&str, Error> {
     std::str::from_utf8(header)
         .ok()
         .and_then(|text| text.split_once(' '))

@@ -54,11 +54,13 @@ pub(crate) async fn observe(State(config): State<Arc<AppConfig>>, mut request: R
     let started = Instant::now();
     let correlation_id = correlation_id(request.headers());
     let peer = request.extensions().get::<ConnectInfo<SocketAddr>>().map(|info| info.0.ip());
-    let address = config
-        .keys
-        .address_signer()
-        .address(request.headers(), correlation_id)
-        .or_else(|| peer.map(|peer| config.trusted_proxies.client(peer, request.headers())));
+    let mut address = config.keys.address_signer().address(request.headers(), correlation_id);
+    if let (None, Some(peer)) = (address, peer) {
+        address = Some(config.trusted_proxies.client(peer, request.headers()));
+        if let Some(proxy) = config.trusted_proxies.unlisted(peer, request.headers(), &config.keys) {
+            request.extensions_mut().insert(proxy);
+        }
+    }
     config.trusted_proxies.drop_untrusted_host(peer, request.headers_mut());
     request.extensions_mut().insert(Origin { correlation_id, address, keys: config.keys.clone() });
     let method = method_label(request.method());

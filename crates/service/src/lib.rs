@@ -60,7 +60,7 @@ pub use ids::IdsQuery;
 pub use network_limit::{NetworkLimit, Quota};
 pub use pagination::{Page, PageQuery};
 pub use permission::{Permission, Permissions};
-pub use proxies::{FORWARDED_HOST, TrustedProxies};
+pub use proxies::{FORWARDED_HOST, TrustedProxies, UnlistedProxy};
 pub use rate_limit::{AddressLimit, network_of};
 pub use revocations::{MAX_REVOCATIONS, REVOCATION_LIFETIME, Revocation, Revocations};
 pub use service_macros::{api, async_methods};

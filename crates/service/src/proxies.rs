@@ -1,10 +1,15 @@
 //! Trusted proxies: determines the client address from `X-Forwarded-For`, and decides whether
 //! `X-Forwarded-Host` counts.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 use std::str::FromStr;
 
 use axum::http::HeaderMap;
+use axum::http::header::AUTHORIZATION;
+
+use crate::auth::TokenKeys;
+use crate::caller::bearer;
+use crate::config::{ConfigError, Env};
 
 /// Header in which a proxy, or Prost's own HTTP client, forwards the client address.
 pub(crate) const FORWARDED_FOR: &str = "x-forwarded-for";
@@ -24,7 +29,46 @@ struct Network {
     prefix_bits: u8,
 }
 
+/// Request extension with the address of a peer that forwards requests, but is not in `TRUSTED_PROXIES`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UnlistedProxy(pub IpAddr);
+
 impl TrustedProxies {
+    /// Reads `TRUSTED_PROXIES`. It defaults to the container's host if `CONTAINER_PUBLISHED_AT` is on loopback.
+    pub(crate) fn from_env(env: &Env) -> Result<Self, ConfigError> {
+        let published_at = env.get("CONTAINER_PUBLISHED_AT");
+        let listed = env.parse("TRUSTED_PROXIES", "addresses and networks, e.g. 10.0.0.0/8,::1")?;
+        let (None, Some(published_at)) = (&listed, published_at) else { return Ok(listed.unwrap_or_default()) };
+        let routes = std::fs::read_to_string("/proc/net/route").map_err(|error| {
+            ConfigError::invalid("CONTAINER_PUBLISHED_AT", &published_at, format!("a Linux container ({error})"))
+        })?;
+        Ok(Self::of_container(&published_at, &routes))
+    }
+
+    /// Docker connects the host's processes from the container's default gateway. It may do the same for remote clients
+    /// (over IPv6, or without root), so that address is trusted only if they cannot reach the port.
+    fn of_container(published_at: &str, routes: &str) -> Self {
+        let is_local = hop_address(published_at).is_some_and(|address| address.is_loopback());
+        let gateways = routes.lines().filter(|_| is_local).filter_map(|route| {
+            let [_, "00000000", gateway, ..] = route.split_whitespace().collect::<Vec<_>>()[..] else { return None };
+            let address = Ipv4Addr::from(u32::from_str_radix(gateway, 16).ok()?.to_ne_bytes());
+            Some(Network { address: address.into(), prefix_bits: 32 })
+        });
+        Self(gateways.collect())
+    }
+
+    /// Recognises a proxy that is not listed. Anyone can send a proxy's headers, and address translation can give a
+    /// stranger a private address, so they count only from this machine or with a staff token.
+    pub(crate) fn unlisted(&self, peer: IpAddr, headers: &HeaderMap, keys: &TokenKeys) -> Option<UnlistedProxy> {
+        let peer = peer.to_canonical();
+        let is_forwarded = || [FORWARDED_FOR, "forwarded", "x-real-ip"].iter().any(|name| headers.contains_key(*name));
+        let is_staff = || {
+            let token = headers.get(AUTHORIZATION).and_then(|value| bearer(value.as_bytes()).ok());
+            token.and_then(|token| keys.verify(token).ok()).is_some_and(|claims| !claims.permissions().is_empty())
+        };
+        (!self.trusts(peer) && is_forwarded() && (peer.is_loopback() || is_staff())).then_some(UnlistedProxy(peer))
+    }
+
     /// Returns the client address: the peer or, behind trusted proxies, the last forwarded address that is not one.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let peer = peer.to_canonical();
@@ -108,7 +152,10 @@ fn network(text: &str) -> Result<Network, String> {
 
 #[cfg(test)]
 mod tests {
+    use domain::UserId;
+
     use super::*;
+    use crate::auth::{Claims, Role};
 
     fn client(trusted: &str, peer: &str, forwarded: &[&str]) -> String {
         let mut headers = HeaderMap::new();
@@ -168,6 +215,51 @@ mod tests {
     fn an_invalid_hop_ends_the_search() {
         assert_eq!(client("10.0.0.0/8", "10.1.2.3", &["1.2.3.4, unknown"]), "10.1.2.3");
         assert_eq!(client("10.0.0.0/8", "10.1.2.3", &[]), "10.1.2.3");
+    }
+
+    #[test]
+    fn a_container_trusts_its_host_only_if_nobody_else_reaches_its_port() {
+        let gateway = u32::from_ne_bytes([172, 19, 0, 1]);
+        let routes = format!(
+            "Iface\tDestination\tGateway\tFlags\neth1\t00000000\t{gateway:08X}\t0003\neth0\t000012AC\t00000000\t0001\n"
+        );
+        for (published_at, trusted) in [
+            ("127.0.0.1:8080", "172.19.0.1"),
+            ("[::1]:8080", "172.19.0.1"),
+            ("8080", ""),
+            ("0.0.0.0:80", ""),
+            ("192.168.1.5:80", ""),
+        ] {
+            assert_eq!(TrustedProxies::of_container(published_at, &routes), trusted.parse().unwrap(), "{published_at}");
+        }
+        let env = Env::map([("CONTAINER_PUBLISHED_AT", "127.0.0.1:8080"), ("TRUSTED_PROXIES", "10.0.0.1")]);
+        assert_eq!(TrustedProxies::from_env(&env).unwrap(), "10.0.0.1".parse().unwrap());
+    }
+
+    #[test]
+    fn a_stranger_is_no_unlisted_proxy() {
+        let keys = TokenKeys::new(&"k".repeat(32), None).unwrap();
+        let proxies: TrustedProxies = "10.0.0.1".parse().unwrap();
+        for (peer, header, role, is_reported) in [
+            ("::ffff:127.0.0.1", FORWARDED_FOR, None, true),
+            ("127.0.0.1", "x-real-ip", None, true),
+            ("127.0.0.1", "accept", Some(Role::Admin), false),
+            ("10.0.0.1", FORWARDED_FOR, Some(Role::Admin), false),
+            ("172.19.0.1", FORWARDED_FOR, None, false),
+            ("172.19.0.1", FORWARDED_FOR, Some(Role::Admin), true),
+            ("203.0.113.9", FORWARDED_FOR, None, false),
+            ("203.0.113.9", FORWARDED_FOR, Some(Role::User), false),
+            ("203.0.113.9", "forwarded", Some(Role::Admin), true),
+        ] {
+            let mut headers = HeaderMap::new();
+            headers.insert(header, "198.51.100.7".parse().unwrap());
+            if let Some(role) = role {
+                let token = keys.sign(&Claims::new(UserId(uuid::Uuid::max()), "", "ada", role)).unwrap();
+                headers.insert(AUTHORIZATION, format!("Bearer {}", token.reveal()).parse().unwrap());
+            }
+            let found = proxies.unlisted(peer.parse().unwrap(), &headers, &keys);
+            assert_eq!(found.is_some(), is_reported, "{peer} {header} {role:?}");
+        }
     }
 
     #[test]

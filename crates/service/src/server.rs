@@ -119,9 +119,7 @@ impl AppConfig {
             )
         };
         Ok(Self {
-            trusted_proxies: env
-                .parse("TRUSTED_PROXIES", "addresses and networks, e.g. 10.0.0.0/8,::1")?
-                .unwrap_or_default(),
+            trusted_proxies: TrustedProxies::from_env(env)?,
             cors_allowed_origins: env.list("CORS_ALLOWED_ORIGINS").into_iter().map(origin).collect::<Result<_, _>>()?,
             ..Self::new(service, TokenKeys::from_env(env)?)
         })

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use axum::extract::State;
+use axum::extract::{Request, State};
 use axum::http::StatusCode;
 use axum::http::header::CACHE_CONTROL;
 use axum::response::{IntoResponse, Response};
 use serde_json::json;
-use service::Json;
+use service::{Json, UnlistedProxy};
 
 use crate::Gateway;
 
@@ -21,4 +21,12 @@ pub async fn shop(State(gateway): State<Arc<Gateway>>) -> Response {
         (StatusCode::SERVICE_UNAVAILABLE, body)
     };
     (status, [(CACHE_CONTROL, "no-store")], Json(body)).into_response()
+}
+
+/// Middleware that makes a request from an unlisted proxy a problem.
+pub async fn observe_proxy(State(gateway): State<Arc<Gateway>>, request: Request) -> Request {
+    if let Some(proxy) = request.extensions().get::<UnlistedProxy>() {
+        gateway.config.health.observe_proxy(*proxy);
+    }
+    request
 }

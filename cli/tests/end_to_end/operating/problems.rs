@@ -13,7 +13,7 @@ use tokio::net::TcpListener;
 use crate::support::{Client, Shop, client::http};
 
 const SOON: Duration = Duration::from_secs(60);
-const KINDS: [&str; 11] = [
+const KINDS: [&str; 12] = [
     "backup_failed",
     "backup_overdue",
     "checkouts_failing",
@@ -23,6 +23,7 @@ const KINDS: [&str; 11] = [
     "events_unsent",
     "orders_stuck",
     "payment_key_refused",
+    "proxy_unlisted",
     "secrets_unreadable",
     "webhooks_failing",
 ];
@@ -126,6 +127,7 @@ async fn each_problem_is_reported_once_and_clears() {
     for _ in 0..3 {
         shop.client().try_mutate("CreateCart", "", json!({})).await.expect_err("a full disk");
     }
+    shop.client().with_header("x-forwarded-for", "198.51.100.7").graphql("{ __typename }", json!({})).await;
     receiver.has_each_once("problems").await;
     assert_eq!([health(&shop, "/health/shop").await, health(&shop, "/health").await], [503, 200]);
     let doctor = shop.command(&["doctor"]).env_remove("SMTP_URL").output().expect("run prost");

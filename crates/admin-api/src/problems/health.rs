@@ -1,10 +1,11 @@
-//! A gateway's cached list of problems, and its count of failed purchases.
+//! A gateway's cached list of problems, and those that it sees itself: failed purchases and unlisted proxies.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use service::Error;
+use service::{Error, UnlistedProxy};
 
 use super::{Kind, ProblemReport, SETTLING_CHECKS, ShopProblem};
 
@@ -12,6 +13,10 @@ use super::{Kind, ProblemReport, SETTLING_CHECKS, ShopProblem};
 const FAILURES_IN_A_ROW: u32 = 3;
 /// How long failures count if no shopper tries again.
 const FAILURES_KEPT: Duration = Duration::from_secs(3600);
+/// How long an unlisted proxy is reported after its last request. A quiet weekend must not resolve the problem.
+const PROXIES_KEPT: Duration = Duration::from_hours(72);
+/// Number of unlisted proxies that are reported. A CDN has thousands of addresses.
+const MAX_PROXIES: usize = 10;
 
 /// A write that a purchase needs. On a full disk, shoppers never reach the last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,6 +53,8 @@ struct State {
     streaks: BTreeMap<Kind, u32>,
     /// Number of server errors since each step's last success, and the time of the latest.
     failures: BTreeMap<CheckoutStep, (u32, Instant)>,
+    /// The time of each unlisted proxy's latest request.
+    proxies: BTreeMap<IpAddr, Instant>,
 }
 
 impl ShopHealth {
@@ -77,6 +84,14 @@ impl ShopHealth {
         result
     }
 
+    /// Records a request from a proxy that is not in `TRUSTED_PROXIES`.
+    pub fn observe_proxy(&self, UnlistedProxy(address): UnlistedProxy) {
+        let proxies = &mut self.state().proxies;
+        if proxies.len() < MAX_PROXIES || proxies.contains_key(&address) {
+            proxies.insert(address, Instant::now());
+        }
+    }
+
     /// Updates the list with the findings of one check of all services.
     pub(super) fn update(&self, mut findings: Vec<ShopProblem>, now: Instant) -> ProblemReport {
         let mut state = self.state();
@@ -84,6 +99,11 @@ impl ShopHealth {
         for (step, (count, _)) in state.failures.iter().filter(|(_, (count, _))| *count >= FAILURES_IN_A_ROW) {
             let detail = format!("{} failed {count} times in a row", step.activity());
             findings.push(ShopProblem { kind: Kind::CheckoutsFailing, detail });
+        }
+        state.proxies.retain(|_, at| now.duration_since(*at) < PROXIES_KEPT);
+        for address in state.proxies.keys() {
+            let detail = format!("{address} forwards requests, and is not in TRUSTED_PROXIES");
+            findings.push(ShopProblem { kind: Kind::ProxyUnlisted, detail });
         }
         let mut found = BTreeMap::<Kind, BTreeSet<String>>::new();
         for ShopProblem { kind, detail } in findings {
@@ -147,6 +167,18 @@ mod tests {
         assert_eq!(after_checks(&health, 9, &[Kind::ServiceDown, Kind::JobsFailing]), [Kind::ServiceDown]);
         assert!(after_checks(&health, SETTLING_CHECKS - 1, &[Kind::JobsFailing]).is_empty());
         assert_eq!(after_checks(&health, 1, &[Kind::JobsFailing]), [Kind::JobsFailing]);
+    }
+
+    #[test]
+    fn unlisted_proxies_are_named_until_they_stop_forwarding() {
+        let health = ShopHealth::default();
+        for host in 1..=50 {
+            health.observe_proxy(UnlistedProxy([10, 0, 0, host].into()));
+        }
+        let detail = health.update(Vec::new(), Instant::now()).problems.remove(0).detail;
+        assert!(detail.starts_with("10.0.0.1 ") && detail.lines().count() == MAX_PROXIES, "{detail}");
+        assert!(!health.is_healthy());
+        assert!(health.update(Vec::new(), Instant::now() + PROXIES_KEPT).problems.is_empty());
     }
 
     #[test]

@@ -31,6 +31,8 @@ pub enum Kind {
     BackupOverdue,
     /// The mail server is down, or rejects the shop.
     EmailsFailing,
+    /// Requests arrive through a proxy that is not in `TRUSTED_PROXIES`.
+    ProxyUnlisted,
     /// The bucket of the images cannot be used.
     ImagesUnavailable,
     /// Compensations have used up their attempts.
@@ -173,6 +175,11 @@ impl Kind {
                 "Check the mail server, login and sender under Settings > Email, and your mail provider's \
                  sending limit. Waiting emails are retried for a day.",
             ),
+            Kind::ProxyUnlisted => (
+                "The store does not trust its proxy",
+                "All visitors share one limit on logins and discount codes. If this address is your proxy, make it \
+                 set X-Forwarded-For, add the address to TRUSTED_PROXIES on the server, and restart the store.",
+            ),
             Kind::ImagesUnavailable => (
                 "Images cannot be loaded or saved",
                 "Check that the bucket in IMAGES_TO is reachable, and that its access keys are still valid.",
@@ -307,6 +314,12 @@ impl Kind {
                 "E-Mails können nicht gesendet werden",
                 "Prüfen Sie Mailserver, Anmeldung und Absender unter Einstellungen > E-Mail sowie das \
                  Versandlimit Ihres Anbieters. Wartende E-Mails werden einen Tag lang erneut versucht.",
+            ),
+            Kind::ProxyUnlisted => (
+                "Der Shop vertraut seinem Proxy nicht",
+                "Alle Besucher teilen sich ein Limit für Anmeldungen und Rabattcodes. Ist diese Adresse Ihr Proxy, \
+                 lassen Sie ihn X-Forwarded-For setzen, tragen Sie die Adresse auf dem Server in TRUSTED_PROXIES \
+                 ein und starten Sie den Shop neu.",
             ),
             Kind::ImagesUnavailable => (
                 "Bilder können nicht geladen oder gespeichert werden",

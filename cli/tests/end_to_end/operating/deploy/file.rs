@@ -101,6 +101,15 @@ fn only_the_gateway_has_a_port_on_the_host() {
 }
 
 #[test]
+fn the_gateway_knows_where_its_port_is_published() {
+    let mut env = fresh_env();
+    for (publish, expected) in [("", "127.0.0.1:8080"), ("0.0.0.0:80", "0.0.0.0:80")] {
+        env.insert("PUBLISH".to_owned(), publish.to_owned());
+        assert_eq!(containers(&env)["gateway"].environment["CONTAINER_PUBLISHED_AT"], expected);
+    }
+}
+
+#[test]
 fn a_service_gets_only_its_own_secrets() {
     let env = fresh_env();
     for (name, container) in containers(&env).iter().filter(|(name, _)| SERVICES.contains(&name.as_str())) {
@@ -158,7 +167,8 @@ fn documented() -> BTreeSet<String> {
 fn is_set_by_compose(name: &str) -> bool {
     let whole = ["HOST", "PORT", "LOG_FORMAT", "JWT_SECRET", "JWT_SECRET_PREVIOUS", "NO_COLOR", "PROST_DATA_DIR"];
     whole.contains(&name)
-        || ["DATABASE_ROLE_PREFIX", "SECRETS_KEY_FILE", "BACKUP_BEFORE_MIGRATE"].contains(&name)
+        || ["DATABASE_ROLE_PREFIX", "SECRETS_KEY_FILE", "BACKUP_BEFORE_MIGRATE", "CONTAINER_PUBLISHED_AT"]
+            .contains(&name)
         || ["BACKUP_UPLOAD_EVERY_S", "BACKUP_WAL_LIMIT_MB", "BACKUP_ALLOW_PRIVATE"].contains(&name)
         || name.ends_with("_URL")
         || name.ends_with("_PORT")
