@@ -278,7 +278,7 @@ impl Gateway {
         let kind = operation.map(|operation| operation.ty);
         let is_catalogue_query = operation.is_some_and(response_cache::is_catalogue_query);
         let is_session_mutation = operation.is_some_and(|operation| asks_only_for(operation, &SESSION_FIELDS));
-        let mut variables = parameters.variables;
+        let (mut variables, mut is_locked_out) = (parameters.variables, false);
         if let Some(operation) = operation {
             variables = with_defaults(variables, operation);
         }
@@ -293,6 +293,7 @@ impl Gateway {
             }
             if !self.gate.is_open() && !caller.is_staff() && transport != RequestTransport::Page {
                 Box::pin(self.check_gate(&document, operation, &session)).await.map_err(Refused::Document)?;
+                is_locked_out = self.gate.locks_out(&session);
             }
         }
         let meter = self.executor.meter(&document, operation, &variables);
@@ -300,6 +301,7 @@ impl Gateway {
         let scope = Scope::from(ScopeFields {
             caller,
             session,
+            is_locked_out,
             clients: self.clients.clone(),
             keys: self.config.keys.clone(),
             demo: self.config.demo.clone(),

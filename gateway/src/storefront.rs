@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use async_graphql::ServerError;
-use async_graphql::parser::types::{ExecutableDocument, OperationDefinition, Selection, SelectionSet};
+use async_graphql::parser::types::{ExecutableDocument, Field, OperationDefinition};
 use gateway_core::errors::coded;
-use gateway_core::gate::HIDDEN_FIELDS;
+use gateway_core::gate::{OPEN_PRODUCT_OBJECTS, PRODUCT_FIELDS, is_open_field};
 use gateway_core::session::Session;
 use gateway_site::Site;
 use serde_json::Value;
@@ -39,7 +39,7 @@ async fn query(gateway: Arc<Gateway>, request: Value, caller: Caller) -> Option<
 }
 
 impl Gateway {
-    /// Refuses an operation that selects a hidden field, unless the visitor has entered the password.
+    /// Refuses an operation that selects a field that is not open, unless the visitor has entered the password.
     pub(crate) async fn check_gate(
         &self,
         document: &ExecutableDocument,
@@ -47,10 +47,7 @@ impl Gateway {
         session: &Session,
     ) -> Result<(), ServerError> {
         let fields = selected(&operation.selection_set.node, &document.fragments, None);
-        let mut selections =
-            document.fragments.values().map(|fragment| &fragment.node.selection_set).chain([&operation.selection_set]);
-        let is_list = selections.any(|selection| lists_products(&selection.node));
-        if !is_list && !fields.iter().any(|field| HIDDEN_FIELDS.contains(&field.name.node.as_str())) {
+        if fields.iter().all(|field| is_open_field(&field.name.node) && !reaches_catalogue(field, document)) {
             return Ok(());
         }
         match self.gate.admits(session).await {
@@ -61,14 +58,15 @@ impl Gateway {
     }
 }
 
-/// Whether a selection leads on from a product, such as one in an earlier order, to the rest of the catalogue.
-fn lists_products(selection: &SelectionSet) -> bool {
-    selection.items.iter().any(|item| match &item.node {
-        Selection::Field(field) => {
-            ["products", "related"].contains(&field.node.name.node.as_str())
-                || lists_products(&field.node.selection_set.node)
-        }
-        Selection::InlineFragment(fragment) => lists_products(&fragment.node.selection_set.node),
-        Selection::FragmentSpread(_) => false,
-    })
+/// Whether a field leads on from a product, such as one in an earlier order, to the rest of the catalogue.
+fn reaches_catalogue(field: &Field, document: &ExecutableDocument) -> bool {
+    let check = if PRODUCT_FIELDS.contains(&field.name.node.as_str()) { is_closed_object } else { reaches_catalogue };
+    selected(&field.selection_set.node, &document.fragments, None).into_iter().any(|inner| check(inner, document))
+}
+
+/// Whether a field of a product is, or contains, an object that is not open.
+fn is_closed_object(field: &Field, document: &ExecutableDocument) -> bool {
+    let inner = selected(&field.selection_set.node, &document.fragments, None);
+    (!inner.is_empty() && !OPEN_PRODUCT_OBJECTS.contains(&field.name.node.as_str()))
+        || inner.into_iter().any(|inner| is_closed_object(inner, document))
 }

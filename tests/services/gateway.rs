@@ -26,6 +26,7 @@ mod shop_payments;
 mod shop_reports;
 mod specification;
 mod stock;
+mod storefront;
 mod support;
 mod sync;
 mod totp;

@@ -4,38 +4,120 @@ use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderValue};
 use service::{Caller, Error, TokenKeys};
-use shop_settings::{OptionalShop, SettingsApi, SettingsClient, Shop};
+use shop_settings::{OptionalShop, SettingsApi, SettingsClient, Shop, Theme};
 
-use crate::session::Session;
+use crate::session::{SESSION_FIELDS, Session};
 
-/// The root fields that the password hides. Logins and existing orders stay available.
-pub const HIDDEN_FIELDS: [&str; 25] = [
-    "products",
-    "product",
-    "productGroup",
-    "productOffers",
-    "productsBySku",
-    "suggestions",
-    "reviews",
-    "categories",
-    "category",
-    "categoryBySlug",
-    "menu",
-    "sections",
-    "page",
-    "pages",
-    "post",
-    "posts",
-    "createCart",
-    "addToCart",
-    "checkout",
-    "checkGiftCard",
-    "sendContactMessage",
-    "subscribeToNewsletter",
-    "setCheckoutReminder",
-    "recoverCart",
-    "requestStockNotification",
+/// The root fields that need no password, beside the [`SESSION_FIELDS`].
+const OPEN_FIELDS: &[&str] = &[
+    // What the app needs to start.
+    "__schema",
+    "__type",
+    "__typename",
+    "demo",
+    "markets",
+    "paymentOptions",
+    "shop",
+    // Logins.
+    "beginTotpSetup",
+    "confirmTotpSetup",
+    "disableTotp",
+    "hasImportedCustomers",
+    "invitation",
+    "loginProvider",
+    "passwordResetByMail",
+    "regenerateRecoveryCodes",
+    // The caller's account.
+    "accountPanel",
+    "changePassword",
+    "confirmNewsletter",
+    "confirmStockNotification",
+    "customerGroupMembership",
+    "deleteAccount",
+    "erasureDelays",
+    "exportMyData",
+    "hasPassword",
+    "keepAccount",
+    "me",
+    "myAddresses",
+    "panelApps",
+    "removeAddress",
+    "requestEmailVerification",
+    "saveAddress",
+    "updateCustomerMetadata",
+    "updateProfile",
+    "user",
+    "verifyEmail",
+    // The cart that a login takes over.
+    "cart",
+    "mergeCart",
+    "setCartMarket",
+    // Existing orders, and the correction of their address.
+    "cancelOrder",
+    "checkPayment",
+    "correctOrderAddress",
+    "countries",
+    "country",
+    "createReview",
+    "destinations",
+    "guestOrders",
+    "linkedOrder",
+    "myImportedOrders",
+    "order",
+    "orderStatus",
+    "orders",
+    "payOrderBalance",
+    "requestReturn",
+    "returnToCart",
+    "revealGiftCard",
+    "reviewableProducts",
+    "submitWithdrawal",
+    "terms",
 ];
+
+/// The fields that lead from an order, a cart or a review to a product.
+pub const PRODUCT_FIELDS: [&str; 2] = ["product", "group"];
+
+/// The objects that may be selected at any depth below those. None leads to the rest of the catalogue.
+pub const OPEN_PRODUCT_OBJECTS: [&str; 7] =
+    ["compareAtPrice", "components", "group", "options", "price", "quantityRule", "variants"];
+
+/// Whether a root field needs no password.
+pub fn is_open_field(name: &str) -> bool {
+    OPEN_FIELDS.contains(&name) || SESSION_FIELDS.contains(&name)
+}
+
+/// Returns the settings that need no password: those of logins, existing orders and the console. All others have their
+/// defaults.
+pub fn open_settings(shop: &Shop) -> Shop {
+    let shop = shop.clone();
+    Shop {
+        revision: shop.revision,
+        name: shop.name,
+        live: shop.live,
+        demo_removed: shop.demo_removed,
+        logo_url: shop.logo_url,
+        accent_color: shop.accent_color,
+        seller: shop.seller,
+        currency: shop.currency,
+        languages: shop.languages,
+        locale: shop.locale,
+        time_zone: shop.time_zone,
+        bank_transfer: shop.bank_transfer,
+        max_open_orders: shop.max_open_orders,
+        low_stock_threshold: shop.low_stock_threshold,
+        withdrawal_form: shop.withdrawal_form,
+        returns: shop.returns,
+        reverse_charge: shop.reverse_charge,
+        same_net_prices: shop.same_net_prices,
+        reviews: shop.reviews,
+        reminders: shop.reminders,
+        theme: Theme { announcement: None, announcement_url: None, ..shop.theme },
+        password_page: shop.password_page,
+        tracking: shop.tracking,
+        ..Shop::default()
+    }
+}
 
 pub(crate) const COOKIE: &str = "prost_storefront";
 const COOKIE_DAYS: u32 = 30;
@@ -56,6 +138,14 @@ impl Gate {
     /// Whether the storefront is known to be public.
     pub fn is_open(&self) -> bool {
         self.shop.with_password().is_ok_and(|shop| !shop.password_page.enabled)
+    }
+
+    /// Whether the last known settings ask this visitor for the password.
+    pub fn locks_out(&self, session: &Session) -> bool {
+        match self.shop.with_password() {
+            Ok(shop) => self.missing_pass(&shop, session).is_some(),
+            Err(_) => self.shop.get().is_ok_and(|shop| shop.password_page.enabled),
+        }
     }
 
     /// Whether a visitor may see the storefront. Errors: the cart service has never responded to this process.

@@ -42,6 +42,8 @@ pub struct ScopeFields {
     pub caller: Caller,
     /// The calling browser's session.
     pub session: Arc<Session>,
+    /// Whether the password page hides the storefront from the caller.
+    pub is_locked_out: bool,
     /// The service clients.
     pub clients: Arc<Clients>,
     /// Verifies the token that a registration or login has just issued.
@@ -90,6 +92,7 @@ impl Scope {
         let own = Scope::from(ScopeFields {
             caller,
             session: scope.session.clone(),
+            is_locked_out: scope.is_locked_out,
             clients: scope.clients.clone(),
             keys: scope.keys.clone(),
             demo: scope.demo.clone(),

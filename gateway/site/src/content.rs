@@ -329,7 +329,7 @@ async fn page_links(clients: &Clients, caller: &Caller) -> Result<Vec<Link>, Err
 }
 
 /// Finds a product by the id of a variant, which is then returned too, or else by its slug.
-async fn find_product(
+pub async fn find_product(
     clients: &Clients,
     caller: &Caller,
     slug: &str,

@@ -24,6 +24,7 @@ mod templates;
 #[cfg(test)]
 mod tests;
 mod tracking;
+mod variation;
 mod visits;
 
 use std::sync::Arc;
@@ -59,6 +60,7 @@ use crate::edition::Edition;
 pub use crate::page::PageCache;
 use crate::page::Rendered;
 use crate::sitemap::SitemapCache;
+use crate::variation::Variation;
 
 static SHOP: WebBundle = WebBundle { folder: "shop", policy: POLICY, not_built: NOT_BUILT };
 
@@ -221,7 +223,8 @@ async fn page_or_file(site: Arc<Site>, mut request: Parts) -> Result<Response, E
     }
     let shell = SHOP.find(site.web, "index.html");
     let text = shell.as_ref().map(|shell| String::from_utf8_lossy(&shell.bytes)).unwrap_or_default();
-    let page = site.pages.get(&site, &text, &route, &edition).await?;
+    let variation = Box::pin(Variation::of(&site, &route, &edition)).await;
+    let page = variation.complete(site.pages.get(&site, &text, &variation).await?);
     if page.status == StatusCode::NOT_FOUND {
         match redirects::find(&site, &edition, &uri).await {
             Ok(Some(redirect)) => return Ok(redirect),

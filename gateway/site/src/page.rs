@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use cache::Dependencies;
+use gateway_core::gate::open_settings;
 use moka::future::Cache;
 use products_client::ProductsApi;
 use serde_json::{Value, json};
@@ -14,7 +15,7 @@ use service::Error;
 use sha2::{Digest, Sha256};
 use shop_settings::{Color, Palette, rules};
 use tokio::sync::Semaphore;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 
 use crate::Site;
 use crate::address::Route;
@@ -23,12 +24,13 @@ use crate::content::{Content, Describer};
 use crate::edition::{Edition, indexed, translated_in_time};
 use crate::first_data::FirstData;
 use crate::templates::render;
+use crate::variation::Variation;
 
 /// Maximum wait for a page's content. After it the app is served without, and asks for the content itself.
 pub const READ_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum number of pages whose content is being read.
 const MAX_READS: usize = 16;
-/// Maximum total size of the cached pages.
+/// Maximum total size of the pages in each cache.
 const CACHE_BYTES: u64 = 16 * 1024 * 1024;
 /// Maximum length of the description in search results and link previews, in characters.
 const DESCRIPTION_CHARS: usize = 160;
@@ -67,7 +69,9 @@ type Entry = (Result<Rendered, String>, Arc<Dependencies>);
 
 /// Cache of rendered pages. Concurrent requests for a page share one read.
 pub struct PageCache {
-    pages: Cache<Key, Entry>,
+    plain: Cache<Key, Entry>,
+    /// The pages that a query selects. One product can have thousands, which must not evict the others.
+    variations: Cache<Key, Entry>,
     reads: Semaphore,
     generation: AtomicU64,
 }
@@ -78,8 +82,13 @@ impl PageCache {
         let weight = |_: &Key, (page, dependencies): &Entry| {
             (page.as_ref().map_or(1024, |page| page.html.len()) + dependencies.bytes()).try_into().unwrap_or(u32::MAX)
         };
-        let pages = Cache::builder().max_capacity(CACHE_BYTES).time_to_live(max_age).weigher(weight).build();
-        PageCache { pages, reads: Semaphore::new(MAX_READS), generation: AtomicU64::new(0) }
+        let cache = || Cache::builder().max_capacity(CACHE_BYTES).time_to_live(max_age).weigher(weight).build();
+        PageCache {
+            plain: cache(),
+            variations: cache(),
+            reads: Semaphore::new(MAX_READS),
+            generation: AtomicU64::new(0),
+        }
     }
 
     /// Outdates all pages, also those that are being read, so that staff see their change at once.
@@ -87,14 +96,10 @@ impl PageCache {
         self.generation.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// Returns the page of a route. `shell` is the app's `index.html`.
-    pub(crate) async fn get(
-        &self,
-        site: &Site,
-        shell: &str,
-        route: &Route,
-        edition: &Edition,
-    ) -> Result<Rendered, Error> {
+    /// Returns a page. `shell` is the app's `index.html`.
+    pub(crate) async fn get(&self, site: &Site, shell: &str, variation: &Variation) -> Result<Rendered, Error> {
+        let (route, edition) = (&variation.route, &variation.edition);
+        let pages = if variation.is_plain() { &self.plain } else { &self.variations };
         let (shop, generation) = (site.gate.shop.get()?, self.generation.load(Ordering::Relaxed));
         let catalogue_version = site.clients.products.version().map(|version| version.0);
         let key = Key {
@@ -106,6 +111,9 @@ impl PageCache {
         };
         let page = || async {
             let (shop, translated) = (shop.in_language(edition.prefix), translated_in_time(&site.clients).await);
+            // The login is among these pages, and needs no password.
+            let shop =
+                if *route == Route::Unlisted && shop.password_page.enabled { open_settings(&shop) } else { shop };
             // During an outage, a translated page keeps its own canonical URL.
             let translated = translated.unwrap_or_else(|| edition.prefix.into_iter().collect());
             let describer = Describer { shop: &shop, edition, translated: &translated };
@@ -121,12 +129,12 @@ impl PageCache {
             is_fresh = true;
             Box::pin(page()).await
         };
-        let (rendered, dependencies) = self.pages.get_with(key.clone(), load).await;
+        let (rendered, dependencies) = pages.get_with(key.clone(), load).await;
         if is_fresh || catalogue_version.is_none() || dependencies.are_current() {
             return rendered.map_err(Error::internal);
         }
-        self.pages.invalidate(&key).await;
-        self.pages.get_with(key, Box::pin(page())).await.0.map_err(Error::internal)
+        pages.invalidate(&key).await;
+        pages.get_with(key, Box::pin(page())).await.0.map_err(Error::internal)
     }
 
     async fn read(&self, site: &Site, describer: &Describer<'_>, route: &Route) -> (Outcome, FirstData) {
@@ -148,6 +156,12 @@ impl PageCache {
             }
         }
     }
+}
+
+/// Limits the time of a read for which a page waits. Errors: also 503 if it is late.
+pub async fn within<T>(limit: Duration, read: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
+    let result = timeout(limit, read).await.unwrap_or_else(|late| Err(Error::unavailable(late)));
+    result.inspect_err(|error| tracing::debug!(%error, "a read for a page failed"))
 }
 
 /// The result of reading a route's content.

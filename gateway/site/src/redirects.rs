@@ -8,19 +8,25 @@ use axum::response::{IntoResponse, Response};
 use cart_client::pages::PagesApi;
 use gateway_core::paths::{location, page_path};
 use moka::future::Cache;
+use products_client::ProductsApi;
 use products_client::redirects::{RedirectsApi, ResolveRedirects, WORDPRESS_PARAMETERS, split_locale};
 use service::{Error, Found};
 
-use crate::Site;
+use crate::address::Route;
 use crate::catalogue::visitor;
-use crate::edition::Edition;
-use crate::page::READ_TIMEOUT;
+use crate::content::find_product;
+use crate::edition::{Edition, split_language};
+use crate::page::{READ_TIMEOUT, within};
+use crate::{Site, blog};
 
 /// Extensions of files that need no redirect.
 const FILES: &str = "css gif ico jpeg jpg js json map png svg txt webp woff2 xml";
 
 /// Maximum wait for the redirect of a page that exists.
 const OVERRIDE_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// Maximum number of targets without a page that a redirect passes.
+const MAX_STEPS: usize = 4;
 
 /// The stored redirects of paths with a language, so that a busy page costs one lookup per second.
 pub type Overrides = Cache<String, Option<String>>;
@@ -33,7 +39,7 @@ pub fn overrides() -> Overrides {
 /// Returns the redirect of a URL without a page. If there is none, counts the URL as missing. Errors: 503.
 pub async fn find(site: &Site, edition: &Edition, uri: &Uri) -> Result<Option<Response>, Error> {
     let (language, local) = split_locale(uri.path()).unwrap_or(("", uri.path().to_owned()));
-    let mut target = within(READ_TIMEOUT, resolve(site, lookup(uri))).await.found()?.flatten();
+    let mut target = within(READ_TIMEOUT, resolve(site, edition, lookup(uri))).await.found()?.flatten();
     if target.is_none() && could_be_page(uri.path()) {
         let pages = within(READ_TIMEOUT, site.clients.cart.list_pages(&visitor())).await?;
         target = pages.at_old_path(&local).map(|page| page_path(&page.slug));
@@ -57,7 +63,7 @@ pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) 
     }
     if local.path().starts_with("/products/") && pairs(uri).any(names_an_old_variant) {
         let stored = ResolveRedirects { stored_only: true, ..lookup(local) };
-        let target = within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.ok().flatten();
+        let target = within(OVERRIDE_TIMEOUT, resolve(site, edition, stored)).await.ok().flatten();
         // Another redirect of this path applies only while it has no page.
         if let Some(target) =
             target.filter(|target| target.contains("?variant=") && !target.split('?').any(names_an_old_variant))
@@ -67,7 +73,7 @@ pub async fn overriding(site: &Site, edition: &Edition, uri: &Uri, local: &Uri) 
     }
     edition.prefix?;
     let stored = ResolveRedirects { stored_only: true, ..lookup(uri) };
-    let read = async { within(OVERRIDE_TIMEOUT, resolve(site, stored)).await.ok().flatten() };
+    let read = async { within(OVERRIDE_TIMEOUT, resolve(site, edition, stored)).await.ok().flatten() };
     let target = site.state.overrides.get_with(uri.to_string(), Box::pin(read)).await?;
     // A redirect that only drops the language would hide the translation.
     (![uri.path(), local.path()].contains(&path_of(&target))).then(|| moved(&target, uri))
@@ -95,13 +101,34 @@ fn lookup(uri: &Uri) -> ResolveRedirects {
     ResolveRedirects { paths: Vec::from_iter(uri.path_and_query().map(ToString::to_string)), stored_only: false }
 }
 
-async fn resolve(site: &Site, lookup: ResolveRedirects) -> Result<Option<String>, Error> {
-    Ok(site.clients.products.resolve_redirects(&visitor(), lookup).await?.targets.pop().flatten())
+/// Returns the first target that has a page. Any other could reveal the handle of a draft.
+async fn resolve(site: &Site, edition: &Edition, mut wanted: ResolveRedirects) -> Result<Option<String>, Error> {
+    for _ in 0..MAX_STEPS {
+        let found = site.clients.products.resolve_redirects(&visitor(), wanted).await?.targets.pop().flatten();
+        let Some(target) = found else { break };
+        let Some(uri) = target.parse::<Uri>().ok().filter(|_| target.starts_with('/')) else { return Ok(Some(target)) };
+        let local = split_language(&uri).map_or_else(|| uri.clone(), |(_, local)| local);
+        if Box::pin(check_page(site, edition, Route::of(&local))).await.found()?.is_some() {
+            return Ok(Some(target));
+        }
+        if let Some(page) = site.clients.cart.list_pages(&visitor()).await?.at_old_path(local.path()) {
+            return Ok(Some(page_path(&page.slug)));
+        }
+        wanted = lookup(&uri);
+    }
+    Ok(None)
 }
 
-async fn within<T>(timeout: Duration, read: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
-    let result = tokio::time::timeout(timeout, read).await.unwrap_or_else(|late| Err(Error::unavailable(late)));
-    result.inspect_err(|error| tracing::debug!(%error, "redirects are unavailable"))
+/// Errors: 404 if a route names a product, category, page or post that is not published.
+async fn check_page(site: &Site, edition: &Edition, route: Route) -> Result<(), Error> {
+    let (clients, caller) = (&site.clients, visitor());
+    match route {
+        Route::Product(slug, _) => find_product(clients, &caller, &slug).await.map(drop),
+        Route::Collection(slug) => clients.products.category_by_slug(&caller, &slug).await.map(drop),
+        Route::Page(slug) => clients.cart.get_page(&caller, &slug).await.map(drop),
+        Route::Blog(name, slug @ Some(_)) => blog::posts(clients, edition, &name, slug).await.map(drop),
+        _ => Ok(()),
+    }
 }
 
 fn pairs(uri: &Uri) -> impl Iterator<Item = &str> {

@@ -47,6 +47,11 @@ impl Running {
     }
 
     pub fn with(change: impl FnOnce(&mut GatewayConfig)) -> Running {
+        Running::with_fakes(change, |fakes, _| fakes)
+    }
+
+    /// Starts a gateway with further fake services.
+    pub fn with_fakes(change: impl FnOnce(&mut GatewayConfig), add: impl FnOnce(Api, Arc<Shop>) -> Api) -> Running {
         let shop = Shop::new();
         let api_keys = Arc::new(FakeKeys::default());
         // Operations without a fake are tested against the real services.
@@ -63,6 +68,7 @@ impl Running {
             .with::<dyn payments_client::PaymentsApi>(shop.clone())
             .with::<dyn analytics_client::AnalyticsApi>(shop.clone())
             .with::<dyn admin_api::AdminApi>(shop.clone());
+        let fakes = add(fakes, shop.clone());
         let clients = Clients {
             users: fakes.client(),
             products: fakes.client(),

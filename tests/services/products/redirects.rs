@@ -48,3 +48,15 @@ async fn old_slugs_lead_to_the_current_one() {
     create(&shop, "/products/a", "/products").await.unwrap();
     assert_eq!(targets(&shop, &["/products/b"]).await, ["/products/a"], "a chain ends at a page that exists");
 }
+
+#[tokio::test]
+async fn an_old_slug_reveals_no_draft() {
+    let shop = Shop::without_consumers().await;
+    let product = shop.create(CreateProduct { slug: Some("tea".into()), ..new_product("T", 1) }).await;
+    create(&shop, "/offer", "/products/tea").await.unwrap();
+    for (draft, target) in [(true, ""), (false, "/products/secret")] {
+        let change = UpdateProduct { slug: Some("secret".into()), draft: Some(draft), ..Default::default() };
+        shop.update(product.id, change).await.unwrap();
+        assert_eq!(targets(&shop, &["/products/tea", "/de/product/tea/", "/offer"]).await, [target; 3]);
+    }
+}

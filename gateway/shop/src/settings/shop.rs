@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use gateway_core::errors::{fault, or_null};
+use gateway_core::gate::open_settings;
 use graphql::{Context, Object};
 use shop_settings::Shop;
 
@@ -16,9 +17,12 @@ pub struct ShopQueries;
 
 #[Object]
 impl ShopQueries {
-    /// The shop's settings. With several gateways, a change can take a second to appear.
+    /// The shop's settings. With several gateways, a change can take a second to appear. A visitor without the
+    /// password of the password page gets defaults in place of content, such as `home` and the announcement.
     fn shop(&self, ctx: &Context<'_>) -> graphql::Result<ShopType> {
-        translated_shop(Scope::of(ctx)).map(ShopType).map_err(fault)
+        let scope = Scope::of(ctx);
+        let shop = translated_shop(scope).map_err(fault)?;
+        Ok(ShopType(if scope.is_locked_out { Arc::new(open_settings(&shop)) } else { shop }))
     }
 
     /// The custom fields that checkout asks for, translated. Set their values with `updateCartMetadata`.

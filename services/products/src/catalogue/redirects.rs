@@ -17,6 +17,7 @@ use service::{Caller, Error, Page, PageQuery, async_methods, validate};
 pub use self::broken::broken_urls;
 use self::model::NewRedirect;
 use crate::Products;
+use crate::catalogue::model::variants::Visibility;
 
 const CREATE: Action = Action::named("redirect.create");
 const DELETE: Action = Action::named("redirect.delete");
@@ -56,11 +57,12 @@ impl RedirectsApi for Products {
         .await
     }
 
-    async fn resolve_redirects(&self, _caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error> {
+    async fn resolve_redirects(&self, caller: &Caller, lookup: ResolveRedirects) -> Result<RedirectTargets, Error> {
         validate(&lookup)?;
         let lookups = if lookup.stored_only { old_urls::stored } else { old_urls::all };
         let lists: Vec<_> = lookup.paths.iter().map(|path| lookups(path)).collect();
-        Ok(RedirectTargets { targets: repository::resolve(&self.database.read().await?, &lists).await? })
+        let targets = repository::resolve(&self.database.read().await?, &lists, Visibility::of(caller)).await?;
+        Ok(RedirectTargets { targets })
     }
 }
 

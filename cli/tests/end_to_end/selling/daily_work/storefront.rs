@@ -85,6 +85,7 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     }
     admin.mutate("DeleteCategory", "", json!({"id": id})).await;
     desk.wait_for(menu, json!({"items": [link("<i>Best", "/products/assam")]})).await;
+    Box::pin(redirects_only_to_published_content(&desk, &browser)).await;
 
     let upload = format!("/pictures/{}.png", "a".repeat(64));
     let sections = json!([
@@ -131,6 +132,18 @@ async fn links_follow_their_targets_and_only_published_sections_are_public() {
     Box::pin(serves_posts_and_custom_css(&desk, &browser)).await;
     Box::pin(surrounds_products_with_sections(&desk, &browser)).await;
     Box::pin(previews_and_validates_email_texts(&desk)).await;
+}
+
+async fn redirects_only_to_published_content(desk: &Desk, browser: &Browser) {
+    let post = json!({"blog": "notes", "slug": "draft", "title": "Draft", "markdown": "Tea", "published": false});
+    desk.admin.mutate("SavePost", "", post).await;
+    for (from, to, status) in
+        [("/soon", "/blogs/notes/draft", 404), ("/us", "/de/pages/about", 404), ("/tea", "/products/assam", 301)]
+    {
+        desk.admin.mutate("CreateRedirect", "", json!({"from": from, "to": to})).await;
+        assert_eq!(browser.open(from, &[]).await.status(), status, "{from}");
+    }
+    assert_eq!(browser.open("/collections/green-tea", &[]).await.status(), 404, "renamed, and then deleted");
 }
 
 async fn surrounds_products_with_sections(desk: &Desk, browser: &Browser) {

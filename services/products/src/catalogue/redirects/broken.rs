@@ -10,6 +10,7 @@ use service::Error;
 use super::model::{self, lookup_key};
 use super::old_urls::{self, Lookup};
 use super::repository;
+use crate::catalogue::model::variants::Visibility;
 
 const LISTED: usize = 100;
 const URLS_PER_QUERY: usize = 500;
@@ -28,7 +29,7 @@ pub async fn broken_urls(
         for _ in 0..MAX_STEPS {
             open.retain(|(_, reached)| !is_other_page(reached, &is_content_page));
             let lookups: Vec<_> = open.iter().map(|(_, reached)| lookups(reached)).collect();
-            let targets = repository::resolve(db, &lookups).await?;
+            let targets = repository::resolve(db, &lookups, Visibility::All).await?;
             for ((path, reached), target) in std::mem::take(&mut open).into_iter().zip(targets) {
                 match target {
                     Some(target) if target == reached => {}

@@ -6,6 +6,7 @@ use service::{Error, OnConstraint, Page, PageQuery};
 
 use super::model::NewRedirect;
 use super::old_urls::Lookup;
+use crate::catalogue::model::variants::Visibility;
 
 database::statements! {
     LIST_REDIRECTS = "SELECT id, from_path, target, created_at, number FROM redirects
@@ -19,7 +20,7 @@ database::statements! {
         RETURNING id, from_path, target, created_at";
     DELETE_REDIRECT = "DELETE FROM redirects WHERE id = $1 RETURNING id, from_path, target, created_at";
     /// A chain ends at a product or category that shoppers can see, at a content page, which may exist in another
-    /// service, and after 20 steps. The browser asks again from there.
+    /// service, and after 20 steps. The gateway asks again from there. Only with $3 may it end at a draft.
     RESOLVE_REDIRECTS = "SELECT CASE kind
         WHEN 'redirect' THEN (
             WITH RECURSIVE chain (target, path, step) AS (
@@ -33,7 +34,10 @@ database::statements! {
                   AND NOT EXISTS (SELECT FROM products WHERE num_nulls(deleted_at) = 1 AND NOT is_draft AND group_id = (
                       SELECT id FROM product_groups
                       WHERE slug = substring(chain.path FROM '^/products/(.+)') AND deleted_at IS NULL) OFFSET 0))
-            SELECT target FROM chain ORDER BY step DESC LIMIT 1)
+            SELECT target FROM (SELECT * FROM chain ORDER BY step DESC LIMIT 1) reached
+            WHERE $3 OR NOT EXISTS (SELECT FROM product_groups
+                WHERE slug = substring(reached.path FROM '^/products/(.+)') AND deleted_at IS NULL
+                  AND published_product_path(id) IS NULL OFFSET 0))
         WHEN 'imported' THEN (SELECT coalesce(published_product_path(u.group_id),
                 (SELECT published_product_path(id) FROM product_groups
                  WHERE slug = substring(u.path FROM '^/product/(.+)') AND deleted_at IS NULL AND u.group_id IS NULL),
@@ -103,7 +107,11 @@ pub async fn delete(tx: &Transaction, id: RedirectId) -> Result<Option<Redirect>
 }
 
 /// For each list of lookups, the first target that one finds, as the value of a `Location` header.
-pub async fn resolve(db: &Connection, lists: &[Vec<Lookup>]) -> Result<Vec<Option<String>>, Error> {
+pub async fn resolve(
+    db: &Connection,
+    lists: &[Vec<Lookup>],
+    visibility: Visibility,
+) -> Result<Vec<Option<String>>, Error> {
     let (kinds, values): (Vec<&str>, Vec<&String>) = lists
         .iter()
         .flatten()
@@ -118,7 +126,7 @@ pub async fn resolve(db: &Connection, lists: &[Vec<Lookup>]) -> Result<Vec<Optio
             Lookup::Page(path) => ("page", path),
         })
         .unzip();
-    let mut rows = db.query(RESOLVE_REDIRECTS, &[&kinds, &values]).await?.into_iter();
+    let mut rows = db.query(RESOLVE_REDIRECTS, &[&kinds, &values, &(visibility == Visibility::All)]).await?.into_iter();
     let first = |lookups: &Vec<Lookup>| {
         let rows: Vec<Row> = rows.by_ref().take(lookups.len()).collect();
         lookups.iter().zip(rows).find_map(|(lookup, row)| lookup.location(row.get::<_, Option<&str>>(0)?))
