@@ -38,7 +38,7 @@ fn warnings_name_the_unfinished_steps() {
         has_open_test_orders: Some(true),
         is_demo_process: true,
     };
-    let steps = ["SHOP_DETAILS", "PRODUCTS", "SHIPPING", "PAYMENTS", "EMAIL", "LEGAL_PAGES"];
+    let steps = ["SHOP_DETAILS", "TIME_ZONE", "PRODUCTS", "SHIPPING", "PAYMENTS", "EMAIL", "LEGAL_PAGES"];
     assert_eq!(
         codes(&demo, &Shop::default()),
         [&steps[..], &["BACKUPS", "DEMO_PRODUCTS", "TEST_ORDERS", "NO_OWN_ADMIN"][..]].concat()
@@ -46,7 +46,7 @@ fn warnings_name_the_unfinished_steps() {
 
     let given = Some("given".to_owned());
     let seller = Seller { line1: given.clone(), country_code: given.clone(), email: given, ..Seller::default() };
-    let shop = Shop { name: "Teahouse".to_owned(), seller, ..Shop::default() };
+    let shop = Shop { name: "Teahouse".to_owned(), seller, time_zone: "Etc/UTC".parse().unwrap(), ..Shop::default() };
     let in_eu = Shop { seller: Seller { country_code: Some("DE".to_owned()), ..shop.seller.clone() }, ..shop.clone() };
     let asks_for_form = |shop: &Shop| codes(&demo, shop).iter().any(|code| code == "WITHDRAWAL_FORM");
     assert_eq!(

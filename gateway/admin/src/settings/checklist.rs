@@ -23,6 +23,8 @@ const LEGAL_PAGES: [PageKind; 3] = [PageKind::Terms, PageKind::Privacy, PageKind
 pub enum SetupStepKind {
     /// The shop has its own name, and the seller's address and email address.
     ShopDetails,
+    /// The shop has chosen a time zone. The default `UTC` is no choice; `Etc/UTC` is one.
+    TimeZone,
     /// At least one active product is not the demo's.
     Products,
     /// At least one shipping and tax zone exists.
@@ -231,6 +233,7 @@ impl Facts {
             if shop.takes_manual_payments() { Some(true) } else { self.provider.as_ref().map(has_provider) };
         let steps = [
             (SetupStepKind::ShopDetails, Some(has_details)),
+            (SetupStepKind::TimeZone, Some(shop.time_zone != Shop::default().time_zone)),
             (SetupStepKind::Products, self.active_variants.zip(self.demo_variants).map(|(all, demo)| all > demo)),
             (SetupStepKind::Shipping, self.has_zones),
             (SetupStepKind::Payments, takes_money),
@@ -288,6 +291,9 @@ impl SetupStepKind {
     fn warning(self) -> Option<Warning> {
         Some(match self {
             Self::ShopDetails => ("SHOP_DETAILS", "the shop's name, or the seller's address or email, is missing"),
+            Self::TimeZone => {
+                ("TIME_ZONE", "the shop has not chosen a time zone, so its days start at midnight in UTC")
+            }
             Self::Products => ("PRODUCTS", "the shop has no active product of its own"),
             Self::Shipping => ("SHIPPING", "there is no shipping zone, so orders ship worldwide, free and untaxed"),
             Self::Payments => {

@@ -14,7 +14,9 @@ import ListPage from '../parts/lists/ListPage.vue'
 import { daysIn } from '../reports/dateRange'
 import DateRangePicker from '../reports/DateRangePicker.vue'
 import { keyOf, useDateRange } from '../reports/useDateRange'
+import { UNCHOSEN_ZONE } from '../settings/timeZones'
 import SetupCard from '../setup/SetupCard.vue'
+import TimeZoneCard from '../setup/TimeZoneCard.vue'
 import { useHealth } from '../useHealth'
 import BackupNote from '../status/BackupNote.vue'
 import { ReportsQuery } from './documents'
@@ -62,6 +64,7 @@ function showSamples() {
   <ProblemSection v-if="can('SYSTEM_READ')" />
   <div class="space-y-6 sm:space-y-10">
     <SetupCard v-if="!shop.live && can('SETTINGS_READ')" />
+    <TimeZoneCard v-else-if="shop.timeZone === UNCHOSEN_ZONE && can('SETTINGS_WRITE')" />
     <SampleOrders
       v-if="shop.demo && can('ORDERS_WRITE')"
       :offered="!latest.fetching && latest.rows.length < LATEST"

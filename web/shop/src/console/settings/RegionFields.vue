@@ -4,15 +4,15 @@ import SelectField from '@/ui/SelectField.vue'
 import TextField from '@/ui/TextField.vue'
 import { useCurrencies } from '../products/useProducts'
 import type { SettingsForm } from './settingsForm'
+import { zoneOptions } from './timeZones'
 
 const form = defineModel<SettingsForm>('form', { required: true })
 const { currencies } = useCurrencies()
 
-const optionsOf = (values: readonly string[]) =>
-  [...new Set(values)].map((value) => ({ value, text: value.replaceAll('_', ' ') }))
-
-const currencyOptions = computed(() => optionsOf([...currencies.value, form.value.currency]))
-const timeZones = computed(() => optionsOf(['UTC', ...Intl.supportedValuesOf('timeZone'), form.value.timeZone]))
+const currencyOptions = computed(() =>
+  [...new Set([...currencies.value, form.value.currency])].map((value) => ({ value, text: value })),
+)
+const timeZones = computed(() => zoneOptions(form.value.timeZone))
 </script>
 
 <template>

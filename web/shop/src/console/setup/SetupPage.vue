@@ -19,6 +19,7 @@ import { useMayOpen } from '../parts/access/useMayOpen'
 import LiveDialog from './LiveDialog.vue'
 import OwnAdminNotice from './OwnAdminNotice.vue'
 import RemoveDemoDialog from './RemoveDemoDialog.vue'
+import TimeZoneForm from './TimeZoneForm.vue'
 import { useSetup } from './useSetup'
 
 const { can, isAdmin } = useSession()
@@ -87,6 +88,7 @@ function finish() {
         <p v-if="kind === 'PRODUCTS' && setup.remoteImages" class="text-sm text-toned">
           {{ $t('consoleSetup.remoteImages', { n: number(setup.remoteImages) }, setup.remoteImages) }}
         </p>
+        <TimeZoneForm v-else-if="kind === 'TIME_ZONE' && !done && can('SETTINGS_WRITE')" @saved="refresh" />
         <template v-else-if="KINDS_BY_STEP[kind]">
           <ConnectionCard
             v-for="name in KINDS_BY_STEP[kind]"

@@ -39,7 +39,7 @@ async function followSetupLink(target) {
   await visit.page.goto(stdout.match(/\/setup#token=\w+/)[0])
   await fill(visit.page, { Email: 'ada@example.com', Username: 'ada', Password: PASSWORD })
   await press(visit.page, 'Create admin account')
-  await visit.page.getByText('0 of 8 steps done.').waitFor()
+  await visit.page.getByText('0 of 9 steps done.').waitFor()
   return visit
 }
 
@@ -109,13 +109,13 @@ test('email is connected, and a test email arrives', async () => {
   const { page } = merchant
   const { hostname, port } = new URL(mailbox.url)
   await press(page, 'Connect email')
-  await page.getByLabel('Encryption').selectOption('None')
+  await page.getByLabel('Encryption').selectOption('Only if offered')
   await assertAccessible(page)
   await saveConnection(page, { 'SMTP server': hostname, Port: port, 'Sender address': 'shop@example.com' })
   await press(page, 'Send test email')
   await page.getByText('The mail server accepted an email to ada@example.com.').waitFor()
   await until(() => mailbox.emails.some((email) => email.includes('Test email')))
-  await page.getByText('2 of 8 steps done.').waitFor()
+  await page.getByText('2 of 9 steps done.').waitFor()
 })
 
 test('backups start once the recovery key is downloaded, and a new access key keeps it', async () => {
@@ -137,19 +137,21 @@ test('backups start once the recovery key is downloaded, and a new access key ke
   assert.match(file, /^AGE-SECRET-KEY-1\w+$/m)
   await press(dialog, 'Back up with this key')
   await card.getByText(/Recoverable up to .*\d:\d\d/).waitFor()
-  await page.getByText('3 of 8 steps done.').waitFor()
+  await page.getByText('3 of 9 steps done.').waitFor()
 
   await press(card, 'Change')
   await saveConnection(page, { ...access, 'Access key ID': 'another' })
   await press(card, 'Disconnect')
   await page.getByLabel('Your password').fill(PASSWORD)
   await press(dialog, 'Disconnect')
-  await page.getByText('2 of 8 steps done.').waitFor()
+  await page.getByText('2 of 9 steps done.').waitFor()
 })
 
 test('the shop goes live after a warning about its open steps', async () => {
   const { page, complaints, leave } = merchant
   const dialog = page.getByRole('dialog')
+  await press(page, 'Use this time zone')
+  await page.getByText('3 of 9 steps done.').waitFor()
   await press(page, 'Go live')
   await dialog.getByText('You have no active product of your own.').waitFor()
   await dialog.getByText('Stripe uses a test key').waitFor()
