@@ -27,6 +27,8 @@ enum Status {
     Prevented,
     NeedsResponse,
     UnderReview,
+    AppealNeedsResponse,
+    AppealUnderReview,
     Lost,
     Won,
     /// A status that Stripe added after this code was written. It flags the order and moves no money.
@@ -40,7 +42,9 @@ impl Dispute {
         let status = match self.status {
             Status::WarningNeedsResponse | Status::WarningUnderReview | Status::Unknown => DisputeStatus::Inquiry,
             Status::WarningClosed | Status::Prevented => DisputeStatus::Closed,
-            Status::NeedsResponse | Status::UnderReview => DisputeStatus::Open,
+            Status::NeedsResponse | Status::UnderReview | Status::AppealNeedsResponse | Status::AppealUnderReview => {
+                DisputeStatus::Open
+            }
             Status::Lost => DisputeStatus::Lost,
             Status::Won => DisputeStatus::Won,
         };
